@@ -42,16 +42,19 @@ public final class MemcachedParser {
     private long needed;
     private long skipping;
 
+    /** Bytes of too large data that the last input began with. */
+    private int skipped;
+
     /**
      * Parses the input from the first byte that is not consumed.
      *
      * @param itemMax limit for an entry's key and value together, {@value #ENTRY_BYTES} bytes of overhead included
      */
     public Outcome parse(MemcachedRequest request, long input, int length, long itemMax) {
-        consumed = 0;
+        skipped = (int) Math.min(skipping, length);
+        consumed = skipped;
         if (skipping > 0) {
-            consumed = (int) Math.min(skipping, length);
-            skipping -= consumed;
+            skipping -= skipped;
             if (consumed == length) {
                 needed = 1;
                 return Outcome.INCOMPLETE;
@@ -104,10 +107,10 @@ public final class MemcachedParser {
         return ends || request.error() != null ? Outcome.REQUEST : Outcome.BAD_DATA;
     }
 
-    /** Takes back the last request, which was not executed. The next input must begin with it again. */
+    /** Takes back the last request, which was not executed. The next input must begin where the last one did. */
     public void again() {
         consumed = 0;
-        skipping = 0;
+        skipping = skipped;
     }
 
     private void take(int bytes) {

@@ -92,4 +92,21 @@ class MemcachedParserTest {
             return Memory.toLatin1(to, request.putLineOfKey(to));
         }
     }
+
+    @Test
+    void skippedDataStaysSkippedWhenTheRequestBehindItComesAgain() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemcachedParser parser = new MemcachedParser();
+            MemcachedRequest request = new MemcachedRequest();
+            String line = "set k 0 0 9\r\n";
+            assertThat(parser.parse(request, arena.allocateFrom(line).address(), line.length(), 1))
+                    .isEqualTo(MemcachedParser.Outcome.TOO_LARGE);
+            String rest = "flush_all\r\nget a\r\n";
+            for (int attempt = 0; attempt < 3; attempt++) {
+                parser.parse(request, arena.allocateFrom(rest).address(), rest.length(), 1);
+                assertThat(request.verb()).isEqualTo(Verb.GET);
+                parser.again();
+            }
+        }
+    }
 }
