@@ -30,20 +30,27 @@ final class Listening {
         this.log = log;
     }
 
-    /** Binds plain TCP and the Unix socket. */
+    /** Binds plain TCP and the Unix sockets. */
     void listen(Transport transport) throws IOException {
         NetworkSettings network = settings.network;
         listenOnTcp(transport);
-        if (!network.unixSocket.value().isEmpty()) {
-            listeners.add(transport.listen(new Endpoint.Unix(
-                    FileNames.path(network.unixSocket.value()),
-                    network.unixSocketPermissions.intValue(),
-                    network.unixSocketGroup.value(),
-                    network.tcpBacklog.intValue())));
+        for (TextSetting socket : List.of(network.unixSocket, network.memcachedUnixSocket)) {
+            if (!socket.value().isEmpty()) {
+                listeners.add(transport.listen(new Endpoint.Unix(
+                        FileNames.path(socket.value()),
+                        network.unixSocketPermissions.intValue(),
+                        network.unixSocketGroup.value(),
+                        network.tcpBacklog.intValue())));
+            }
         }
     }
 
-    /** Binds the TLS port. */
+    /** Whether the settings name a port with TLS. */
+    boolean needsTls() {
+        return settings.tls.port.intValue() != 0 || settings.network.memcachedTlsPort.intValue() != 0;
+    }
+
+    /** Binds the TLS ports. */
     void listenTls(TlsTransport transport) throws IOException {
         transport.tls(tls(settings.tls));
         listenOnTls(transport);
@@ -56,10 +63,11 @@ final class Listening {
         listenOnAddresses(transport, settings.network.memcachedPort.intValue(), false);
     }
 
-    /** Binds the TLS port as the settings say now, in place of the old one. */
+    /** Binds the TLS ports as the settings say now, in place of the old ones. */
     void listenOnTls(TlsTransport transport) throws IOException {
         closeTcp(true);
         listenOnAddresses(transport, settings.tls.port.intValue(), true);
+        listenOnAddresses(transport, settings.network.memcachedTlsPort.intValue(), true);
     }
 
     private void closeTcp(boolean tls) {

@@ -233,7 +233,7 @@ public final class TorcServer implements AutoCloseable {
         ssd = SsdThreads.start(state, LOG);
         persistence.beginLoading();
         listening.listen(transport);
-        if (settings.tls.port.longValue() != 0) {
+        if (listening.needsTls()) {
             startTls();
         }
         if (listening.isNowhere()) {
@@ -284,7 +284,7 @@ public final class TorcServer implements AutoCloseable {
         TlsTransport tls = tlsTransport;
         if (tls != null) {
             listening.listenOnTls(tls);
-        } else if (settings.tls.port.longValue() != 0) {
+        } else if (listening.needsTls()) {
             startTls();
         }
     }

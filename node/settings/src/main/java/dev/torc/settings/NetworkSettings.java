@@ -98,6 +98,15 @@ public final class NetworkSettings extends SettingGroup {
             0,
             0,
             LARGEST_PORT);
+    public final NumberSetting memcachedTlsPort = number(
+            own("memcached-tls-port", "Port for clients of memcached's protocol with TLS; 0: none")
+                    .asImmutable(),
+            0,
+            0,
+            LARGEST_PORT);
+    public final TextSetting memcachedUnixSocket =
+            text(own("memcached-unixsocket", "Path of a Unix domain socket for clients of memcached's protocol")
+                    .asImmutable());
     public final NumberSetting memcachedItemSize = memory(
             own("memcached-item-size-max", "Largest entry that clients of memcached's protocol may store"),
             MB,

@@ -119,10 +119,15 @@ final class Exchange {
         long unique = knownUnique();
         if (unique == 0) {
             unique = state().nextUnique(nowMs());
-            extension.read(extension()).unique(unique);
-            record = partition().extensions().number(call().db(), key(), record, extension.write(extensionBytes));
+            number(unique);
         }
         return unique;
+    }
+
+    /** Gives the value a number. The entry exists, and may have moved afterwards. */
+    void number(long unique) {
+        extension.read(extension()).unique(unique);
+        record = partition().extensions().number(call().db(), key(), record, extension.write(extensionBytes));
     }
 
     /** Returns the value's number, or 0 if it has none. */

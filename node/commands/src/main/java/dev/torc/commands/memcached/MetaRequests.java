@@ -9,6 +9,7 @@ import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Extension;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
 
 /**
  * The meta commands mg, ms, md, ma and me. Replies have their flags in the order of the request's.
@@ -53,6 +54,7 @@ final class MetaRequests {
         if (made) {
             x.store(x.call().scratch(), 0, 0, flags.vivify(), Extension.VACANT);
             x.record = x.call().find(x.key(), Access.PEEK);
+            numberAsAsked(x, flags);
         }
         if (x.record == 0) {
             miss(x, flags);
@@ -72,7 +74,9 @@ final class MetaRequests {
         if (flags.has('h') && !used && !flags.has('u')) {
             x.askedFor();
         }
-        begin(x, flags.has('v'));
+        boolean clientHasValue = flags.has('C') && x.has(flags.unique());
+        boolean withValue = flags.has('v') && !clientHasValue;
+        begin(x, withValue);
         for (int i = 0; i < flags.count(); i++) {
             switch (flags.letter(i)) {
                 case 'f' -> x.answer.text(" f").number(x.clientFlags() & 0xFFFFFFFFL);
@@ -86,7 +90,7 @@ final class MetaRequests {
             }
         }
         x.answer.text(load).end();
-        end(x, flags.has('v'));
+        end(x, withValue);
         if (ends) {
             x.delete();
         }
@@ -141,9 +145,14 @@ final class MetaRequests {
         boolean extendsValue = mode == 'A' || mode == 'P';
         boolean compares = flags.has('C') && (flags.unique() != 0 || !extendsValue);
         boolean matches = exists && compares && x.has(flags.unique());
-        boolean old = exists && compares && !matches && flags.has('I') && x.isNewerThan(flags.unique());
+        boolean old =
+                exists && compares && !matches && !extendsValue && flags.has('I') && x.isNewerThan(flags.unique());
+        int size = x.call().length(3);
         String reply;
-        if (mode == 'E' && exists || (extendsValue || mode == 'R') && !exists && !compares) {
+        if (extendsValue && !exists && flags.has('N')) {
+            x.store(x.call().address(3), size, flags.clientFlags(), flags.vivify());
+            reply = "HD";
+        } else if (mode == 'E' && exists || (extendsValue || mode == 'R') && !exists && !compares) {
             reply = "NS";
         } else if (compares && !exists && mode != 'E' && !extendsValue) {
             reply = "NF";
@@ -151,11 +160,12 @@ final class MetaRequests {
             reply = "EX";
         } else if (extendsValue) {
             reply = exists && x.extend(mode == 'P') ? "HD" : "NS";
+            size = reply.equals("HD") ? x.valueLength() : size;
         } else {
             boolean taken = old && x.isLeased();
             long fresh = old ? x.nowMs() - 1 : Extension.ALWAYS;
             long expireAtMs = old ? x.expireAtMs() : x.expireAtMs(flags.exptime()); // an old value lives no longer
-            x.storeUntil(x.call().address(3), x.call().length(3), flags.clientFlags(), expireAtMs, fresh);
+            x.storeUntil(x.call().address(3), size, flags.clientFlags(), expireAtMs, fresh);
             if (taken) {
                 x.lease(); // the client that won before is still loading
             }
@@ -164,7 +174,20 @@ final class MetaRequests {
         if (compares) {
             x.count(!exists ? Counter.CAS_MISSES : reply.equals("HD") ? Counter.CAS_HITS : Counter.CAS_BADVAL);
         }
-        replyOfChange(x, flags, reply);
+        if (reply.equals("HD")) {
+            numberAsAsked(x, flags);
+        }
+        replyOfChange(x, flags, reply, size);
+    }
+
+    /** Gives a value that was just changed the number that the client has chosen by the flag E, if any. */
+    private static void numberAsAsked(Exchange x, MetaFlags flags) {
+        if (flags.has('E')) {
+            x.record = x.call().find(x.key(), Access.PEEK);
+            if (x.record != 0 && Record.type(x.record) == Record.STRING) {
+                x.number(flags.newUnique());
+            }
+        }
     }
 
     // ---- md
@@ -179,7 +202,10 @@ final class MetaRequests {
             reply(x, "EX");
             return;
         }
-        if (!exists || !flags.has('I')) {
+        if (exists && flags.has('x')) {
+            long freshUntilMs = flags.has('I') ? x.nowMs() - 1 : Extension.ALWAYS;
+            x.store(x.call().scratch(), 0, flags.clientFlags(), flags.exptime(), freshUntilMs);
+        } else if (!exists || !flags.has('I')) {
             x.delete();
         } else {
             x.markStale();
@@ -187,6 +213,7 @@ final class MetaRequests {
                 x.touch(flags.exptime());
             }
         }
+        numberAsAsked(x, flags);
         reply(x, !exists ? "NF" : flags.has('q') ? "" : "HD");
     }
 
@@ -229,6 +256,7 @@ final class MetaRequests {
                 x.touch(flags.exptime());
             }
         }
+        numberAsAsked(x, flags);
         replyOfSum(x, flags, sum, left);
     }
 
@@ -325,7 +353,7 @@ final class MetaRequests {
         x.answer.text(" t").text(Long.toString(left));
     }
 
-    private static void replyOfChange(Exchange x, MetaFlags flags, String code) {
+    private static void replyOfChange(Exchange x, MetaFlags flags, String code, int size) {
         boolean done = code.equals("HD");
         if (done && flags.has('q')) {
             x.answer.send(Exchange.NOTHING);
@@ -338,10 +366,10 @@ final class MetaRequests {
         }
         x.answer.text(code);
         for (int i = 0; i < flags.count(); i++) {
-            if (flags.letter(i) == 'c') {
-                x.answer.text(" c").number(unique);
-            } else {
-                name(x, flags, i);
+            switch (flags.letter(i)) {
+                case 'c' -> x.answer.text(" c").number(unique);
+                case 's' -> x.answer.text(" s").number(size);
+                default -> name(x, flags, i);
             }
         }
         x.answer.end().send();

@@ -25,7 +25,7 @@ public final class Statistics {
         switch (what) {
             case "" -> text.general(server);
             case "settings" -> text.settings(server);
-            case "items", "cachedump" -> {} // by slab class, which Torc does not have
+            case "items" -> text.items(server);
             case "slabs" ->
                 text.stat("active_slabs", 0)
                         .stat("total_malloced", server.keyspace().memory().usedBytesNow());
@@ -79,6 +79,13 @@ public final class Statistics {
                 .stat("total_items", state.get(Counter.CMD_SET))
                 .stat("evictions", totals.evicted())
                 .stat("reclaimed", totals.expired());
+    }
+
+    private void items(ServerState server) {
+        long entries = server.keyspace().size(MemcachedState.DATABASE);
+        if (entries > 0) {
+            stat("items:" + CacheDump.SLAB_CLASS + ":number", entries);
+        }
     }
 
     private static String seconds(long micros) {

@@ -5,6 +5,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.execution.Dispatcher;
+import dev.torc.commands.memcached.CacheDump;
 import dev.torc.commands.memcached.MemcachedState;
 import dev.torc.commands.memcached.MemcachedState.Counter;
 import dev.torc.commands.memcached.Statistics;
@@ -35,6 +36,7 @@ final class MemcachedRunner {
     private static final String WRITING = "memcached";
     private static final String READING = "memcached_ro";
     private static final String FLUSHING = "flushdb";
+    private static final String LISTING = "keys";
     private static final String ASYNCHRONOUSLY = "async";
     private static final String CONFIGURING = "config";
     private static final String SETTING = "set";
@@ -51,11 +53,13 @@ final class MemcachedRunner {
     private final @Nullable CommandSpec writing;
     private final @Nullable CommandSpec reading;
     private final @Nullable CommandSpec flushing;
+    private final @Nullable CommandSpec listing;
     private final long[] addresses = new long[ARGUMENTS];
     private final int[] lengths = new int[ARGUMENTS];
     private final long writingName = text(WRITING);
     private final long readingName = text(READING);
     private final long flushingName = text(FLUSHING);
+    private final long listingName = text(LISTING);
     private final long asynchronously = text(ASYNCHRONOUSLY);
     private final long configuringName = text(CONFIGURING);
     private final long settingName = text(SETTING);
@@ -66,6 +70,7 @@ final class MemcachedRunner {
     private @Nullable Client client;
     private long nowMs;
     private long startNs;
+    private int unansweredKey;
 
     MemcachedRunner(ServerState server, Call call, Dispatcher dispatcher, CommandStats stats) {
         this.server = server;
@@ -77,7 +82,14 @@ final class MemcachedRunner {
         this.state = MemcachedState.of(server);
         this.writing = server.commands().table().own(WRITING);
         this.reading = server.commands().table().own(READING);
-        this.flushing = server.commands().table().own(FLUSHING);
+        this.flushing = unrenamed(FLUSHING);
+        this.listing = unrenamed(LISTING);
+    }
+
+    /** Returns a command, or null if {@code rename-command} has removed it or given it a secret name. */
+    private @Nullable CommandSpec unrenamed(String name) {
+        CommandSpec spec = server.commands().table().lookup(name);
+        return spec != null && spec.name().equals(name) ? spec : null;
     }
 
     private static long text(String ascii) {
@@ -131,8 +143,18 @@ final class MemcachedRunner {
         }
     }
 
-    /** Runs the request. Returns false if the client is postponed; the request comes again then. */
-    boolean run(Outcome outcome) {
+    /** Returns the offset of the key with which the last request must go on; 0 for its beginning. */
+    int unansweredKey() {
+        return unansweredKey;
+    }
+
+    /**
+     * Runs the request. Returns false if it must come again, because the client is postponed or its turn is over.
+     *
+     * @param fromKey {@link #unansweredKey} after the client's last request
+     */
+    boolean run(Outcome outcome, int fromKey) {
+        unansweredKey = 0;
         if (!client().authenticated() && server.requiresPassword()) {
             authenticate(outcome);
             return true;
@@ -150,7 +172,7 @@ final class MemcachedRunner {
         } else if (request.verb().hasSeveralKeys() && request.keyLength() == 0) {
             reply("END");
         } else if (request.verb().hasSeveralKeys() && request.hasNextKey()) {
-            return runOnKeys();
+            return runOnKeys(fromKey);
         } else {
             return runOnKey(request.lineAddress(), request.lineLength());
         }
@@ -185,20 +207,19 @@ final class MemcachedRunner {
         lengths[i] = length;
     }
 
-    /** Runs a request with several keys. Each key is a call whose answer ends with END; only the last END is kept. */
-    private boolean runOnKeys() {
-        do {
-            ahead.add(MemcachedState.DATABASE, hasher.hash(request.keyAddress(), request.keyLength()));
-        } while (request.nextKey());
-        ahead.run();
-        request.firstKey();
+    /**
+     * Runs a request with several keys. Each key is a call whose answer ends with END; only the last END is kept. Large
+     * replies take several turns, so that a client that reads slowly does not need memory for all values at once.
+     */
+    private boolean runOnKeys(int fromKey) {
+        if (fromKey == 0) {
+            readKeysAhead();
+        } else {
+            request.seekKey(fromKey);
+        }
         long begin = output().mark();
         long errors = stats.errorsSoFar();
-        while (true) {
-            if (!runOnKey(keyLine, request.putLineOfKey(keyLine))) {
-                output().truncate(begin);
-                return false;
-            }
+        while (output().mark() - begin < Session.TURN_REPLY_BYTES && runOnKey(keyLine, request.putLineOfKey(keyLine))) {
             boolean failed = stats.errorsSoFar() != errors;
             if (failed || !request.hasNextKey() || output().discarding()) {
                 return true;
@@ -206,6 +227,16 @@ final class MemcachedRunner {
             request.nextKey();
             output().truncate(output().mark() - END.length);
         }
+        unansweredKey = request.keyOffset();
+        return false;
+    }
+
+    private void readKeysAhead() {
+        do {
+            ahead.add(MemcachedState.DATABASE, hasher.hash(request.keyAddress(), request.keyLength()));
+        } while (request.nextKey());
+        ahead.run();
+        request.firstKey();
     }
 
     /** Answers that a value is too large to store, and deletes the old value, which must not be taken for it. */
@@ -235,7 +266,7 @@ final class MemcachedRunner {
             case SHUTDOWN -> reply("ERROR: shutdown not enabled");
             case QUIT -> client().closeAfterReply(true);
             case STATS -> {
-                byte[] text = Statistics.of(server, request.argument()).getBytes(StandardCharsets.ISO_8859_1);
+                byte[] text = statistics().getBytes(StandardCharsets.ISO_8859_1);
                 output().write(text, 0, text.length);
             }
             case FLUSH_ALL -> {
@@ -244,6 +275,19 @@ final class MemcachedRunner {
             default -> reply("ERROR");
         }
         return true;
+    }
+
+    private String statistics() {
+        if (!request.word(1).equals("cachedump")) {
+            return Statistics.of(server, request.word(1));
+        }
+        argument(0, listingName, LISTING.length());
+        call.arguments(addresses, lengths, 0, 1);
+        if (!dispatcher.permits(client(), listing, nowMs)
+                || server.persistence().loading() != null) {
+            return "CLIENT_ERROR stats cachedump not allowed\r\n";
+        }
+        return CacheDump.of(server.keyspace(), request.word(2), request.word(3), nowMs);
     }
 
     private void limitMemory(long megabytes) {

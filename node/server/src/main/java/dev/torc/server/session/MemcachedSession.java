@@ -14,6 +14,9 @@ final class MemcachedSession extends Session {
 
     private final MemcachedParser parser = new MemcachedParser();
 
+    /** Where a "get" of several keys goes on that is answered in part; 0 if there is none. */
+    private int unansweredKey;
+
     MemcachedSession(LoopContext context, Connection connection) {
         super(context, connection);
         client.protocol(Reply.MEMCACHED);
@@ -48,11 +51,13 @@ final class MemcachedSession extends Session {
                                     remoteAddress());
                 }
                 client.closeAfterReply(true);
-            } else if (!runner.run(outcome)) {
+            } else if (!runner.run(outcome, unansweredKey)) {
+                unansweredKey = runner.unansweredKey();
                 parser.again();
-                moreToRun = true; // postponed: it comes again
+                moreToRun = true;
                 break;
             }
+            unansweredKey = 0;
             checkOutputLimit();
             if (broken || client.closeAfterReply()) {
                 done = length;

@@ -6,6 +6,8 @@ import dev.torc.persistence.DiskPersistence;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.MemcachedErrors;
+import dev.torc.settings.NetworkSettings;
+import dev.torc.storage.FileNames;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
@@ -80,10 +82,16 @@ public final class SessionFactory implements HandlerFactory {
         return session;
     }
 
-    /** Whether the client connected to {@code memcached-port}. */
+    /** Whether the client connected to a port or Unix socket for memcached's protocol. */
     private boolean isMemcached(Connection connection) {
-        int port = server.settings().network.memcachedPort.intValue();
-        return port != 0 && !connection.isUnix() && connection.localAddress().endsWith(":" + port);
+        NetworkSettings network = server.settings().network;
+        if (connection.isUnix()) {
+            // The address has the path without repeated slashes, and ":0" in place of a port.
+            String path = network.memcachedUnixSocket.value().replaceAll("/+", "/");
+            return FileNames.value(connection.localAddress()).equals(path + ":0");
+        }
+        int port = (connection.isTls() ? network.memcachedTlsPort : network.memcachedPort).intValue();
+        return port != 0 && connection.localAddress().endsWith(":" + port);
     }
 
     private @Nullable ConnectionHandler refuse(Connection connection, ErrorReply why) {

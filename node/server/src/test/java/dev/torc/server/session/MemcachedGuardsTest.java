@@ -55,6 +55,24 @@ class MemcachedGuardsTest {
     }
 
     @Test
+    void aSecretNameHidesACommandToo() throws IOException {
+        try (RunningServer _ =
+                new RunningServer("memcached-port " + port, "rename-command FLUSHDB one", "rename-command KEYS two")) {
+            assertThat(replies("set a 0 0 1\r\n1\r\nflush_all\r\nflush_all 2\r\nget a\r\n"))
+                    .doesNotContain("OK")
+                    .contains("VALUE a");
+            assertThat(replies("stats cachedump 1 0\r\n")).isEqualTo("CLIENT_ERROR stats cachedump not allowed\r\n");
+        }
+    }
+
+    @Test
+    void aUserNeedsTheRightToListKeys() throws IOException {
+        try (RunningServer _ = new RunningServer("memcached-port " + port, "user default on nopass ~* +@all -keys")) {
+            assertThat(replies("stats cachedump 1 0\r\n")).isEqualTo("CLIENT_ERROR stats cachedump not allowed\r\n");
+        }
+    }
+
+    @Test
     void aDelayedFlushAndAMemoryLimitWorkOtherwise() throws IOException {
         try (RunningServer server = new RunningServer("memcached-port " + port);
                 TestClient redis = server.connect()) {

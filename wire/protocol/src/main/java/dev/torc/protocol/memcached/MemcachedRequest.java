@@ -109,6 +109,17 @@ public final class MemcachedRequest {
         return keyLength > 0;
     }
 
+    /** Returns where the current key begins in the line, which is never 0. */
+    public int keyOffset() {
+        return (int) (key - line);
+    }
+
+    /** Goes to the key that {@link #keyOffset} has named. */
+    public void seekKey(int offset) {
+        keyEnd = offset;
+        nextKey();
+    }
+
     /** Whether a request has more keys than the current one. */
     public boolean hasNextKey() {
         int from = words.skipBlanks(keyEnd);
@@ -335,9 +346,9 @@ public final class MemcachedRequest {
         return keyLength;
     }
 
-    /** Returns the word after the command's name, or an empty string. */
-    public String argument() {
-        return words.count() < 2 ? "" : Memory.toLatin1(words.address(1), words.length(1));
+    /** Returns a word of the line, or an empty string if there are fewer. The command's name is word 0. */
+    public String word(int i) {
+        return words.count() <= i ? "" : Memory.toLatin1(words.address(i), words.length(i));
     }
 
     public MetaFlags flags() {

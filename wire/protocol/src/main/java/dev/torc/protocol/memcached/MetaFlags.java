@@ -12,7 +12,7 @@ public final class MetaFlags {
     private static final int FLAGS_MAX = 20;
 
     private static final int OPAQUE_MAX = 32;
-    private static final long KNOWN = maskOf("bcfhklqstuvCDFIJLMNOPRT");
+    private static final long KNOWN = maskOf("bcfhklqstuvxCDEFIJLMNOPRT");
 
     private final RequestLine words;
     private int first;
@@ -22,6 +22,7 @@ public final class MetaFlags {
     private long recache;
     private int clientFlags;
     private long unique;
+    private long newUnique;
     private long initial;
     private long delta;
     private char mode;
@@ -95,6 +96,12 @@ public final class MetaFlags {
                     return badToken;
                 }
                 unique = words.number();
+            }
+            case 'E' -> {
+                if (!words.readUnsigned(word, 1)) {
+                    return badToken;
+                }
+                newUnique = words.number();
             }
             case 'F' -> {
                 if (!words.readUnsigned(word, 1)) {
@@ -179,6 +186,11 @@ public final class MetaFlags {
     /** Returns the value of {@code C}, the unique number that the entry must have. */
     public long unique() {
         return unique;
+    }
+
+    /** Returns the value of {@code E}, the unique number that the entry gets if the command changes it. */
+    public long newUnique() {
+        return newUnique;
     }
 
     /** Returns the value of {@code J}, with which arithmetic creates a missing entry. */
