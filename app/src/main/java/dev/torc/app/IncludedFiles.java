@@ -1,11 +1,11 @@
 package dev.torc.app;
 
+import dev.torc.settings.EditedText;
 import dev.torc.settings.Includes;
 import dev.torc.settings.SettingsException;
 import dev.torc.storage.FileNames;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ final class IncludedFiles implements Includes {
         try {
             StringBuilder text = new StringBuilder();
             for (Path file : matching(path)) {
-                text.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+                text.append(EditedText.of(Files.readAllBytes(file)));
             }
             return text.toString();
         } catch (IOException e) {

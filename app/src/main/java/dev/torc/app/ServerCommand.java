@@ -40,10 +40,12 @@ import picocli.CommandLine.ExitCode;
         footer = {
             "",
             "FILE is a redis.conf. Settings have redis.conf's names, and win over the file.",
+            "With a memcached.conf, or memcached's options first, it takes memcached's place.",
             "Examples:",
             "  torc server",
             "  torc server my.conf --port 7000 --maxmemory 2gb",
             "  torc server --save \"\" --appendonly no",
+            "  torc server -m 1024 -p 11211",
             "",
             "Without settings it listens on port 6379. Data takes up to three quarters of the",
             "memory; then the keys used least are evicted (--maxmemory 0: no limit).",
@@ -79,13 +81,11 @@ final class ServerCommand implements Callable<Integer> {
         CommandLine commandLine = CommandLine.parse(arguments);
         CommandRegistry commands = CommandFamilies.all();
         Settings settings = new Settings(FileNames.value(Path.of("").toAbsolutePath()));
+        ServerConfiguration configuration;
         try {
-            String file = commandLine.file();
-            String text = file == null ? "" : Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
-            String piped = commandLine.readsStandardInput()
-                    ? new String(System.in.readAllBytes(), StandardCharsets.ISO_8859_1)
-                    : "";
-            settings.load(text + piped, commandLine.options(), new IncludedFiles(), commands.table()::hasSpec);
+            configuration = ServerConfiguration.read(commandLine, System.in);
+            settings.load(
+                    configuration.text(), configuration.options(), new IncludedFiles(), commands.table()::hasSpec);
             new MemoryNeed(settings).divide(MachineMemory.bytes());
         } catch (SettingsException e) {
             System.err.println(text(e.getMessage()));
@@ -96,7 +96,7 @@ final class ServerCommand implements Callable<Integer> {
             System.err.println(IncludedFiles.cannotOpen(file, e) + hint);
             return ExitCode.SOFTWARE;
         }
-        return serve(settings, commands, commandLine.file());
+        return serve(settings, commands, configuration);
     }
 
     /** Decodes UTF-8 in messages about settings, whose text has one character for each byte of the file. */
@@ -104,7 +104,7 @@ final class ServerCommand implements Callable<Integer> {
         return new String(String.valueOf(message).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    private static int serve(Settings settings, CommandRegistry commands, @Nullable String file) {
+    private static int serve(Settings settings, CommandRegistry commands, ServerConfiguration configuration) {
         Path logFile;
         Path pidFile;
         try {
@@ -126,17 +126,17 @@ final class ServerCommand implements Callable<Integer> {
                 "Torc {} starts, pid {}",
                 Version.current(),
                 ProcessHandle.current().pid());
+        configuration.warnings().forEach(warning -> LOG.warn(text(warning)));
         settings.warnings().forEach(warning -> LOG.warn(text(warning)));
         Logging.setLevel(settings.server.logLevel.choice());
         settings.server.logLevel.onChange(() -> {
             Logging.setLevel(settings.server.logLevel.choice());
             return null;
         });
-        String configFile = file == null ? "" : Path.of(file).toAbsolutePath().toString();
         String notifySocket = System.getenv("NOTIFY_SOCKET");
         try (SystemdNotice systemd = SystemdNotice.of(settings.server.supervised.choice(), notifySocket);
                 PidFile pid = new PidFile(pidFile);
-                TorcServer server = new TorcServer(settings, commands, new Around(configFile, pid))) {
+                TorcServer server = new TorcServer(settings, commands, new Around(configuration.file(), pid))) {
             new StartReport(settings, LOG).write();
             return run(settings, server, systemd);
         } catch (IOException e) {

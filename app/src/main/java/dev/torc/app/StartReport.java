@@ -38,10 +38,6 @@ final class StartReport {
         if (!unread.isEmpty()) {
             log.warn("{}", unread);
         }
-        long limit = settings.memory.maxMemory.longValue();
-        if (limit > 0 && limit < SMALL_BYTES) {
-            log.warn("maxmemory {} is so many bytes (for megabytes: {}mb)", limit, limit);
-        }
         PersistenceSettings persistence = settings.persistence;
         Path directory = FileNames.path(persistence.directory.value());
         boolean writes =
@@ -69,8 +65,12 @@ final class StartReport {
                 + Quantity.written(need.mostBytes()) + " if clients read slowly";
     }
 
-    /** Returns a warning if the system may kill the server before its data is full, or nothing. */
+    /** Returns a warning if the limit lacks its unit or is more than the machine has, or nothing. */
     String tooLittleMemory(long machineBytes) {
+        long limit = settings.memory.maxMemory.longValue();
+        if (limit > 0 && limit < SMALL_BYTES) {
+            return "maxmemory " + limit + " is so many bytes (for megabytes: " + limit + "mb)";
+        }
         long needed = new MemoryNeed(settings).usualBytes();
         return machineBytes == 0 || needed <= machineBytes
                 ? ""

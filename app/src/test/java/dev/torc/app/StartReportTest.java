@@ -35,4 +35,27 @@ class StartReportTest {
         assertThat(warning("no")).contains("The journal in " + journal, "appendonly yes");
         assertThat(warning("yes")).isEmpty();
     }
+
+    private StartReport report(String lines) {
+        Settings settings = new Settings(directory.toString());
+        settings.load(lines, _ -> "", _ -> true);
+        return new StartReport(settings, NOPLogger.NOP_LOGGER);
+    }
+
+    @Test
+    void saysWhatHappensWhenMemoryIsFullAndWhereDataGoes() throws IOException {
+        assertThat(report("maxmemory 1gb").memory()).contains("writes are refused", "The process needs up to");
+        assertThat(report("maxmemory 1gb\nmaxmemory-policy allkeys-lru").memory())
+                .contains("keys are evicted");
+        assertThat(report("save \"\"").data()).contains("in memory only");
+        assertThat(report("appendonly yes").data())
+                .contains("each change to " + directory, "snapshots to " + directory);
+    }
+
+    @Test
+    void warnsOfALimitThatCannotBeMeant() {
+        assertThat(report("maxmemory 600mb").tooLittleMemory(800L << 20)).contains("Lower maxmemory");
+        assertThat(report("maxmemory 64").tooLittleMemory(800L << 20)).contains("for megabytes: 64mb");
+        assertThat(report("maxmemory 64mb").tooLittleMemory(800L << 20)).isEmpty();
+    }
 }

@@ -1,9 +1,9 @@
 package dev.torc.app.proxy;
 
+import dev.torc.settings.EditedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,27 +35,18 @@ final class TextLines {
         } catch (IOException e) {
             throw new IOException("cannot read the configuration file " + file, e);
         }
-        String text = new String(bytes, encoding(bytes));
+        String text = EditedText.of(bytes);
         List<Line> lines = new ArrayList<>();
         int number = 0;
-        for (String raw : text.lines().toList()) {
+        for (String line : text.lines().toList()) {
             number++;
-            String line = raw.startsWith("\uFEFF") ? raw.substring(1) : raw.startsWith("ï»¿") ? raw.substring(3) : raw;
-            String content = line.replaceFirst("(^\\s*#|\\s#(\\s|$)).*", "").stripTrailing();
+            String content = line.replaceFirst("(?s)(^\\s*#|\\s#(\\s|$)).*", "").stripTrailing();
             if (!content.isBlank()) {
                 int indent = content.length() - content.stripLeading().length();
-                String decoded = text.startsWith("\uFEFF") ? content : utf8(content, file, number);
-                lines.add(new Line(number, indent, decoded.strip()));
+                lines.add(new Line(number, indent, utf8(content, file, number).strip()));
             }
         }
         return lines;
-    }
-
-    private static Charset encoding(byte[] bytes) {
-        boolean isMarked = bytes.length > 1 && (bytes[0] & 0xFF) + (bytes[1] & 0xFF) == 0xFE + 0xFF;
-        return isMarked && bytes[0] == (byte) 0xFF
-                ? StandardCharsets.UTF_16LE
-                : isMarked && bytes[0] == (byte) 0xFE ? StandardCharsets.UTF_16BE : StandardCharsets.ISO_8859_1;
     }
 
     private static String utf8(String latin1, Path file, int number) throws IOException {

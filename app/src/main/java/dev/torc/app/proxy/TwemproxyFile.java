@@ -27,9 +27,10 @@ final class TwemproxyFile {
     private boolean isRedis;
 
     /** @throws IllegalArgumentException if the proxy does not support what the file says; the message names the line */
-    TwemproxyFile(Path file, List<Line> lines) {
+    TwemproxyFile(Path file, List<Line> all) {
         this.file = file;
-        pool = lines.getFirst().text().replace(":", "");
+        List<Line> lines = content(all);
+        pool = lines.getFirst().text().replaceAll("[:\"']", "");
         for (Line line : lines.subList(1, lines.size())) {
             if (line.indent() == lines.getFirst().indent() && !line.text().startsWith("-")) {
                 throw wrong(line, "one pool. Run a proxy for each, with a file of its own");
@@ -39,8 +40,17 @@ final class TwemproxyFile {
     }
 
     /** Whether a file begins like twemproxy's: with a pool's name and a colon. */
-    static boolean match(List<Line> lines) {
+    static boolean match(List<Line> all) {
+        List<Line> lines = content(all);
         return !lines.isEmpty() && POOL.matcher(lines.getFirst().text()).matches();
+    }
+
+    /** Leaves out YAML's marks around a document, and its comments, which need no blank behind their sign. */
+    private static List<Line> content(List<Line> lines) {
+        return lines.stream()
+                .map(line -> new Line(line.number(), line.indent(), line.text().replaceFirst("\\s+#.*", "")))
+                .filter(line -> !line.text().matches("---|\\.\\.\\.|%YAML .*"))
+                .toList();
     }
 
     private void read(Line line) {
@@ -58,10 +68,17 @@ final class TwemproxyFile {
         String value = ProxyFile.unquoted(setting.group(2).strip());
         switch (setting.group(1)) {
             case "listen" -> listen = value;
-            case "redis" -> isRedis = value.equals("true");
+            case "redis" -> {
+                require(line, value.matches("(?i)true|false"), "true or false");
+                isRedis = Boolean.parseBoolean(value);
+            }
             case "hash" -> options.add("--hash=" + value);
             case "hash_tag" -> options.add("--hash-tag=" + value);
-            case "client_connections" -> options.add("--maxclients=" + value);
+            case "client_connections" -> {
+                if (!value.equals("0")) { // 0 is twemproxy's default
+                    options.add("--maxclients=" + value);
+                }
+            }
             case "timeout" -> {
                 options.add("--node-timeout=" + value);
                 options.add("--patience=" + value);
@@ -69,8 +86,10 @@ final class TwemproxyFile {
             case "distribution" -> require(line, value.equals("ketama"), "ketama");
             case "redis_db" -> require(line, value.equals("0"), "0");
             case "redis_auth" ->
-                throw wrong(line, "the password in a file, and --password-file and --node-password-file");
-            case "servers" -> {}
+                throw wrong(
+                        new Line(line.number(), line.indent(), "redis_auth"),
+                        "the password in a file, and --password-file and --node-password-file");
+            case "servers" -> require(line, value.isEmpty(), "a line '- HOST:PORT:WEIGHT' for each server");
             default -> LOG.warn("{}:{}: '{}' has no effect", file, line.number(), line.text());
         }
     }

@@ -161,4 +161,26 @@ class ProxyFileTest {
                 .hasMessageContaining(":3: ");
         assertThatThrownBy(() -> read("a:\n  listen: :1\nb:\n  listen: :2\n")).hasMessageContaining("one pool");
     }
+
+    @Test
+    void readsYamlAsPeopleWriteIt() throws IOException {
+        ProxyOptions options = read("""
+                ---
+                # Århus
+                "alpha": #first
+                  listen: 127.0.0.1:22121
+                  redis: True
+                  client_connections: 0
+                  servers:
+                   - 127.0.0.1:6379:1 #old
+                ...
+                """);
+        assertThat(options.settings().port()).isEqualTo(22121);
+        assertThat(options.settings().clients().clientsMax()).isPositive();
+        assertThat(options.backends()).contains(List.of("alpha=127.0.0.1:6379:1"));
+        assertThatThrownBy(() -> read("a:\n  redis: yes\n")).hasMessageContaining("true or false");
+        assertThatThrownBy(() -> read("a:\n  redis_auth: secret\n"))
+                .hasMessageContaining("--password-file")
+                .hasMessageNotContaining("secret");
+    }
 }

@@ -3,11 +3,11 @@ package dev.torc.server;
 import dev.torc.commands.acl.Users;
 import dev.torc.commands.environment.ServerProcess;
 import dev.torc.server.session.NetworkMemory;
+import dev.torc.settings.EditedText;
 import dev.torc.settings.Settings;
 import dev.torc.storage.FileNames;
 import dev.torc.transport.TransportConfig;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -172,7 +172,7 @@ final class RunningProcess implements ServerProcess {
         }
         Path file = Path.of(surroundings.configFile());
         try {
-            String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+            String text = Files.exists(file) ? EditedText.of(Files.readAllBytes(file)) : "";
             boolean usersApart =
                     !server.state().settings().security.aclFile.value().isEmpty();
             List<String> users =
@@ -185,13 +185,15 @@ final class RunningProcess implements ServerProcess {
         }
     }
 
-    private Path usersFile() {
-        return Path.of(server.state().settings().security.aclFile.value());
+    /** Returns {@code aclfile}, which is relative to {@code dir} as in Redis. */
+    private Path usersFile() throws IOException {
+        Settings settings = server.state().settings();
+        return FileNames.path(settings.persistence.directory.value(), settings.security.aclFile.value());
     }
 
     @Override
     public String readUsers() throws IOException {
-        return Files.readString(usersFile(), StandardCharsets.ISO_8859_1);
+        return EditedText.of(Files.readAllBytes(usersFile()));
     }
 
     @Override

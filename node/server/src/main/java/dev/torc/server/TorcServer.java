@@ -193,7 +193,7 @@ public final class TorcServer implements AutoCloseable {
         List<String> faults = Users.of(state).replaceAll(lines);
         if (!faults.isEmpty()) {
             throw new IOException(
-                    (file.isEmpty() ? "Users of the configuration, line " : file + ":") + String.join("; ", faults));
+                    (file.isEmpty() ? "In the configuration, user number " : file + ":") + String.join("; ", faults));
         }
     }
 

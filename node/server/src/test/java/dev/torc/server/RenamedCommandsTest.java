@@ -37,4 +37,17 @@ class RenamedCommandsTest {
             assertThat(client.ask("pfdebug")).startsWith("-ERR unknown command 'pfdebug'");
         }
     }
+
+    @Test
+    void scriptsAndTransactionsKnowOnlyTheNewName() throws IOException {
+        try (RunningServer server = new RunningServer("rename-command FLUSHALL secret");
+                TestClient client = server.connect()) {
+            client.ask("set key value");
+            assertThat(client.ask("eval \"return redis.call('flushall')\" 0")).startsWith("-ERR Unknown Redis command");
+            client.ask("multi");
+            client.ask("flushall");
+            assertThat(client.ask("exec")).startsWith("-EXECABORT");
+            assertThat(client.ask("get key")).isEqualTo("value");
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.torc.settings;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param file the path of the settings' file as given; null without one
  * @param readsStandardInput whether {@code -} was given: more settings come from standard input, after the file's
  * @param options the options as lines of a file, a byte a character
+ * @param memcached the words of {@linkplain MemcachedOptions memcached's options}, which stand before all others
  */
-public record CommandLine(@Nullable String file, boolean readsStandardInput, String options) {
+public record CommandLine(@Nullable String file, boolean readsStandardInput, String options, List<String> memcached) {
     /** {@code --port=7000}, as most programs take it. No setting has such a character in its name. */
     private static final Pattern JOINED = Pattern.compile("--([A-Za-z0-9-]+)=(.*)", Pattern.DOTALL);
 
@@ -23,6 +25,7 @@ public record CommandLine(@Nullable String file, boolean readsStandardInput, Str
         String file = null;
         boolean readsStandardInput = false;
         StringBuilder options = new StringBuilder();
+        List<String> memcached = new ArrayList<>();
         boolean hasValue = true; // whether the option before has a value, or there is none before
         int last = arguments.size() - 1;
         for (int i = 0; i <= last; i++) {
@@ -49,12 +52,14 @@ public record CommandLine(@Nullable String file, boolean readsStandardInput, Str
                     options.append("\"\""); // "--save" alone has meant "never" since before Redis 7
                     hasValue = true;
                 }
+            } else if (options.isEmpty() && (!memcached.isEmpty() || MemcachedOptions.isShort(argument))) {
+                memcached.add(argument);
             } else {
                 options.append(ConfigText.quote(argument)).append(' ');
                 hasValue = true;
             }
         }
-        return new CommandLine(file, readsStandardInput, options.toString());
+        return new CommandLine(file, readsStandardInput, options.toString(), List.copyOf(memcached));
     }
 
     /** Returns the argument's bytes, one a character. */
