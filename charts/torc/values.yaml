@@ -43,6 +43,8 @@ proxy:
 
 console:
   enabled: false
+  # Names by which browsers reach it, beside localhost and its service's name: that of your ingress, for example.
+  hosts: []
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 512Mi}

@@ -27,7 +27,24 @@ spec:
       containers:
         - name: torc
           {{- include "torc.container" . | nindent 10 }}
-          args: [console, --nodes, "{{ include "torc.name" . }}-nodes:6379", --port, "8080"]
+          args:
+            - console
+            - --nodes
+            - {{ include "torc.name" . }}-nodes:6379
+            - --bind
+            - 0.0.0.0
+            - --port
+            - "8080"
+            - --host
+            - {{ prepend .Values.console.hosts $name | join "," | quote }}
+            {{- with .Values.backup.to }}
+            - --backups
+            - {{ . | quote }}
+            {{- end }}
+          {{- with .Values.backup.credentials }}
+          envFrom:
+            - secretRef: {name: {{ . }}}
+          {{- end }}
           ports:
             - {name: http, containerPort: 8080}
           readinessProbe:

@@ -88,8 +88,13 @@ class ChartTest {
 
     @Test
     void whatThePodsRunIsAClusterThatHandsOverBeforeANodeEnds(@TempDir Path folder) throws Exception {
-        Map<String, Map<String, Object>> objects =
-                render("managers.count=1", "nodes.shards=1", "nodes.replicas=1", "proxy.count=1");
+        Map<String, Map<String, Object>> objects = render(
+                "managers.count=1",
+                "nodes.shards=1",
+                "nodes.replicas=1",
+                "proxy.count=1",
+                "console.enabled=true",
+                "backup.to=" + folder.resolve("backups"));
         Map<String, String> files = new HashMap<>();
         map(Objects.requireNonNull(objects.get("ConfigMap shop-torc")).get("data"))
                 .forEach((name, text) -> files.put("config/" + name, text.toString()));
@@ -129,7 +134,28 @@ class ChartTest {
             assertThat(primary.stop()).contains("127.0.0.1:" + primary.port + " is no primary: it can be stopped");
             assertThat(isPrimary(replica, password)).isTrue();
             assertThat(ask(proxy, password, "GET", "a")).isEqualTo("$1\r\n1\r\n");
+
+            Map<String, String> service = Map.of("shop-torc-nodes:6379", "127.0.0.1:" + replica.port);
+            Map<String, Object> job = container(objects, "CronJob shop-torc-backup");
+            Map<String, Object> page = container(objects, "Deployment shop-torc-console");
+            try (Pod backup = new Pod(folder.resolve("backup"), job, files, service, List.of());
+                    Pod console = new Pod(folder.resolve("console"), page, files, service, List.of())) {
+                assertThat(backup.awaitEnd()).as(() -> logs(backup)).isZero();
+                assertThat(folder.resolve("backups")).isDirectoryRecursivelyContaining("glob:**.rdb");
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(console.log()).contains("The console is at"));
+            }
         }
+    }
+
+    @Test
+    void theConsoleListensWhereItsServiceAndItsProbeLook() throws Exception {
+        Map<String, Object> console = container(
+                render("console.enabled=true", "console.hosts={cache.example}"), "Deployment shop-torc-console");
+
+        assertThat(console.get("args"))
+                .asString()
+                .contains("--bind, 0.0.0.0", "--host, shop-torc-console,cache.example");
     }
 
     private static String logs(Pod... pods) {

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,7 @@ final class Pod implements AutoCloseable {
 
     private final Map<String, Object> container;
     private final Map<String, String> variables = new HashMap<>();
-    private final Map<String, String> replaced = new HashMap<>();
+    private final Map<String, String> replaced = new LinkedHashMap<>();
     private final Path folder;
     private @Nullable Process process;
 
@@ -84,7 +86,7 @@ final class Pod implements AutoCloseable {
         List<String> words = new ArrayList<>();
         for (Object word : (List<?>) Objects.requireNonNull(list)) {
             String text = switch (word.toString()) {
-                case "6379" -> Integer.toString(port);
+                case "6379", "8080" -> Integer.toString(port);
                 case "*" -> "127.0.0.1";
                 default -> here(word.toString());
             };
@@ -123,6 +125,11 @@ final class Pod implements AutoCloseable {
             throw new IOException("ended with " + running.exitValue() + ": " + log());
         }
         return said;
+    }
+
+    /** Waits for a pod that ends by itself, and returns its exit code. */
+    int awaitEnd() throws Exception {
+        return Objects.requireNonNull(process).onExit().get(2, TimeUnit.MINUTES).exitValue();
     }
 
     String log() throws IOException {
