@@ -5,7 +5,7 @@
 
 work=$home/.torc # logs and the lock of a build
 
-# ---- building -------------------------------------------------------------------------------------------------------------
+# ---- building --------------------------------------------------------------------------------------------------------
 
 # Whether there is nothing to run, or a source is newer than it. Folders count too: a deleted file touches its folder.
 stale() {
@@ -97,8 +97,8 @@ find_maven() {
         "newer is on the PATH${version:+ (found $version)}."
 }
 
-# Without the static checks, which take ten times as long as the compiler; `./torc test` has them. One short run gains nothing from the
-# JVM's slower compiler.
+# Without the static checks, which take ten times as long as the compiler; `./torc test` has them. One short run gains
+# nothing from the JVM's slower compiler.
 compile() {
     export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1}"
     cd "$home" && exec "$maven" -B -ntp -T1C -pl app -am -Dtorc.unchecked -Dmaven.test.skip=true package
@@ -177,44 +177,7 @@ train_aside() {
     [ -n "${TORC_NO_BUILD-}" ] || trained || [ ! -w "$runtime" ] || (nice -n 19 "$home/torc" train >/dev/null 2>&1 </dev/null &)
 }
 
-# ---- the archive ----------------------------------------------------------------------------------------------------------
-
-# Writes app/target/torc-VERSION.tar.gz and prints its path. It holds one folder with all that a server needs but Java.
-package() {
-    set -- "$runtime"/lib/torc-server-*.jar
-    version=${1##*/torc-server-}
-    name=torc-${version%.jar}
-    archive=$home/app/target/$name.tar.gz
-    stage=$work/package/$name
-    rm -rf "$work/package"
-    {
-        mkdir -p "$stage/runtime" "$stage/docs" &&
-            cp "$home/torc" "$home/torc.conf" "$home/LICENSE" "$home"/app/src/main/archive/* "$stage" &&
-            mkdir "$stage/.mvn" && cp -R "$home/.mvn/wrapper" "$stage/.mvn" && # torc regions try fetches Kafka by Maven
-            cp "$home/mvnw" "$stage" &&
-            cp -R "$home"/docs/* "$stage/docs" && rm "$stage/docs/benchmarks.md" && # it is about scripts among the sources
-            cp -R "$runtime/torc.jar" "$runtime/lib" "$flags" "$stage/runtime"
-    } || give_up 73 "cannot write to $work"
-    # One time for all files, whenever they were built. It is set before the training, because the start-up cache fits only jars with the
-    # time that it saw.
-    TZ=UTC0 find "$stage" -exec touch -t 202601010000 {} +
-    runtime=$stage/runtime
-    : >"$work/training.log"
-    with_progress "training the archive's start-up cache" "$work/training.log" training_run "$work" ||
-        give_up 70 "the training failed, see $work/training.log"
-    mv "$runtime/torc.aot.new" "$runtime/torc.aot"
-    (cd "$work/package" && find "$name" ! -type d | LC_ALL=C sort | tar --owner=0 --group=0 --numeric-owner -cf - -T -) |
-        gzip -n >"$archive" || give_up 73 "cannot write $archive"
-    rm -rf "$work/package"
-    printf '%s\n' "$archive"
-}
-
-give_up() {
-    unlock
-    die "$@"
-}
-
-# ---- tests ----------------------------------------------------------------------------------------------------------------
+# ---- tests -----------------------------------------------------------------------------------------------------------
 
 # Names the tests that this run skipped because something is missing on the machine, one reason a line.
 skipped() {
@@ -243,7 +206,7 @@ flaky() {
         /^flaky(Failure|Error) / { if (!seen[test]++) print "torc: failed, and passed when it ran again: " test }' | sort >&2
 }
 
-# ---- the commands ---------------------------------------------------------------------------------------------------------
+# ---- the commands ----------------------------------------------------------------------------------------------------
 
 # Runs a command that only the sources have, and ends with it; comes back from all others.
 build_command() {
@@ -272,11 +235,9 @@ build_command() {
             exit 0
             ;;
         package)
-            need_build
-            mkdir -p "$work"
-            lock
-            package
-            unlock
+            shift
+            . "$home/tools/package.sh"
+            package "$@"
             exit 0
             ;;
     esac

@@ -28,7 +28,7 @@ abstract sealed class LauncherCommand implements Callable<Integer> {
             customSynopsis = "torc test [MAVEN-ARGUMENT...]")
     static final class Test extends LauncherCommand {}
 
-    @Command(name = "package", description = "In Torc's sources: write an archive to install, which needs only a JRE.")
+    @Command(name = "package", description = "In Torc's sources: write an archive, a Debian package or an image.")
     static final class Package extends LauncherCommand {}
 
     @Command(

@@ -1,0 +1,77 @@
+package dev.torc.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The container image, which runs here with no file of this machine. */
+class ImageTest {
+    @TempDir
+    static Path folder;
+
+    private static Container container;
+
+    @BeforeAll
+    static void unpack() throws Exception {
+        Container.require();
+        container = new Container(Packages.image(), folder);
+        container.showMemoryLimit(2L << 30);
+    }
+
+    @Test
+    void theServerIsProcessOneAndSavesIntoTheVolumeAtSigterm() throws Exception {
+        try (InstalledServer server = new InstalledServer(container.defaultCommand(), folder)) {
+            assertThat(server.ask("SET", "a", "1")).isEqualTo("OK");
+            assertThat(server.ask("INFO", "server")).contains("process_id:1\r\n");
+            server.terminate();
+        }
+        assertThat(Files.getAttribute(container.root.resolve("var/lib/torc/dump.rdb"), "unix:uid"))
+                .isEqualTo(10001);
+
+        List<String> withNetty = container.command("torc", "server", "--transport", "netty");
+        try (InstalledServer server = new InstalledServer(withNetty, folder)) {
+            assertThat(server.ask("GET", "a")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void maxmemoryFollowsTheContainersLimit() throws Exception {
+        try (InstalledServer server = new InstalledServer(container.defaultCommand(), folder)) {
+            String bytes = server.ask("INFO", "memory").replaceFirst("(?s).*\nmaxmemory:(\\d+).*", "$1");
+
+            assertThat(Long.parseLong(bytes)).isBetween(512L << 20, 1536L << 20);
+        }
+    }
+
+    @Test
+    void theStartUpCacheFitsAndTheChartsHooksFindTheirPrograms() throws Exception {
+        assertThat(container.shell("sleep 0 && TORC_JAVA_OPTS=-XX:AOTMode=on exec torc cluster hand-over --help"))
+                .contains("--patience");
+    }
+
+    @Test
+    void toolsResolveHostsAndKnowUtf8() throws Exception {
+        Files.writeString(container.root.resolve("etc/hosts"), "127.0.0.1 localhost nodes\n");
+        try (InstalledServer server = new InstalledServer(container.defaultCommand(), folder)) {
+            server.ask("SET", "b", "2");
+
+            String backup = "torc backup --from nodes:" + server.port + " --to /tmp/$(printf 'b\\303\\274cher')";
+            assertThat(container.shell(backup + " >/dev/null && ls /tmp && ls -R /tmp/b*"))
+                    .contains("bücher", ".rdb");
+        }
+    }
+
+    @Test
+    void theImageHasTheNameThatTheChartAsksFor() throws Exception {
+        String version = Files.readString(Commands.ROOT.resolve("charts/torc/Chart.yaml"))
+                .replaceFirst("(?s).*appVersion: (\\S+).*", "$1");
+
+        assertThat(Commands.run("tar", "-xOf", Packages.image().toString(), "manifest.json"))
+                .contains("\"torc:" + version + "\"");
+    }
+}
