@@ -4,12 +4,16 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.client.error.UnavailableException;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +45,24 @@ class WaitingTest {
             long start = System.nanoTime();
             assertThat(others.get("k")).isEqualTo("loaded by another");
             assertThat(ofNanos(System.nanoTime() - start)).isLessThan(LOAD_TIMEOUT.dividedBy(2));
+        }
+    }
+
+    @Test
+    void connectingHasATimeLimitOfItsOwn() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+                Torc _ = Torc.builder("redis://127.0.0.1:" + silent.getLocalPort())
+                        .timeout(ofSeconds(600))
+                        .connectTimeout(ofSeconds(1))
+                        .connect()) {
+            silent.setSoTimeout(30_000);
+            try (Socket attempt = silent.accept()) {
+                attempt.setSoTimeout(30_000);
+
+                assertThatCode(attempt.getInputStream()::readAllBytes)
+                        .as("the client closes the connection")
+                        .doesNotThrowAnyException();
+            }
         }
     }
 

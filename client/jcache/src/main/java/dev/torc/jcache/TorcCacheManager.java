@@ -3,9 +3,12 @@ package dev.torc.jcache;
 import static java.util.Objects.requireNonNull;
 
 import dev.torc.client.Torc;
+import dev.torc.client.TorcBuilder;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.cache.Cache;
@@ -65,7 +68,7 @@ final class TorcCacheManager implements CacheManager {
             throw new UnsupportedOperationException("Entries leave the process, so they are stored by value only");
         }
         if (torc == null) {
-            torc = Torc.connect(uri.toString());
+            torc = connect();
         }
         TorcConfiguration<K, V> own = TorcConfiguration.copy(configuration);
         TorcCache<K, V> cache = new TorcCache<>(this, torc, name, own, listenerThread);
@@ -73,6 +76,25 @@ final class TorcCacheManager implements CacheManager {
         cache.showManagement(own.isManagementEnabled());
         cache.showStatistics(own.isStatisticsEnabled());
         return cache;
+    }
+
+    private Torc connect() {
+        TorcBuilder builder = Torc.builder(uri.toString());
+        time("torc.jcache.timeout-ms").ifPresent(builder::timeout);
+        time("torc.jcache.connect-timeout-ms").ifPresent(builder::connectTimeout);
+        return builder.connect();
+    }
+
+    /** Reads a property of this manager, or else of the system. */
+    private Optional<Duration> time(String property) {
+        String text = properties.getProperty(property, System.getProperty(property));
+        if (text == null) {
+            return Optional.empty();
+        }
+        if (!text.strip().matches("[1-9][0-9]{0,8}")) {
+            throw new CacheException(property + ", " + text + " (expected: milliseconds, at least 1)");
+        }
+        return Optional.of(Duration.ofMillis(Long.parseLong(text.strip())));
     }
 
     @Override
