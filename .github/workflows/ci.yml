@@ -21,7 +21,10 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: .ci/run
+      - uses: mamba-org/setup-micromamba@v2 # for helm, ruff, seaweedfs and a newer Redis
+      # As root, because tests install the Debian package and run the image.
+      - run: sudo -E env "PATH=$PATH" .ci/run
+      - run: sudo -E env "PATH=$PATH" .ci/try-client app/target/torc-*.tar.gz
 
   night:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
