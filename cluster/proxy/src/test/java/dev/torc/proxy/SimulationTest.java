@@ -37,12 +37,12 @@ class SimulationTest {
     @Test
     void everyReplyBelongsToItsRequestAndNothingRunsTwice() {
         int seeds = Integer.getInteger("torc.proxy.seeds", 150);
-        long first = Long.getLong("torc.proxy.seed", Long.getLong("torc.seed", new Random().nextInt(1_000_000)));
+        long first = Long.getLong("torc.seed", new Random().nextInt(1_000_000));
         for (long seed = first; seed < first + seeds; seed++) {
             try {
                 new Life(seed).play();
             } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("replay with -Dtorc.proxy.seed=" + seed, e);
+                throw new AssertionError("replay with -Dtorc.seed=" + seed, e);
             }
         }
     }

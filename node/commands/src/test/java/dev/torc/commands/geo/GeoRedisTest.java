@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares searches among random places with redis-server: the same places in the same order, with the same digits. */
 class GeoRedisTest {
-    private static final long SEED = Long.getLong("torc.geo.seed", Long.getLong("torc.seed", 1));
+    private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int SEARCHES = Integer.getInteger("torc.geo.searches", 300);
     private static final int PLACES = 1000;
     private static final String[] UNITS = {"m", "km", "ft", "mi"};

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * command.
  */
 class HyperLogLogRedisTest {
-    private static final long SEED = Long.getLong("torc.hyperloglog.seed", Long.getLong("torc.seed", 1));
+    private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int COMMANDS = Integer.getInteger("torc.hyperloglog.commands", 300);
     private static final int DAMAGED = COMMANDS / 3;
     private static final int KEYS = 4;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares random string commands with redis-server: the replies byte for byte, then each key's value. */
 class StringsRedisTest {
-    private static final long SEED = Long.getLong("torc.strings.seed", Long.getLong("torc.seed", 1));
+    private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int SEQUENCES = Integer.getInteger("torc.strings.sequences", 150);
     private static final int LENGTH = 40;
 

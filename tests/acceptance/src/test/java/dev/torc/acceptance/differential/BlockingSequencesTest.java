@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Several clients, some of which wait for keys: who gets what, and when. Seeds as for {@link RandomSequencesTest}. */
 class BlockingSequencesTest {
-    private static final long SEED = Long.getLong("torc.differential.seed", Long.getLong("torc.seed", 1));
+    private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 60);
     private static final int LENGTH = 50;
 
@@ -29,7 +29,7 @@ class BlockingSequencesTest {
     private static void report(Duel duel, long seed, Script.Session session, List<List<String>> commands) {
         List<List<String>> shortest =
                 new Shrinker(fewer -> !duel.runTogether(fewer, session).isEmpty()).shrink(commands);
-        fail("replies differ in %s, -Dtorc.differential.seed=%d; shortest form, the clients' names first:\n\n%s\n\n%s"
+        fail("replies differ in %s, -Dtorc.seed=%d; shortest form, the clients' names first:\n\n%s\n\n%s"
                 .formatted(
                         session,
                         seed,
