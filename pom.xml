@@ -62,9 +62,11 @@
     <jcstress.version>0.16</jcstress.version>
     <jmh.version>1.37</jmh.version>
     <nullaway.version>0.13.8</nullaway.version>
-    <!-- Flags that every JVM running Torc's code needs (their reasons are in app/src/main/jvm): foreign memory and calls, no Unsafe warnings from libraries, TLS. -->
+    <!-- Flags that every JVM running Torc's code needs (their reasons are in app/src/main/jvm): foreign memory and
+         calls, no Unsafe warnings from libraries, TLS. -->
     <torc.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Djdk.tls.rejectClientInitiatedRenegotiation=true -Djdk.tls.maxHandshakeMessageSize=16384</torc.jvm.flags>
-    <!-- JVMs that run a module's test classes side by side: 2 where tests mostly wait, for servers, disks and time-outs. -->
+    <!-- JVMs that run a module's test classes side by side: 2 where tests mostly wait, for servers, disks and
+         time-outs. -->
     <torc.test.jvms>1</torc.test.jvms>
   </properties>
 
@@ -139,7 +141,8 @@
             <forkCount>${torc.test.jvms}</forkCount>
             <argLine>${torc.jvm.flags} -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Tests of real processes depend on the machine's load. ./torc test names those that passed only then. -->
+            <!-- Tests of real processes depend on the machine's load. ./torc test names those that passed only then.
+                 -->
             <rerunFailingTestsCount>1</rerunFailingTestsCount>
           </configuration>
         </plugin>
@@ -172,7 +175,8 @@
   </build>
 
   <profiles>
-    <!-- On unless ./torc builds for a start: the start needs the classes, not what the compiler has to say about them. -->
+    <!-- On unless ./torc builds for a start: the start needs the classes, not what the compiler has to say about them.
+         -->
     <profile>
       <id>checked</id>
       <activation><property><name>!torc.unchecked</name></property></activation>

@@ -33,7 +33,8 @@
         <module>spring-boot-versions/4.2</module>
       </modules>
     </profile>
-    <!-- On for builds that begin in this folder (see .mvn/maven.config): jars with sources and Javadoc, and nothing that needs the server or JDK 25. -->
+    <!-- On for builds that begin in this folder (see .mvn/maven.config): jars with sources and Javadoc, and nothing
+         that needs the server or JDK 25. -->
     <profile>
       <id>library</id>
       <activation><property><name>torc.library</name></property></activation>

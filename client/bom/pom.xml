@@ -22,7 +22,8 @@
 
   <build>
     <plugins>
-      <!-- It has nothing to format here. Maven finds "spotless:apply" for the whole project only if each module knows the plug-in. -->
+      <!-- It has nothing to format here. Maven finds "spotless:apply" for the whole project only if each module knows
+           the plug-in. -->
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version></plugin>
     </plugins>
   </build>

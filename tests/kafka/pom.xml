@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- A Kafka broker, which tests run as a process of its own: its jars lie in target/broker, on nobody's class path. It has no parent, as Torc's versions of libraries are not its own. -->
+  <!-- A Kafka broker, which tests run as a process of its own: its jars lie in target/broker, on nobody's class path.
+       It has no parent, as Torc's versions of libraries are not its own. -->
   <groupId>dev.torc</groupId>
   <artifactId>torc-kafka-broker</artifactId>
   <version>0.1.0-SNAPSHOT</version>

@@ -3,7 +3,8 @@
  *
  * <pre>{@code
  * var torc = Torc.connect("redis://localhost:7000");
- * var users = torc.cache("users", User.class).expireAfterWrite(ofMinutes(10)).nearCache(10_000).build(id -> database.user(id));
+ * var users = torc.cache("users", User.class).expireAfterWrite(ofMinutes(10)).nearCache(10_000)
+ *         .build(id -> database.user(id));
  * User ann = users.get("42");
  * users.invalidateTag("team:7");
  * }</pre>

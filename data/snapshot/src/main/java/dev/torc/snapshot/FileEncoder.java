@@ -35,7 +35,7 @@ final class FileEncoder implements AutoCloseable {
     private long compressed;
     private long crc;
 
-    /** Of the hash that is being written: when its first field expires. */
+    /** When the first field of the hash that is being written expires. */
     private long earliestMs;
 
     private final AtomicLong bytesWritten = new AtomicLong();

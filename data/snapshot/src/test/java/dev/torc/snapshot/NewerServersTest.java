@@ -104,7 +104,7 @@ class NewerServersTest {
         }
     }
 
-    /** Its length is unknown, and so is what follows. */
+    /** A loader cannot skip a value whose length it does not know. */
     @Test
     void theKeyOfAnUnknownTypeIsNamed() throws Exception {
         byte[] file = {'R', 'E', 'D', 'I', 'S', '0', '0', '7', '9', 77, 3, 'k', 'e', 'y', 1, 'v', -1};

@@ -143,7 +143,7 @@ class SnapshotMemoryTest {
         }
     }
 
-    /** They write to memory that it gives back. */
+    /** Copying threads write to memory that a cancelled snapshot gives back. */
     @Test
     void cancellingWaitsForWhoIsCopying() throws Exception {
         try (Data data = filled(40_000, 1_000)) {

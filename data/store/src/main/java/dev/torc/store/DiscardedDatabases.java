@@ -19,7 +19,7 @@ final class DiscardedDatabases {
 
     private static final class Discarded {
         final Index index;
-        /** Its part of {@link DiscardedDatabases#bytes}. */
+        /** This database's part of {@link DiscardedDatabases#bytes}. */
         long bytes;
 
         Discarded(Index index, long bytes) {

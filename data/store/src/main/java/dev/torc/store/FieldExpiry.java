@@ -14,7 +14,7 @@ import java.lang.foreign.Arena;
  * <p>Guarded by the partition's lock.
  */
 final class FieldExpiry {
-    /** So many fields are removed within a few milliseconds. */
+    /** The number of fields that can be removed within a few milliseconds. */
     private static final int FIELDS_MAX = 10_000;
 
     private static final int RETRY_MS = 100;

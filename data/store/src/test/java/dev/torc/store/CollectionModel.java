@@ -17,10 +17,10 @@ final class CollectionModel {
 
     final int type;
 
-    /** Of a list. */
+    /** The elements, if the collection is a list. */
     private final List<String> list = new ArrayList<>();
 
-    /** Of the others: members with their scores, fields with their values. */
+    /** Members with their scores, or fields with their values, if the collection is no list. */
     private final Map<String, Object> map = new HashMap<>();
 
     CollectionModel(Choice choice) {

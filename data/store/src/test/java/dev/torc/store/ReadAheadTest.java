@@ -56,7 +56,7 @@ class ReadAheadTest {
         store.pages.free(record, 1);
     }
 
-    /** Of one key nothing can overlap. */
+    /** The memory reads for a single key cannot overlap. */
     @Test
     void leavesOneKeyAlone() {
         ahead.add(0, hash("key1"));

@@ -57,7 +57,7 @@ class SlotsTest {
         return close > open + 1 ? key.substring(open + 1, close) : key;
     }
 
-    /** Of the key among others' bytes, which must not count. */
+    /** Returns the slot of a key that lies between other bytes, which must not count. */
     private static int slot(String key) {
         try (Arena arena = Arena.ofConfined()) {
             byte[] bytes = StoreFixture.bytes("{u}{v}}{" + key + "}{w}{x}{");

@@ -132,7 +132,7 @@ final class Peer implements AutoCloseable {
         return line.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** So many bytes, or all up to the end of the connection. */
+    /** Reads a number of bytes, or fewer if the connection ends. */
     byte[] read(int bytes) throws IOException {
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         while (read.size() < bytes && fill()) {

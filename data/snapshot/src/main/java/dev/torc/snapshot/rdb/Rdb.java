@@ -58,7 +58,7 @@ final class Rdb {
     /** An array, a type that Redis has since 8.8. A reader can skip it. */
     static final int TYPE_ARRAY = 28;
 
-    /** Of release candidates of Redis 7.4: as {@link #TYPE_HASH_EXPIRING}, with times that stand alone. */
+    /** {@link #TYPE_HASH_EXPIRING} as release candidates of Redis 7.4 write it, with absolute times. */
     static final int TYPE_HASH_EXPIRING_FIRST = 22;
 
     /** The same as a listpack. */

@@ -41,7 +41,7 @@ class CollectionEncodingsTest {
     private static final String SORTED_SET_LISTPACK = "17, 0c 0c000000 0200 81 61 02 05 01 ff, SORTED_SET [a=5.0]";
     private static final String QUICKLIST_2 = "18, 02 02 0c 0c000000 0200 81 61 02 05 01 ff 01 0162, LIST [a| 5| b]";
 
-    /** Of Redis 7.2. */
+    /** The encoding of Redis 7.2. */
     private static final String SET_LISTPACK = "20, 0e 0e000000 0300 81 61 02 05 01 80 01 ff, SET [| 5| a]";
 
     /** Entries 5-1 (a=x), 5-3 (a=1) and a deleted one; group g, whose consumer c has 5-1. */
@@ -54,13 +54,13 @@ class CollectionEncodingsTest {
             + " 01 0163 0200000000000000 01 0000000000000005 0000000000000001,"
             + " STREAM 5-4 0-0 2 [5-1 a=x| 5-3 a=1] [g 5-1 -1[c[5-1 1 7]]]";
 
-    /** Of Redis 7.0. */
+    /** The encoding of Redis 7.0. */
     private static final String STREAM_2 = "19, " + BLOCK + " 02 05 04 05 01 05 02 03 01 0167 05 01 01"
             + " 01 0000000000000005 0000000000000001 0100000000000000 07"
             + " 01 0163 0200000000000000 01 0000000000000005 0000000000000001,"
             + " STREAM 5-4 5-2 3 [5-1 a=x| 5-3 a=1] [g 5-1 1[c[5-1 1 7]]]";
 
-    /** Of Redis 7.2. */
+    /** The encoding of Redis 7.2. */
     private static final String STREAM_3 = "21, 00 00 05 04 00 00 05 02 03 01 0167 05 01 81ffffffffffffffff 00"
             + " 01 0163 0200000000000000 0100000000000000 00, STREAM 5-4 5-2 3 [] [g 5-1 -1[c[]]]";
 

@@ -50,7 +50,7 @@ class ArchitectureTest {
         "dev.torc.topology.."
     };
 
-    /** They put together what lies in packages below theirs, which use theirs. */
+    /** Classes that put together the subpackages of their package, although these use it. */
     private static final DescribedPredicate<JavaClass> COMPOSERS = belongToAnyOf(Transports.class);
 
     private static JavaClasses main;

@@ -20,7 +20,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** FETCH while the key's shard changes its primary: who waits is sent on, and tokens of the old primary are void. */
 @Timeout(60)
 class FetchInAClusterTest {
-    /** Of the second shard, whose nodes are servers 1 and 2. */
+    /** A name in a slot of the second shard, whose nodes are servers 1 and 2. */
     private static final String KEY = "a";
 
     private static final ProtocolCommand FETCH = () -> "FETCH".getBytes(StandardCharsets.US_ASCII);

@@ -21,7 +21,7 @@ import redis.clients.jedis.exceptions.JedisMovedDataException;
  */
 @Timeout(60)
 class MessagesBetweenServersTest {
-    /** Of the second shard, whose nodes are servers 1 and 2. */
+    /** A name in a slot of the second shard, whose nodes are servers 1 and 2. */
     private static final String CHANNEL = "a";
 
     /** Subscribes until the connection ends; returns what it hears. */

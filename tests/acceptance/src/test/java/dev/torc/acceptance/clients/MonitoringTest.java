@@ -65,7 +65,7 @@ class MonitoringTest {
             used_cpu_sys used_cpu_user used_cpu_sys_children used_cpu_user_children used_cpu_sys_main_thread
             used_cpu_user_main_thread cluster_enabled total_system_memory""");
 
-    /** Those of RedisInsight's overview that are not among them. */
+    /** The fields of INFO that only RedisInsight's overview reads. */
     private static final List<String> INSIGHT_FIELDS = words("""
             uptime_in_days used_memory_human used_memory_peak_human total_system_memory_human maxmemory_human arch_bits
             gcc_version executable config_file hz instantaneous_ops_per_sec instantaneous_input_kbps

@@ -119,7 +119,7 @@ final class ThreeNodes implements AutoCloseable {
         await().until(() -> servers.get(2).state().replication().primary() == null);
     }
 
-    /** That again, the other way round. */
+    /** Gives primary and replica their first roles again. */
     void changePlacesBack() {
         await().until(() -> servers.get(2).state().replication().failOver("", 0, 0, false) == null);
         await().until(() -> servers.get(1).state().replication().primary() == null);

@@ -29,7 +29,7 @@ class EvictionKillTest {
     @TempDir
     private Path directory = Path.of("");
 
-    /** Of each key, the last value that was sent, and the last that was acknowledged. */
+    /** The last value that was sent for each key. */
     private final int[] sent = new int[KEYS];
 
     private final int[] acknowledged = new int[KEYS];

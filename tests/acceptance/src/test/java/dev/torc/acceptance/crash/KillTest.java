@@ -96,7 +96,7 @@ class KillTest {
     private final List<Long> startsMs = new ArrayList<>();
     private long longestLossMs;
 
-    /** Of the kills soon after the journal was turned off and on, where less is promised. */
+    /** The longest loss by a kill soon after the journal was turned off and on, where less is promised. */
     private long longestLossBegunAnewMs;
 
     private boolean begunAnew;

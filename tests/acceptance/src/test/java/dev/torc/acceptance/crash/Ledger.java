@@ -29,7 +29,7 @@ final class Ledger {
     private static final long LONG_MS = 1_000_000_000;
     private static final int LARGE_BYTES = 50_000;
 
-    /** Of so many writes one exchanges the databases, and of four times as many one empties the first. */
+    /** One in this many writes swaps the databases. One in four times as many empties the first database. */
     private static final int SWAP_EVERY = 150;
 
     /**

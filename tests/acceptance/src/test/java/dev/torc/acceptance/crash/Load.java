@@ -111,7 +111,7 @@ final class Load {
         join();
     }
 
-    /** Of each connection, how many of its writes were acknowledged then. */
+    /** Returns for each connection how many of its writes were acknowledged before a time. */
     List<Integer> acknowledgedBefore(long ns) {
         return ledgers.stream().map(ledger -> ledger.acknowledgedBefore(ns)).toList();
     }

@@ -10,7 +10,7 @@ final class Write {
         /** No reply: it may have happened or not. */
         SENT,
         ACKNOWLEDGED,
-        /** It got an error, and did not happen. */
+        /** The write got an error, and did not happen. */
         REFUSED
     }
 

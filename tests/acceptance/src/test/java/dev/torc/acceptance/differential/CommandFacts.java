@@ -17,7 +17,7 @@ final class CommandFacts {
 
     private CommandFacts() {}
 
-    /** Of COMMAND and COMMAND INFO. */
+    /** Returns what is compared of a reply to COMMAND or COMMAND INFO. */
     static RespReply ofInfos(RespReply reply) {
         return reply.withItems(reply.items().stream().map(CommandFacts::ofInfo).toList());
     }
@@ -42,7 +42,7 @@ final class CommandFacts {
         return infos.stream().sorted(Comparator.comparing(RespReply::wire)).toList();
     }
 
-    /** Of COMMAND DOCS, also the commands themselves. */
+    /** Returns what is compared of a reply to COMMAND DOCS. */
     static RespReply ofDocs(RespReply reply) {
         List<RespReply> entries = reply.entries().stream()
                 .map(entry -> RespReply.aggregate('*', List.of(entry.getFirst(), ofDocsEntry(entry.getLast()))))

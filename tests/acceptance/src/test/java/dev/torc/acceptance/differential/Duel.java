@@ -180,7 +180,7 @@ final class Duel implements AutoCloseable {
         closeIfEnded(call, expected, actual);
     }
 
-    /** So that the name's next use connects again, on both sides. */
+    /** Closes a client on both servers if its connection has ended, so that its next step connects again. */
     private void closeIfEnded(Step step, RespReply expected, RespReply actual) {
         if (expected.kind() == RespReply.CLOSED || actual.kind() == RespReply.CLOSED) {
             closeClient(step.client());

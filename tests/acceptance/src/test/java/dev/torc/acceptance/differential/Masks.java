@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Takes out of a text what depends on time, place or the allocator, and leaves the rest to be compared. */
 final class Masks {
-    /** Of CLIENT LIST: who it is, how long ago, and sizes of buffers. */
+    /** The fields of CLIENT LIST that differ between servers: identities, times and sizes of buffers. */
     private static final Set<String> CLIENT_FIELDS = Set.of(
             "id",
             "addr",

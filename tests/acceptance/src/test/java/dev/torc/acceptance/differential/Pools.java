@@ -163,7 +163,7 @@ final class Pools {
         return any(SCORES);
     }
 
-    /** Of a stream's entry: mostly greater than those before. */
+    /** Returns an id for a stream's entry, mostly a greater one than before. */
     String id() {
         if (random.nextInt(3) == 0) {
             return any(IDS);
@@ -177,7 +177,7 @@ final class Pools {
         return random.nextInt(-8, 80) + "." + random.nextInt(1_000_000, 10_000_000);
     }
 
-    /** Of a range by rank, score or name. */
+    /** Returns one end of a range by rank, score or name. */
     String rangeEnd() {
         return any(RANGE_ENDS);
     }

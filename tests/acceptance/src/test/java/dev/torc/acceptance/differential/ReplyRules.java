@@ -261,7 +261,7 @@ final class ReplyRules {
         return fields;
     }
 
-    /** Of INFO: its headings with their {@code #}, and its fields with what must be the same in their values. */
+    /** Returns INFO's headings with their {@code #}, and its fields with what must be the same in their values. */
     private static Map<String, String> infoFields(String text) {
         Map<String, String> fields = new HashMap<>();
         text.lines().filter(line -> !line.isEmpty()).forEach(line -> {
@@ -272,7 +272,7 @@ final class ReplyRules {
         return fields;
     }
 
-    /** Of SLOWLOG GET: the words of the commands, and the clients' names. */
+    /** Reduces a reply to SLOWLOG GET to the words of the commands and the clients' names. */
     private static RespReply slowCommands(RespReply reply) {
         return reply.withItems(reply.items().stream()
                 .map(entry -> entry.withItems(
@@ -280,7 +280,7 @@ final class ReplyRules {
                 .toList());
     }
 
-    /** Of LATENCY HISTOGRAM: how often each command was called. */
+    /** Reduces a reply to LATENCY HISTOGRAM to how often each command was called. */
     private static RespReply calls(RespReply reply) {
         List<RespReply> calls = new ArrayList<>();
         for (List<RespReply> entry : reply.entries()) {

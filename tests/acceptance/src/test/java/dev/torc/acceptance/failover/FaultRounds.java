@@ -118,7 +118,7 @@ final class FaultRounds implements AutoCloseable {
         System.out.println("    WRONG " + wrong.getLast());
     }
 
-    /** Of the report's table. */
+    /** Returns a row of the report's table. */
     String row() {
         return String.format(
                 "| %s | %d | %,d | %d | %d |",

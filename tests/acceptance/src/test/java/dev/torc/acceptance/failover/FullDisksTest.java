@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Processes whose disks are full. */
 class FullDisksTest {
-    /** It would refuse every write, though its replica could take them. */
+    /** A primary with a full disk would refuse every write, though its replica could take them. */
     @Test
     void aPrimaryHandsOver(@TempDir Path home) throws Exception {
         Programs.require("unshare", "util-linux");

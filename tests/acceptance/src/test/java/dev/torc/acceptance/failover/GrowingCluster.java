@@ -126,7 +126,7 @@ final class GrowingCluster implements AutoCloseable {
                 .orElse(0);
     }
 
-    /** Its nodes can be used again. */
+    /** Removes a shard, whose nodes can then be used again. */
     void removeShard(String shard) throws IOException {
         observer.change(report ->
                 new Growth(Resizing.remove(report.topology(), shard, 0).withDrained(List.of()), List.of()));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomFaultsTest {
     private static final int PAIRS = Integer.getInteger("torc.faults", 0);
 
-    /** Of the test suite: half-open links while slots move, then a primary that is killed with a full disk. */
+    /** The default seed plays half-open links while slots move, then kills a primary with a full disk. */
     private static final long SHORT_SEED = 3775;
 
     private static final String TEXT = """

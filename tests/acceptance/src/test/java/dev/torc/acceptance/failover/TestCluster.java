@@ -43,7 +43,7 @@ final class TestCluster implements AutoCloseable {
 
     private static final int DISK_MB = 256;
 
-    /** Of each log, shown when a cluster does not heal. */
+    /** How many lines of each log are shown when a cluster does not heal. */
     private static final int LAST_LINES = 40;
 
     /**

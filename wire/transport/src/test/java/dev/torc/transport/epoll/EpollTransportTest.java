@@ -184,7 +184,7 @@ class EpollTransportTest {
         }
     }
 
-    /** Of the calling thread, as the system tells it. */
+    /** Returns the calling thread's timer slack, as the system tells it. */
     private static String timerSlackNs() {
         try {
             String thread = Files.readString(Path.of("/proc/thread-self/stat")).split(" ", 2)[0];
