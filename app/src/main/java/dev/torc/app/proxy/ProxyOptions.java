@@ -18,6 +18,7 @@ import dev.torc.proxy.topology.RoutedPlacement;
 import dev.torc.proxy.topology.RoutedSource;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.proxy.topology.WatchedManagers;
+import dev.torc.terminal.Quantity;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
@@ -217,6 +218,13 @@ final class ProxyOptions {
     private int memcachedPort;
 
     @Option(
+            names = "--memcached-item-size-max",
+            converter = Quantity.Bytes.class,
+            paramLabel = "SIZE",
+            description = "largest entry of these clients (default: 1mb, or 64mb in front of memcached servers)")
+    private double itemSize;
+
+    @Option(
             names = "--tls-port",
             paramLabel = "N",
             description = "for clients with TLS; 0: none (default: ${DEFAULT-VALUE})")
@@ -270,8 +278,8 @@ final class ProxyOptions {
                     + ", so that all threads' values fit a quarter of the Java heap)");
         }
         LinkSettings links = new LinkSettings(nodeUser, firstLine(nodePasswordFile), nodeTls, 1_000, nodeTimeoutMs);
-        ClientSettings clients =
-                new ClientSettings(new Tenants(tenants()), clientsMax, requestsMax, patienceMs, slowMs, hotKeys, links);
+        ClientSettings clients = new ClientSettings(
+                new Tenants(tenants()), clientsMax, requestsMax, patienceMs, slowMs, hotKeys, itemMax(), links);
         return new ProxySettings(
                 bind,
                 port,
@@ -444,6 +452,14 @@ final class ProxyOptions {
                     + "and without --nodes, --cluster-managers and --warm-up)");
         }
         return true;
+    }
+
+    private long itemMax() {
+        long bytes = (long) itemSize;
+        if (bytes != 0 && (bytes < 1024 || bytes > 512 << 20)) {
+            throw new IllegalArgumentException("--memcached-item-size-max " + bytes + " (expected: 1kb to 512mb)");
+        }
+        return bytes;
     }
 
     /** Returns the index of the pool that an option assigns to another pool as its helper, or -1 if there is none. */

@@ -183,4 +183,13 @@ class ProxyFileTest {
                 .hasMessageContaining("--password-file")
                 .hasMessageNotContaining("secret");
     }
+
+    @Test
+    void entriesOfMemcachedHaveALimitWithAUnit() throws IOException {
+        assertThat(read("memcached-item-size-max 2mb").settings().clients().itemMax())
+                .isEqualTo(2 << 20);
+        assertThatThrownBy(() -> read("memcached-item-size-max 2").settings()).hasMessageContaining("1kb to 512mb");
+        assertThatThrownBy(() -> read("memcached-item-size-max big").settings())
+                .isInstanceOf(IllegalArgumentException.class);
+    }
 }

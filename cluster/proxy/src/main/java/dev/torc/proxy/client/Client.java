@@ -96,6 +96,10 @@ class Client implements ConnectionHandler {
         return id;
     }
 
+    ClientLoop loop() {
+        return loop;
+    }
+
     ClientState state() {
         return state;
     }

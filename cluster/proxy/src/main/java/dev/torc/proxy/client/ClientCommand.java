@@ -1,7 +1,6 @@
 package dev.torc.proxy.client;
 
 import dev.torc.protocol.reply.Errors;
-import java.util.List;
 import java.util.Locale;
 
 /** Runs the subcommands of CLIENT that are about the connection to the proxy. */
@@ -51,12 +50,11 @@ final class ClientCommand {
                 }
                 yield new Answer(state.resp3).verbatim(lines.toString()).bytes();
             }
-            case "kill" -> kill(client, words);
-            case "pause" -> pause(words);
-            case "unpause" -> {
-                loop.proxy().pause().end();
-                yield Answer.OK;
-            }
+            case "pause", "unpause" ->
+                loop.settings().tenants().all().stream().allMatch(state::sees)
+                        ? pause(words)
+                        : Answer.error(
+                                "ERR a pause holds the commands of other tenants too (expected: sent by the user default)");
             case "reply" -> reply(client, words);
             case "no-evict", "no-touch" -> Answer.OK;
             case "caching" -> client.tracking().caching(words);
@@ -67,7 +65,7 @@ final class ClientCommand {
                 new Answer(false)
                         .array(1)
                         .bulk(
-                                "CLIENT ID, GETNAME, SETNAME, SETINFO, INFO, LIST, KILL, REPLY, PAUSE and UNPAUSE, of the connections to this proxy; "
+                                "CLIENT ID, GETNAME, SETNAME, SETINFO, INFO, LIST, KILL, UNBLOCK, REPLY, PAUSE and UNPAUSE, of the connections to this proxy; "
                                         + "CLIENT TRACKING, CACHING, TRACKINGINFO and GETREDIR.")
                         .bytes();
             default ->
@@ -77,6 +75,11 @@ final class ClientCommand {
     }
 
     private byte[] pause(CommandWords words) {
+        if (words.is(1, "unpause")) {
+            loop.proxy().pause().end();
+            return Answer.OK;
+        }
+
         long millis;
         try {
             millis = Long.parseLong(words.text(2));
@@ -109,56 +112,6 @@ final class ClientCommand {
             return Answer.error(Errors.SYNTAX.text());
         }
         return NOTHING;
-    }
-
-    /** Runs CLIENT KILL with an address or with filters. A client must match all filters. */
-    @SuppressWarnings("ReferenceEquality") // compares identity: there is one object for each connection
-    private byte[] kill(Client by, CommandWords words) {
-        boolean byAddress = words.count() == 3;
-        if (!byAddress && words.count() % 2 != 0) {
-            return Answer.error(Errors.SYNTAX.text());
-        }
-        boolean sparesItself = !byAddress;
-        for (int i = 2; !byAddress && i < words.count(); i += 2) {
-            String filter = words.text(i).toLowerCase(Locale.ROOT);
-            if (!List.of("id", "addr", "user", "skipme").contains(filter)) {
-                return Answer.error("ERR CLIENT KILL " + words.text(i) + " (expected: ID, ADDR, USER or SKIPME)");
-            }
-            sparesItself &= !filter.equals("skipme") || !words.is(i + 1, "no");
-        }
-        int killed = 0;
-        for (Client each : loop.proxy().byId().values()) {
-            boolean meant = by.state().sees(each.state().tenant()) && !(each.id() == by.id() && sparesItself);
-            if (meant && (byAddress ? fits(each, "addr", words.text(2)) : fitsAll(each, words))) {
-                killed++;
-                if (each.id() == by.id()) {
-                    by.closeAfterReplies();
-                } else {
-                    each.connection().loop().execute(() -> each.breakOff("by CLIENT KILL"));
-                }
-            }
-        }
-        if (byAddress) {
-            return killed == 0 ? Answer.error(Errors.NO_SUCH_CLIENT.text()) : Answer.OK;
-        }
-        return new Answer(false).integer(killed).bytes();
-    }
-
-    private static boolean fitsAll(Client client, CommandWords words) {
-        boolean fits = true;
-        for (int i = 2; i < words.count(); i += 2) {
-            fits &= fits(client, words.text(i).toLowerCase(Locale.ROOT), words.text(i + 1));
-        }
-        return fits;
-    }
-
-    private static boolean fits(Client client, String filter, String value) {
-        return switch (filter) {
-            case "id" -> value.equals(Long.toString(client.id()));
-            case "addr" -> value.equals(client.connection().remoteAddress());
-            case "user" -> value.equals(Tenant.nameOf(client.state().tenant()));
-            default -> true;
-        };
     }
 
     private String line(Client client) {

@@ -10,6 +10,7 @@ import dev.torc.proxy.link.LinkSettings;
  * @param patienceMs how long a request may wait for a node to come back
  * @param slowMs time from which a request is kept for SLOWLOG; negative for never
  * @param hotKeys most hot keys whose values an event loop keeps; 0 for none
+ * @param itemMax largest entry of memcached's clients in bytes; 0 for the default
  * @param nodes settings of the connections to nodes
  */
 public record ClientSettings(
@@ -19,6 +20,7 @@ public record ClientSettings(
         long patienceMs,
         long slowMs,
         int hotKeys,
+        long itemMax,
         LinkSettings nodes) {
     /** Longest value of a hot key that is kept, in bytes. */
     public static final int HOT_VALUE_MAX = 16 << 10;
@@ -26,12 +28,12 @@ public record ClientSettings(
     /** Creates settings for a proxy that keeps no values of hot keys. */
     public ClientSettings(
             Tenants tenants, int clientsMax, int requestsMax, long patienceMs, long slowMs, LinkSettings nodes) {
-        this(tenants, clientsMax, requestsMax, patienceMs, slowMs, 0, nodes);
+        this(tenants, clientsMax, requestsMax, patienceMs, slowMs, 0, 0, nodes);
     }
 
     /** Returns these settings with the clients of the former ones. */
     ClientSettings after(ClientSettings before) {
         return new ClientSettings(
-                tenants.after(before.tenants), clientsMax, requestsMax, patienceMs, slowMs, hotKeys, nodes);
+                tenants.after(before.tenants), clientsMax, requestsMax, patienceMs, slowMs, hotKeys, itemMax, nodes);
     }
 }

@@ -41,7 +41,13 @@ final class LocalCommands {
             if (words.is(1, "tracking")) {
                 return client.tracking().turn(words);
             }
-            client.queue().answer(ofClient.run(client, words));
+            if (words.is(1, "kill")) {
+                KillCommand.run(client, words);
+            } else if (words.is(1, "unblock")) {
+                UnblockCommand.run(client, words);
+            } else {
+                client.queue().answer(ofClient.run(client, words));
+            }
             return true;
         });
         answers("slowlog", new SlowLogCommand(loop.proxy().slow())::run);

@@ -30,6 +30,10 @@ final class MemcachedClient extends Client {
         if (!state().isAuthenticated()) {
             return UNAUTHENTICATED_ITEM;
         }
+        long chosen = loop().settings().itemMax();
+        if (chosen > 0) {
+            return chosen;
+        }
         return dispatcher.hasMemcachedServers() ? SERVER_ITEM_MAX : ITEM_MAX;
     }
 

@@ -1,9 +1,14 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.spec.CommandSpec;
+import java.util.Set;
 
 /** The state of CLIENT PAUSE, which makes commands of all the proxy's clients wait. Any thread may use it. */
 final class Pause {
+    /** Commands without the flag "write" that a pause of writes holds too. */
+    private static final Set<String> MAY_WRITE =
+            Set.of("exec", "eval", "evalsha", "fcall", "publish", "spublish", "pfcount");
+
     private record Until(long endNs, boolean writesOnly) {}
 
     private volatile Until until = new Until(System.nanoTime(), true);
@@ -23,7 +28,7 @@ final class Pause {
 
     /** Whether a command has to wait. */
     boolean holds(CommandSpec spec) {
-        return holds(spec.isWrite() || spec.name().equals("exec") || spec.name().equals("publish"));
+        return holds(true) && holds(spec.isWrite() || MAY_WRITE.contains(spec.name()));
     }
 
     boolean holds(boolean writes) {

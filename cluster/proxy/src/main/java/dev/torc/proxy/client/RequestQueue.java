@@ -8,6 +8,7 @@ import dev.torc.proxy.link.Request.Fate;
 import dev.torc.proxy.topology.Placement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,6 +175,40 @@ final class RequestQueue {
         finish(request, reply);
     }
 
+    /**
+     * Keeps the place of a reply of the proxy's own, and lets the client's next commands wait for it. The result takes
+     * the reply, on any thread.
+     */
+    Consumer<byte[]> answerLater() {
+        ClientRequest request = new ClientRequest(this);
+        add(request);
+        client.waitForAll();
+        return reply -> loop.eventLoop().execute(() -> {
+            if (gone) {
+                drop(request);
+            } else {
+                finish(request, reply);
+                goOn();
+            }
+        });
+    }
+
+    /** Returns the requests that may be waiting on a node for a key or for replicas. */
+    List<ClientRequest> blocking() {
+        List<ClientRequest> all = new ArrayList<>();
+        for (ClientRequest r = head; r != null; r = r.following) {
+            if (r.alone) {
+                all.add(r);
+            }
+        }
+        return all;
+    }
+
+    /** Whether the client has gone, and none of its requests is on the way to a node. */
+    boolean isDrained() {
+        return gone && underWay == 0;
+    }
+
     /** Appends a message that must not overtake the replies to earlier requests. */
     void push(byte[] message) {
         mute(false);
@@ -190,7 +225,7 @@ final class RequestQueue {
 
     void replied(ClientRequest request, long address, int length) {
         if (gone) {
-            request.release();
+            drop(request);
             return;
         }
         NodeLink own = request.own;
@@ -241,6 +276,12 @@ final class RequestQueue {
         goOn();
     }
 
+    /** Ends a request whose client has gone. */
+    private void drop(ClientRequest request) {
+        underWay--;
+        request.release();
+    }
+
     private static boolean isNull(long address, int length) {
         int type = Memory.getByte(address);
         return type == '_' || type == '$' && length == 5;
@@ -262,7 +303,7 @@ final class RequestQueue {
 
     void failed(ClientRequest request, Fate fate, String why) {
         if (gone) {
-            request.release();
+            drop(request);
             return;
         }
         loop.suspectTopology();

@@ -46,8 +46,9 @@ public final class LinkKind {
      * Returns the commands that open a connection of this kind.
      *
      * @param as the user that the connection is for; null for the one that the settings name
+     * @param mayBlock whether requests may block, so that CLIENT UNBLOCK needs the connection's id
      */
-    static Greeting greeting(int kind, LinkSettings settings, @Nullable String as) {
+    static Greeting greeting(int kind, LinkSettings settings, @Nullable String as, boolean mayBlock) {
         Greeting greeting = new Greeting();
         String password = settings.password();
         String user = settings.user() == null ? "default" : settings.user();
@@ -73,6 +74,10 @@ public final class LinkKind {
         }
         if ((kind & REPLICA) != 0) {
             greeting.add("READONLY");
+        }
+        if (mayBlock) {
+            greeting.idCommand = greeting.commands;
+            greeting.add("CLIENT", "ID");
         }
         if (as != null) {
             greeting.add(List.of(bytes("TORC"), bytes("AS"), as.getBytes(StandardCharsets.ISO_8859_1)));
@@ -101,6 +106,7 @@ public final class LinkKind {
     static final class Greeting {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private int commands;
+        private int idCommand = -1;
 
         private void add(String... words) {
             add(Stream.of(words).map(LinkKind::bytes).toList());
@@ -119,6 +125,11 @@ public final class LinkKind {
         private void addLine(String line) {
             bytes.writeBytes((line + "\r\n").getBytes(StandardCharsets.UTF_8));
             commands++;
+        }
+
+        /** Returns the index of CLIENT ID among the commands, or -1. */
+        int idCommand() {
+            return idCommand;
         }
 
         int commands() {

@@ -125,12 +125,16 @@ public final class LinkTable {
 
     /** Opens a connection for one client, who must close it. Returns null if that is not possible now. */
     public @Nullable NodeLink open(NodeAddress node, int kind) {
+        return open(node, kind, false);
+    }
+
+    private @Nullable NodeLink open(NodeAddress node, int kind, boolean mayBlock) {
         InetSocketAddress address = node.resolved();
         if (address == null) {
             return null;
         }
         NodeLink link = new NodeLink(this, node, kind, nowNs());
-        if (!link.greet(settings, user)) {
+        if (!link.greet(settings, user, mayBlock)) {
             return null;
         }
         all.add(link);
@@ -162,7 +166,7 @@ public final class LinkTable {
                 return candidate.link;
             }
         }
-        return open(node, kind);
+        return open(node, kind, true);
     }
 
     /** Takes back a connection without unanswered requests and without watched keys. */

@@ -53,6 +53,11 @@ public final class NodeLink implements ConnectionHandler {
     private @Nullable Listener listener;
     private boolean onlyMessages;
     private boolean watchful;
+    private boolean reusable = true;
+
+    /** The node's reply to CLIENT ID, without its line end; null if there is none yet. */
+    private @Nullable String idReply;
+
     private @Nullable Runnable whenClosed;
 
     /** First of the unanswered requests, which are in the order of their replies. */
@@ -104,14 +109,14 @@ public final class NodeLink implements ConnectionHandler {
     }
 
     /** Sends the greeting. Returns false if there is no memory for it. */
-    boolean greet(LinkSettings settings, @Nullable String as) {
-        LinkKind.Greeting greeting = LinkKind.greeting(kind, settings, as);
+    boolean greet(LinkSettings settings, @Nullable String as, boolean mayBlock) {
+        LinkKind.Greeting greeting = LinkKind.greeting(kind, settings, as, mayBlock);
         byte[] bytes = greeting.bytes();
         Bytes copy = new Bytes(memory.pool());
         if (!copy.append(bytes)) {
             return false;
         }
-        boolean taken = send(new Opening(), copy.first(), copy.length(), greeting.commands() - 1);
+        boolean taken = send(new Opening(greeting.idCommand()), copy.first(), copy.length(), greeting.commands() - 1);
         copy.release();
         greetingLeft = bytes.length;
         return taken;
@@ -119,9 +124,20 @@ public final class NodeLink implements ConnectionHandler {
 
     /** A command of the greeting. */
     private final class Opening extends Request {
+        private int repliesBeforeId;
+
+        Opening(int repliesBeforeId) {
+            this.repliesBeforeId = repliesBeforeId;
+        }
+
         @Override
         protected void passed(long address, int replyLength) {
-            String refusal = LinkKind.refusal(kind, Memory.toLatin1(address, replyLength - 2));
+            String reply = Memory.toLatin1(address, replyLength - 2);
+            if (repliesBeforeId-- == 0) {
+                idReply = reply; // a node that refuses CLIENT still serves all other commands
+                return;
+            }
+            String refusal = LinkKind.refusal(kind, reply);
             if (refusal != null) {
                 refuse(refusal);
             }
@@ -190,7 +206,20 @@ public final class NodeLink implements ConnectionHandler {
 
     /** Returns the connection to its table, which may use it for other clients of the same user. */
     public void giveBack() {
-        table.giveBack(this);
+        if (reusable) {
+            table.giveBack(this);
+        } else {
+            close();
+        }
+    }
+
+    /**
+     * Returns the node's reply to CLIENT ID, or null if there is none yet. The connection is not used again after
+     * {@link #giveBack}, so a late command with this id cannot hit another request.
+     */
+    public @Nullable String revealId() {
+        reusable = false;
+        return idReply;
     }
 
     /**
@@ -253,7 +282,7 @@ public final class NodeLink implements ConnectionHandler {
 
     /** Sends a command whose replies go to the listener. */
     public boolean tell(long address, int length) {
-        Request told = new Opening();
+        Request told = new Opening(-1);
         if (state == State.CLOSED || !log.append(told, address, length)) {
             return false;
         }

@@ -135,7 +135,7 @@ final class ClientCommand {
             return;
         }
         if (call.count() == 4 && !call.is(3, "timeout") && !call.is(3, "error")) {
-            call.reply().error(ConnectionErrors.BAD_UNBLOCK_REASON);
+            call.reply().error(Errors.BAD_UNBLOCK_REASON);
             return;
         }
         if (!call.isInteger(2)) {

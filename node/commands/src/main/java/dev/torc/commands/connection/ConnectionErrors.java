@@ -10,7 +10,7 @@ final class ConnectionErrors {
                     + "password");
     static final ErrorReply BAD_CLIENT_ID = ErrorReply.of("ERR Invalid client ID");
     static final ErrorReply CLIENT_ID_NOT_POSITIVE = ErrorReply.of("ERR client-id should be greater than 0");
-    static final ErrorReply BAD_UNBLOCK_REASON = ErrorReply.of("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
+
     static final ErrorReply NO_CHANGES_HERE = ErrorReply.of(
             "ERR this server does not act as primary now, so it cannot say what has changed (expected: the primary)");
 

@@ -38,7 +38,7 @@ class ProxyTest {
         nodes = new ThreeNodes();
         List<NodeAddress> seeds = List.of(NodeAddress.of("127.0.0.1", nodes.port(0)));
         ClientSettings clients = new ClientSettings(
-                Tenants.open(), 100, 0, 10_000, -1, new LinkSettings(null, null, false, 1_000, 5_000));
+                Tenants.open(), 100, 0, 10_000, -1, 0, 1_900_000, new LinkSettings(null, null, false, 1_000, 5_000));
         proxy = new ProxyServer(
                 "test",
                 new ProxySettings("127.0.0.1", -1, 0, -1, 0, 2, 64 << 20, null, null, clients),
@@ -103,6 +103,9 @@ class ProxyTest {
                     .hasSize(3);
             assertThat(peer.ask("set memcached1 0 0 x\r\nnonsense\r\n"))
                     .containsExactly("CLIENT_ERROR bad command line format", "ERROR");
+            assertThat(peer.ask(
+                            "ms memcached1 1800000 E7 s\r\n" + "x".repeat(1_800_000) + "\r\nmg memcached1 v C7\r\n"))
+                    .containsExactly("HD s1800000", "HD");
             assertThat(peer.ask("set memcached1 0 0 2000000\r\n" + "x".repeat(2_000_000) + "\r\nget memcached1\r\n"))
                     .containsExactly("SERVER_ERROR object too large for cache", "END");
             assertThat(peer.ask("version\r\nverbosity 1\r\n")).containsExactly("VERSION 1.6.18", "OK");

@@ -87,6 +87,8 @@ public final class Errors {
     public static final ErrorReply BAD_CLIENT_NAME =
             ErrorReply.of("ERR Client names cannot contain spaces, newlines or special characters.");
     public static final ErrorReply NO_SUCH_CLIENT = ErrorReply.of("ERR No such client");
+    public static final ErrorReply BAD_UNBLOCK_REASON =
+            ErrorReply.of("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
     public static final ErrorReply BAD_PAUSE_MODE = ErrorReply.of("ERR CLIENT PAUSE mode must be WRITE or ALL");
     public static final ErrorReply UNBLOCKED = ErrorReply.of("UNBLOCKED client unblocked via CLIENT UNBLOCK");
     public static final ErrorReply ROLE_CHANGED = ErrorReply.of(

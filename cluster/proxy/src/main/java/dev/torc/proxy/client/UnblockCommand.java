@@ -1,0 +1,115 @@
+package dev.torc.proxy.client;
+
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.link.LinkKind;
+import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.link.Request;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One run of CLIENT UNBLOCK, on the loop of the client that waits. The proxy asks the node to end the wait. Closing the
+ * connection instead could lose an element that is on its way.
+ */
+final class UnblockCommand {
+    private static final long RETRY_NS = 10_000_000;
+
+    private final Client target;
+    private final ClientLoop loop;
+    private final String reason;
+    private final Consumer<byte[]> answer;
+    private final long deadlineNs;
+
+    /** The requests to end. WAIT has one for each node. */
+    private final List<ClientRequest> waiting;
+
+    private boolean unblocked;
+
+    private UnblockCommand(Client target, String reason, Consumer<byte[]> answer) {
+        this.target = target;
+        this.loop = target.loop();
+        this.reason = reason;
+        this.answer = answer;
+        this.deadlineNs = loop.nowNs() + loop.settings().patienceMs() * 1_000_000;
+        this.waiting = target.queue().blocking();
+    }
+
+    static void run(Client by, CommandWords words) {
+        if (words.count() > 4) {
+            by.queue().answer(Answer.error(Errors.SYNTAX.text()));
+            return;
+        }
+        if (words.count() == 4 && !words.is(3, "timeout") && !words.is(3, "error")) {
+            by.queue().answer(Answer.error(Errors.BAD_UNBLOCK_REASON.text()));
+            return;
+        }
+        Client target;
+        try {
+            target = by.loop().proxy().byId().get(Long.parseLong(words.text(2)));
+        } catch (NumberFormatException e) {
+            by.queue().answer(Answer.error(Errors.NOT_AN_INTEGER.text()));
+            return;
+        }
+        if (target == null || !by.state().sees(target.state().tenant())) {
+            by.queue().answer(new Answer(false).integer(0).bytes());
+            return;
+        }
+        String reason = words.count() == 4 ? words.text(3) : "TIMEOUT";
+        Consumer<byte[]> answer = by.queue().answerLater();
+        target.loop().eventLoop().execute(() -> new UnblockCommand(target, reason, answer).step());
+    }
+
+    private void step() {
+        waiting.removeIf(request -> request.state == ClientRequest.State.DONE);
+        if (waiting.isEmpty() || target.isEnding() || loop.nowNs() - deadlineNs > 0) {
+            answer.accept(new Answer(false).integer(unblocked ? 1 : 0).bytes());
+            return;
+        }
+        NodeLink own = waiting.getFirst().own;
+        String id = own == null ? null : own.revealId();
+        if (id != null && id.startsWith("-")) {
+            answer.accept(Answer.error(id.substring(1)));
+        } else if (own == null || id == null || !ask(own, id.substring(1))) {
+            retry();
+        }
+    }
+
+    /** Looks again soon: the request has not reached its node yet, or its reply is on the way. */
+    private void retry() {
+        loop.later(RETRY_NS, this::step);
+    }
+
+    private boolean ask(NodeLink own, String id) {
+        NodeLink link = loop.links().shared(own.node(), LinkKind.of(false, false, 0));
+        Encoder encoder = new Encoder(loop.memory().pool());
+        encoder.command(4).word("CLIENT").word("UNBLOCK").word(id).word(reason);
+        boolean sent = link != null
+                && encoder.isComplete()
+                && link.send(new Question(), encoder.address(), encoder.length(), 0);
+        encoder.clear();
+        return sent;
+    }
+
+    private final class Question extends Request {
+        @Override
+        protected void replied(long address, int replyLength) {
+            release();
+            if (Memory.getByte(address) != ':') {
+                answer.accept(Memory.toArray(address, replyLength));
+            } else if (Replies.number(address) == 0) {
+                retry();
+            } else {
+                unblocked = true;
+                waiting.removeFirst();
+                step();
+            }
+        }
+
+        @Override
+        protected void failed(Fate fate, String why) {
+            release();
+            retry();
+        }
+    }
+}
