@@ -28,6 +28,7 @@ import dev.torc.transport.TransportConfig;
 import dev.torc.transport.Transports;
 import dev.torc.transport.epoll.EpollTransport;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -188,12 +189,16 @@ public final class TorcServer implements AutoCloseable {
                 ? settings.users()
                 : state.process().readUsers().lines().toList();
         if (lines.isEmpty()) {
+            if (!file.isEmpty() && !state.requiresPassword()) {
+                LOG.warn("aclfile is empty, so everybody may do everything without a password");
+            }
             return;
         }
         List<String> faults = Users.of(state).replaceAll(lines);
         if (!faults.isEmpty()) {
-            throw new IOException(
-                    (file.isEmpty() ? "In the configuration, user number " : file + ":") + String.join("; ", faults));
+            String text =
+                    (file.isEmpty() ? "In the configuration, user number " : file + ":") + String.join("; ", faults);
+            throw new IOException(new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
         }
     }
 

@@ -66,8 +66,8 @@ class ConfiguredUsersTest {
     @Test
     void usersThatCannotBeReadStopTheStart() throws IOException {
         assertThatThrownBy(() -> start("aclfile users.acl")).hasMessageContaining("users.acl");
-        Files.writeString(directory.resolve("users.acl"), "\nuser default of");
-        assertThatThrownBy(() -> start("aclfile users.acl")).hasMessageContaining("users.acl:2: ");
+        Files.writeString(directory.resolve("users.acl"), "\nuser default öff");
+        assertThatThrownBy(() -> start("aclfile users.acl")).hasMessageContainingAll("users.acl:2: ", "öff");
         assertThatThrownBy(() -> start("user default of")).hasMessageContaining("'of'");
         assertThatThrownBy(() -> start("user default off", "aclfile users.acl")).hasMessageContaining("one of them");
     }

@@ -29,9 +29,11 @@ final class Fields {
     }
 
     static long number(String what, String text, long most) {
-        if (isNumber(text)) {
+        // Tools for tables write 1200 as "1200.0". More zeros, as in "1.000", may mean a thousand.
+        String digits = text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
+        if (isNumber(digits)) {
             try {
-                long value = Long.parseLong(text);
+                long value = Long.parseLong(digits);
                 if (value <= most) {
                     return value;
                 }

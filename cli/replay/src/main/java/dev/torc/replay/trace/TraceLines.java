@@ -33,6 +33,7 @@ final class TraceLines implements AutoCloseable {
     private int at;
     private int end;
     private long number;
+    private boolean afterReturn;
 
     /** @throws IOException if the file cannot be opened; the message names it */
     static TraceLines open(Path path) throws IOException {
@@ -92,10 +93,21 @@ final class TraceLines implements AutoCloseable {
             if (number == 1 && read.startsWith(UTF_8_MARK)) {
                 read = read.substring(UTF_8_MARK.length());
             }
-            if (!read.isBlank()) {
+            if (hasContent(read)) {
                 return read;
             }
         }
+    }
+
+    /** Whether a line has more than blanks and delimiters. Spreadsheets write an empty row as its delimiters. */
+    private static boolean hasContent(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (!Character.isWhitespace(c) && c != ',' && c != ';') {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Copies a line to {@code line}, without its end. Returns the line's length, or -1 at the end of the text. */
@@ -107,8 +119,13 @@ final class TraceLines implements AutoCloseable {
                 return length == 0 ? -1 : length;
             }
             byte b = buffer[at++];
-            if (b == '\n') {
-                return length > 0 && line[length - 1] == '\r' ? length - 1 : length;
+            boolean endsLineBefore = afterReturn && b == '\n';
+            afterReturn = b == '\r';
+            if (endsLineBefore) {
+                continue;
+            }
+            if (b == '\n' || b == '\r') {
+                return length;
             }
             if (length == MAX_LINE_BYTES) {
                 throw malformed("a long line (expected: at most " + MAX_LINE_BYTES + " bytes)");
@@ -128,9 +145,10 @@ final class TraceLines implements AutoCloseable {
         return end > 0;
     }
 
-    /** Creates an exception that names the current line. */
+    /** Creates an exception that names the current line. The message quotes it a byte a character. */
     TraceFormatException malformed(String message) {
-        return new TraceFormatException(name, number, message);
+        return new TraceFormatException(
+                name, number, new String(message.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
     }
 
     /** Returns how much of the file has been read, from 0 to 1, or 0 if its length is unknown. */

@@ -196,6 +196,14 @@ class TraceFileTest {
     }
 
     @Test
+    void readsWhatSpreadsheetsExport() throws IOException {
+        assertThat(readAll(file("key;size\ra;1200.0\r;\rb;5\r")))
+                .containsExactly(TraceRequest.fetch("a", 1200, 0), TraceRequest.fetch("b", 5, 0));
+        assertThatThrownBy(() -> readAll(file("key;size\r\na;1.000\r\n"))).hasMessageContaining(":2: size '1.000'");
+        assertThatThrownBy(() -> readAll(file("Schlüssel;Größe\n"))).hasMessageContaining("Schlüssel, Größe");
+    }
+
+    @Test
     void aKeyInQuotesMayHoldTheDelimiter() throws IOException {
         assertThat(readAll(file("key,size\n\"a,\"\"b\"\"\",5\n"))).containsExactly(TraceRequest.fetch("a,\"b\"", 5, 0));
     }
