@@ -1,6 +1,7 @@
 # Alerts for Torc, for Prometheus: rule_files: [prometheus-rules.yml]. docs/operations.md says what to do about each.
 #
 # Each node serves its metrics on admin-port (docs/monitoring.md). Give all nodes of a cluster one job in scrape_configs.
+# Managers have --admin-port too. Their job is torc-manager.
 groups:
   - name: torc
     rules:
@@ -10,6 +11,20 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
+
+      - alert: TorcManagerMissing
+        expr: up{job="torc-manager"} == 0 or torc_manager_cut_off == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Manager {{ $labels.instance }} takes no part: without a majority of managers all writes stop"
+
+      - alert: TorcNoActiveManager
+        expr: sum by (job) (torc_manager_active) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No manager decides: a failed primary is not replaced"
 
       - alert: TorcWritesRefused
         expr: torc_writes_refused == 1

@@ -6,6 +6,7 @@ import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ManagerProcess;
 import dev.torc.manager.ManagerSettings;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.server.admin.AdminServer;
 import dev.torc.terminal.Terminal;
 import dev.torc.topology.SharedSettings;
 import dev.torc.topology.manager.Plan;
@@ -104,6 +105,9 @@ final class ManagerCommand implements Callable<Integer> {
     private @Nullable Path tlsTrusted;
 
     @Mixin
+    private ManagerMetrics metrics = new ManagerMetrics();
+
+    @Mixin
     private Terminal terminal = new Terminal();
 
     @Override
@@ -112,7 +116,8 @@ final class ManagerCommand implements Callable<Integer> {
         Signals.on("TERM", stopped::countDown);
         Signals.on("INT", stopped::countDown);
         Signals.on("HUP", () -> {}); // the manager goes on when its terminal is closed
-        try (ManagerProcess _ = ManagerProcess.start(settings())) {
+        try (ManagerProcess manager = ManagerProcess.start(settings());
+                AdminServer _ = metrics.serve(manager, LOG)) {
             LOG.info(
                     "Manager {} of cluster {} runs, pid {}",
                     id,

@@ -175,8 +175,11 @@ class ClusterFaultsTest {
     @Test
     void alertsAreAboutMetricsThatNodesHave() throws Exception {
         String rules = Files.readString(Project.ROOT.resolve("docs/prometheus-rules.yml"));
-        Set<String> wanted =
-                METRIC.matcher(rules).results().map(MatchResult::group).collect(Collectors.toSet());
+        Set<String> wanted = METRIC.matcher(rules)
+                .results()
+                .map(MatchResult::group)
+                .filter(name -> !name.startsWith("torc_manager_"))
+                .collect(Collectors.toSet());
         Set<String> found = new TreeSet<>();
         for (int node = 0; node < NODES; node++) {
             found.addAll(cluster.metrics(node)

@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
+import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -81,13 +82,20 @@ class MonitoringFilesTest {
         String[] settings = {
             "--objectives", "availability 99.9 hit-ratio 90 p99 2000", "--regions", "eu=1 us=2", "--region", "eu"
         };
-        try (TestCluster cluster = new TestCluster(home, 1, false, settings)) {
+        int managerPort = FreePort.find();
+        List<String> manager = List.of("--admin-port", Integer.toString(managerPort));
+        try (TestCluster cluster =
+                new TestCluster(home, new TestCluster.Shape(1, 1, 1, false, false), manager, List.of(settings))) {
+            TestCluster.await("the manager says that it decides")
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertThat(TestCluster.metricsAt(managerPort))
+                            .contains("\ntorc_manager_active 1", "\ntorc_manager_cut_off 0"));
             try (RespConnection client = cluster.connect(cluster.primary())) {
                 client.expect("SET", "a", "1");
                 client.call("GET"); // an error
             }
-            for (int node = 0; node < cluster.shape().nodes(); node++) {
-                Matcher samples = SAMPLE.matcher(cluster.metrics(node));
+            for (String page : List.of(cluster.metrics(0), cluster.metrics(1), TestCluster.metricsAt(managerPort))) {
+                Matcher samples = SAMPLE.matcher(page);
                 while (samples.find()) {
                     String labels = samples.group(2) == null ? "" : samples.group(2);
                     metrics.computeIfAbsent(samples.group(1), name -> new HashSet<>())

@@ -384,7 +384,11 @@ final class TestCluster implements AutoCloseable {
 
     /** What Prometheus would read there. */
     String metrics(int node) throws IOException {
-        URI address = URI.create("http://" + HOST + ":" + adminPorts.get(node) + "/metrics");
+        return metricsAt(adminPorts.get(node));
+    }
+
+    static String metricsAt(int adminPort) throws IOException {
+        URI address = URI.create("http://" + HOST + ":" + adminPort + "/metrics");
         try (InputStream in = address.toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
