@@ -87,11 +87,7 @@ final class AllowedCommands {
             if (category == null) {
                 throw new RuleException(UNKNOWN);
             }
-            forEach(spec -> {
-                if (spec.in(category)) {
-                    set(spec, allow);
-                }
-            });
+            setCategory(category, allow);
         } else {
             setCommand(name, allow);
         }
@@ -110,6 +106,9 @@ final class AllowedCommands {
         int bar = name.indexOf('|');
         CommandSpec spec = table.own(bar < 0 ? name : name.substring(0, bar));
         if (spec == null) {
+            if (isAbsent(name)) {
+                return;
+            }
             throw new RuleException(UNKNOWN);
         }
         if (bar < 0) {
@@ -120,17 +119,31 @@ final class AllowedCommands {
         if (word.isEmpty()) {
             throw new RuleException("Syntax error");
         }
+        int secondBar = word.indexOf('|');
+        if (secondBar >= 0) {
+            boolean ofSubcommand = allow && spec.subcommand(word.substring(0, secondBar)) != null;
+            throw new RuleException(ofSubcommand ? "Allowing first-arg of a subcommand is not supported" : UNKNOWN);
+        }
         CommandSpec subcommand = spec.subcommand(word);
         if (subcommand != null) {
             set(subcommand, allow);
         } else if (spec.hasSubcommands() || !allow) {
-            throw new RuleException(UNKNOWN);
+            if (!isAbsent(name)) {
+                throw new RuleException(UNKNOWN);
+            }
+        } else if (!RuleText.isWord(word)) {
+            throw new RuleException("Syntax error");
         } else {
             List<String> words = firstArguments.computeIfAbsent(spec.fullName(), key -> new ArrayList<>());
             if (!words.contains(word)) {
                 words.add(word);
             }
         }
+    }
+
+    /** Whether Redis has a command that this server lacks. Rules about it have no effect, so Redis's files load. */
+    private boolean isAbsent(String name) {
+        return table.hasSpec(name) || name.equals("module") || name.startsWith("module|");
     }
 
     private void set(CommandSpec spec, boolean allow) {

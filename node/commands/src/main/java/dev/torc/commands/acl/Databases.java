@@ -75,8 +75,8 @@ final class Databases {
 
     private boolean allowsCopy(Arguments arguments) {
         for (int i = 3; i + 1 < arguments.count(); i++) {
-            if (arguments.is(i, "db")) {
-                return has(arguments, i + 1);
+            if (arguments.is(i, "db") && !has(arguments, i + 1)) {
+                return false;
             }
         }
         return true;
@@ -93,6 +93,6 @@ final class Databases {
     }
 
     private boolean has(long db) {
-        return numbers == null || Arrays.stream(numbers).anyMatch(number -> number == db);
+        return numbers == null || db == (int) db && Arrays.binarySearch(numbers, (int) db) >= 0;
     }
 }

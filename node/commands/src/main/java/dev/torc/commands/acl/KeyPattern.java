@@ -2,6 +2,7 @@ package dev.torc.commands.acl;
 
 import dev.torc.protocol.text.Glob;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** A pattern of keys that a user may read, write or both. */
 record KeyPattern(byte[] glob, boolean reads, boolean writes) {
@@ -11,7 +12,11 @@ record KeyPattern(byte[] glob, boolean reads, boolean writes) {
     }
 
     boolean isEverything() {
-        return reads && writes && glob.length == 1 && glob[0] == '*';
+        return reads && writes && matchesAll();
+    }
+
+    boolean matchesAll() {
+        return glob.length == 1 && glob[0] == '*';
     }
 
     /** Returns the rule that creates this pattern. */
@@ -21,6 +26,6 @@ record KeyPattern(byte[] glob, boolean reads, boolean writes) {
     }
 
     boolean isLike(KeyPattern other) {
-        return java.util.Arrays.equals(glob, other.glob);
+        return Arrays.equals(glob, other.glob);
     }
 }

@@ -6,6 +6,7 @@ import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.spec.CommandTable;
 import dev.torc.commands.spec.KeyFlag;
 import dev.torc.commands.spec.KeyPositions;
+import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -190,7 +191,7 @@ final class Rights {
     }
 
     private static byte[] pattern(String text) throws RuleException {
-        if (text.indexOf(' ') >= 0 || text.indexOf(0) >= 0) {
+        if (!RuleText.isWord(text)) {
             throw new RuleException("Syntax error");
         }
         return text.getBytes(StandardCharsets.ISO_8859_1);
@@ -228,6 +229,10 @@ final class Rights {
     }
 
     // ---- questions
+
+    boolean readsAllKeys() {
+        return keys.stream().anyMatch(pattern -> pattern.reads() && pattern.matchesAll());
+    }
 
     boolean allowsEverything() {
         return databases.isEverything() && allChannels && hasAllKeys() && commands.allowsAll();
@@ -271,8 +276,8 @@ final class Rights {
         boolean read = found.has(i, KeyFlag.ACCESS);
         boolean write = found.has(i, KeyFlag.INSERT) || found.has(i, KeyFlag.DELETE) || found.has(i, KeyFlag.UPDATE);
         int at = found.position(i);
-        for (KeyPattern pattern : keys) {
-            if (pattern.allows(arguments.address(at), arguments.length(at), read, write)) {
+        for (int p = 0; p < keys.size(); p++) {
+            if (keys.get(p).allows(arguments.address(at), arguments.length(at), read, write)) {
                 return true;
             }
         }
@@ -289,7 +294,7 @@ final class Rights {
         }
         for (byte[] channel : channels) {
             if (isPattern
-                    ? Arrays.equals(channel, dev.torc.memory.Memory.toArray(name, length))
+                    ? Arrays.equals(channel, Memory.toArray(name, length))
                     : Glob.matches(channel, name, length, false)) {
                 return true;
             }

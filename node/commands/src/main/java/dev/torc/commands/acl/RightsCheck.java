@@ -42,7 +42,11 @@ public final class RightsCheck implements AdmissionCheck {
         if (user != null && user.isUnrestricted()) {
             return null;
         }
-        if (user != null && context == Context.COMMAND && !spec.isNoAuth() && isOverLimit(user)) {
+        if (user != null
+                && context == Context.COMMAND
+                && !spec.isNoAuth()
+                && !spec.name().equals("exec")
+                && isOverLimit(user)) {
             return "QUOTA user '" + user.name() + "' may send " + user.limits().requests() + " requests a second";
         }
         if (user != null && client.proxied() && spec.name().equals("ping")) {
@@ -50,7 +54,8 @@ public final class RightsCheck implements AdmissionCheck {
         }
         Rights.Verdict verdict = verdict(user, spec, arguments, client.db());
         if (verdict == Rights.Verdict.ALLOWED) {
-            return null;
+            boolean runsNow = context != Context.QUESTION && client.transaction() == null;
+            return user != null && runsNow ? refusalOfPatterns(user, spec, arguments, client.db()) : null;
         }
         if (context != Context.QUESTION) {
             String object = verdict == Rights.Verdict.COMMAND
@@ -66,6 +71,13 @@ public final class RightsCheck implements AdmissionCheck {
                             describe.apply(client));
         }
         return verdict.error(spec, context);
+    }
+
+    private @Nullable String refusalOfPatterns(User user, CommandSpec spec, Arguments arguments, int db) {
+        String option = SortPatterns.first(spec, arguments);
+        return option == null || user.readsAllKeys(spec, arguments, keys, db)
+                ? null
+                : "ERR " + option + " option of SORT denied due to insufficient ACL permissions.";
     }
 
     private boolean isOverLimit(User user) {

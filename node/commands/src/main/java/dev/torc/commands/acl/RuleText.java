@@ -40,4 +40,9 @@ public final class RuleText {
         }
         return rules;
     }
+
+    /** Whether a name or pattern stays one word in a line of a file. */
+    public static boolean isWord(String text) {
+        return text.chars().noneMatch(c -> c == 0 || c == ' ' || c >= '\t' && c <= '\r');
+    }
 }

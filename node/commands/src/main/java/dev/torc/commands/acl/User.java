@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A user with passwords, rights and limits. Must not be changed after it was published. A change makes a copy. */
@@ -97,8 +98,12 @@ public final class User {
 
     // ---- rules
 
-    /** Applies a rule of ACL SETUSER. A selector with its parentheses is one rule. */
-    void apply(String rule) throws RuleException {
+    /**
+     * Applies a rule of ACL SETUSER. A selector with its parentheses is one rule.
+     *
+     * @param allChannels whether a new selector, and the user after {@code reset}, may use all channels
+     */
+    void apply(String rule, boolean allChannels) throws RuleException {
         rules = null;
         switch (rule.toLowerCase(Locale.ROOT)) {
             case "on" -> enabled = true;
@@ -114,30 +119,31 @@ public final class User {
             case "sanitize-payload" -> sanitizing = Sanitizing.ON;
             case "skip-sanitize-payload" -> sanitizing = Sanitizing.OFF;
             case "clearselectors" -> selectors.clear();
-            case "reset" -> reset();
-            default -> applyByFirstCharacter(rule);
+            case "reset" -> reset(allChannels);
+            case "" -> {}
+            default -> applyByFirstCharacter(rule, allChannels);
         }
         unrestricted = rights.allowsEverything() && limits.requests() == 0;
     }
 
-    private void reset() {
+    private void reset(boolean allChannels) {
         enabled = false;
         needsNoPassword = false;
         passwords.clear();
         sanitizing = Sanitizing.ON;
         limits = Limits.NONE;
-        rights = new Rights(table, false);
+        rights = new Rights(table, allChannels);
         selectors.clear();
     }
 
-    private void applyByFirstCharacter(String rule) throws RuleException {
+    private void applyByFirstCharacter(String rule, boolean allChannels) throws RuleException {
         char first = rule.isEmpty() ? 0 : rule.charAt(0);
         switch (first) {
             case '>' -> addPassword(hash(rule.substring(1).getBytes(StandardCharsets.ISO_8859_1)));
             case '#' -> addPassword(requireHash(rule.substring(1)));
             case '<' -> removePassword(hash(rule.substring(1).getBytes(StandardCharsets.ISO_8859_1)));
             case '!' -> removePassword(requireHash(rule.substring(1)));
-            case '(' -> selectors.add(selector(rule));
+            case '(' -> selectors.add(selector(rule, allChannels));
             default -> {
                 if (Limits.isRule(rule)) {
                     limits = limits.with(rule);
@@ -148,8 +154,8 @@ public final class User {
         }
     }
 
-    private Rights selector(String rule) throws RuleException {
-        Rights selector = new Rights(table, false);
+    private Rights selector(String rule, boolean allChannels) throws RuleException {
+        Rights selector = new Rights(table, allChannels);
         for (String part : RuleText.split(rule.substring(1, rule.length() - 1))) {
             selector.apply(part);
         }
@@ -262,12 +268,14 @@ public final class User {
      */
     Rights.Verdict verdict(CommandSpec spec, Arguments arguments, KeyPositions keys, int db, int[] wrong) {
         Rights.Verdict best = rights.verdict(spec, arguments, keys, db, wrong);
-        int[] other = {0};
+
         for (int i = 0; i < selectors.size() && best != Rights.Verdict.ALLOWED; i++) {
-            Rights.Verdict verdict = selectors.get(i).verdict(spec, arguments, keys, db, other);
-            if (verdict.compareTo(best) > 0) {
+            int wrongBefore = wrong[0];
+            Rights.Verdict verdict = selectors.get(i).verdict(spec, arguments, keys, db, wrong);
+            if (verdict.compareTo(best) > 0 || verdict == best && wrong[0] > wrongBefore) {
                 best = verdict;
-                wrong[0] = other[0];
+            } else {
+                wrong[0] = wrongBefore;
             }
         }
         return best;
@@ -277,5 +285,12 @@ public final class User {
     boolean mayHear(byte[] channel, boolean isPattern) {
         return rights.allowsChannel(channel, isPattern)
                 || selectors.stream().anyMatch(selector -> selector.allowsChannel(channel, isPattern));
+    }
+
+    /** Returns whether a set of rights that allows a command also lets it read every key. */
+    boolean readsAllKeys(CommandSpec spec, Arguments arguments, KeyPositions keys, int db) {
+        return Stream.concat(Stream.of(rights), selectors.stream())
+                .anyMatch(each -> each.readsAllKeys()
+                        && each.verdict(spec, arguments, keys, db, new int[1]) == Rights.Verdict.ALLOWED);
     }
 }

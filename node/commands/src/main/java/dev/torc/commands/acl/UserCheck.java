@@ -30,7 +30,7 @@ public final class UserCheck {
         }
         User user = new User(line.substring(name, rules), table, false);
         for (String rule : RuleText.split(line.substring(rules + 1))) {
-            user.apply(rule);
+            user.apply(rule, false);
         }
         return user;
     }

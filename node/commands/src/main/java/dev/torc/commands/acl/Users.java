@@ -63,23 +63,27 @@ public final class Users {
 
     /** Makes the setting {@code requirepass} the default user's password. */
     private synchronized void setPassword() {
+        publish(with(own, withPassword(own.get(User.DEFAULT))));
+    }
+
+    /** Returns the default user with the password of {@code requirepass}. Without a known one it may do everything. */
+    private User withPassword(@Nullable User known) {
         String password = server.settings().security.requirePass.value();
-        User user = own.getOrDefault(User.DEFAULT, new User(User.DEFAULT, table, true))
-                .copy();
+        User user = known == null ? new User(User.DEFAULT, table, true) : known.copy();
         try {
-            if (!own.containsKey(User.DEFAULT)) {
-                applyAll(user, List.of("on", "allkeys", "allchannels", "+@all"));
+            if (known == null) {
+                applyAll(user, List.of("on", "allkeys", "+@all"));
             }
             applyAll(user, password.isEmpty() ? List.of("nopass") : List.of("resetpass", ">" + password));
         } catch (RuleException e) {
             throw new IllegalStateException(e);
         }
-        publish(with(own, user));
+        return user;
     }
 
     private static void applyAll(User user, List<String> rules) throws RuleException {
         for (String rule : rules) {
-            user.apply(rule);
+            user.apply(rule, false);
         }
     }
 
@@ -206,7 +210,10 @@ public final class Users {
         for (Client client : server.clients().all()) {
             User old = before.get(client.user());
             User now = all.get(client.user());
-            if (old != null && !old.equals(now) && (now == null || !mayHearAll(client, now))) {
+            if (old != null
+                    && !client.closeAfterReply()
+                    && !old.equals(now)
+                    && (now == null || !mayHearAll(client, now))) {
                 client.connection().kill();
             }
         }
@@ -239,20 +246,26 @@ public final class Users {
         User user = known != null ? known.copy() : newUser(name);
         for (String rule : rules) {
             try {
-                user.apply(rule);
+                user.apply(rule, hasAllChannelsAtFirst());
             } catch (RuleException e) {
                 throw new WrongRule(rule, e.reason());
             }
         }
         if (server.cluster() == null) {
             publish(with(own, user));
-        } else {
-            note(name, user.rules());
+        } else if (!note(name, user.rules())) {
+            throw new WrongRule(
+                    name,
+                    "no room for this user (expected: at most 1,000 users and libraries, 250 KB each and 4 MB in all)");
         }
     }
 
     private User newUser(String name) {
-        return new User(name, table, server.settings().security.aclPubsubDefault.is("allchannels"));
+        return new User(name, table, hasAllChannelsAtFirst());
+    }
+
+    private boolean hasAllChannelsAtFirst() {
+        return server.settings().security.aclPubsubDefault.is("allchannels");
     }
 
     /**
@@ -274,13 +287,22 @@ public final class Users {
         return true;
     }
 
-    private void note(String name, String rules) {
+    /**
+     * Replaces the cluster's note about a user. Returns false if there is no room; only a deletion takes effect then.
+     */
+    private boolean note(String name, String rules) {
         String head = Notes.USER + name + " ";
-        for (Notes.Note old : server.keyspace().notes().of(head)) {
-            server.keyspace().note(0, old.text(), 0);
+        List<Notes.Note> before = server.keyspace().notes().of(head);
+        String text = head + rules;
+        // The new note comes first, so that a replica is at no moment without the user.
+        boolean fits = server.keyspace().note(0, text, 1);
+        if (fits || rules.equals(DELETED)) {
+            before.stream()
+                    .filter(old -> !old.text().equals(text))
+                    .forEach(old -> server.keyspace().note(0, old.text(), 0));
         }
-        server.keyspace().note(0, head + rules, 1);
         publish(null);
+        return fits;
     }
 
     /**
@@ -304,7 +326,7 @@ public final class Users {
         if (!faults.isEmpty()) {
             return faults;
         }
-        next.computeIfAbsent(User.DEFAULT, name -> own.getOrDefault(name, newUser(name)));
+        next.computeIfAbsent(User.DEFAULT, name -> withPassword(null));
         publish(next);
         return faults;
     }
@@ -326,7 +348,7 @@ public final class Users {
         }
         for (String rule : rules) {
             try {
-                user.apply(rule);
+                user.apply(rule, hasAllChannelsAtFirst());
             } catch (RuleException e) {
                 return "Error in applying operation '" + rule + "': " + e.reason();
             }

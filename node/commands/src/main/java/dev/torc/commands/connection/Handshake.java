@@ -54,7 +54,7 @@ final class Handshake {
                 .add(
                         "auth",
                         client.inExec() ? "multi" : "toplevel",
-                        call.spec().name(),
+                        call.text(0),
                         name,
                         call.nowMs(),
                         ClientList.describe(client, call.nowMs(), client));

@@ -2,6 +2,7 @@ package dev.torc.commands.users;
 
 import dev.torc.commands.acl.RefusalLog;
 import dev.torc.commands.acl.RightsCheck;
+import dev.torc.commands.acl.RuleException;
 import dev.torc.commands.acl.RuleText;
 import dev.torc.commands.acl.User;
 import dev.torc.commands.acl.Users;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The subcommands of ACL. */
@@ -124,7 +126,7 @@ public final class UserCommands {
             call.redact(i);
         }
         String name = call.text(2);
-        if (name.indexOf(' ') >= 0 || name.indexOf(0) >= 0) {
+        if (!RuleText.isWord(name)) {
             call.reply().error("ERR Usernames can't contain spaces or null characters");
             return;
         }
@@ -137,20 +139,24 @@ public final class UserCommands {
             call.reply().ok();
         } catch (Users.WrongRule e) {
             call.reply().error("ERR " + e.getMessage());
-        } catch (dev.torc.commands.acl.RuleException e) {
+        } catch (RuleException e) {
             call.reply().error("ERR " + e.reason());
         }
     }
 
     private static void deleteUser(Call call) {
         Users users = Users.of(call.server());
+        List<String> names =
+                IntStream.range(2, call.count()).mapToObj(call::text).toList();
+        if (names.contains(User.DEFAULT)) {
+            call.reply().error("ERR The 'default' user cannot be removed");
+            return;
+        }
+        if (names.contains(call.client().user())) {
+            call.client().closeAfterReply(true);
+        }
         int deleted = 0;
-        for (int i = 2; i < call.count(); i++) {
-            String name = call.text(i);
-            if (name.equals(User.DEFAULT)) {
-                call.reply().error("ERR The 'default' user cannot be removed");
-                return;
-            }
+        for (String name : names) {
             deleted += users.delete(name) ? 1 : 0;
         }
         call.reply().integer(deleted);
@@ -201,7 +207,7 @@ public final class UserCommands {
 
     private static void categories(Call call) {
         if (call.count() > 3) {
-            call.reply().error("ERR unknown subcommand or wrong number of arguments for 'cat'. Try ACL HELP.");
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "ACL"));
             return;
         }
         List<String> names = new ArrayList<>();
@@ -233,7 +239,7 @@ public final class UserCommands {
     private static void newPassword(Call call) {
         long bits = PASSWORD_BITS;
         if (call.count() > 3) {
-            call.reply().error("ERR unknown subcommand or wrong number of arguments for 'genpass'. Try ACL HELP.");
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "ACL"));
             return;
         }
         if (call.count() == 3) {
@@ -257,7 +263,7 @@ public final class UserCommands {
     private static void log(Call call) {
         RefusalLog log = Users.of(call.server()).log();
         if (call.count() > 3) {
-            call.reply().error("ERR unknown subcommand or wrong number of arguments for 'log'. Try ACL HELP.");
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "ACL"));
             return;
         }
         if (call.count() == 3 && call.is(2, "reset")) {

@@ -66,6 +66,7 @@ class LimitedUsersTest {
         assertThat(run("PING")).isEqualTo("+PONG\r\n");
         assertThat(run("SELECT 0")).isEqualTo(OK);
         assertThat(run("GET k")).isEqualTo("$4\r\nours\r\n");
+        assertRefused("COPY k k DB 1 DB 3 REPLACE");
         assertThat(run("COPY k k DB 1")).isEqualTo(":1\r\n");
         assertRefused("SELECT 3");
         assertRefused("MOVE k 3");
