@@ -131,6 +131,13 @@ public final class Memory {
         MemorySegment.copy(from, offset, ALL, BYTE, to, length);
     }
 
+    /** Returns whether the memory at an address begins with these bytes. */
+    public static boolean startsWith(long address, byte[] bytes) {
+        return MemorySegment.mismatch(
+                        ALL, address, address + bytes.length, MemorySegment.ofArray(bytes), 0, bytes.length)
+                < 0;
+    }
+
     public static void copy(long from, byte[] to, int offset, int length) {
         MemorySegment.copy(ALL, BYTE, from, to, offset, length);
     }

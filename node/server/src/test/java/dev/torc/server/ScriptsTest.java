@@ -72,6 +72,64 @@ class ScriptsTest extends PersistenceFixture {
         }
     }
 
+    @Test
+    void aFunctionWithoutEndIsKilledByItsOwnCommandWhileClientsEndTheirTransactions() throws Exception {
+        try (RunningServer server = new RunningServer("busy-reply-threshold 50", "event-loops 1");
+                TestClient runner = server.connect();
+                TestClient other = server.connect();
+                TestClient watcher = server.connect()) {
+            runner.ask(
+                    "function load \"#!lua name=lib\\nredis.register_function('spin', function() while true do end end)\"");
+            watcher.ask("watch a");
+            watcher.ask("multi");
+            runner.send("fcall spin 0\r\n");
+            awaitBusy(other);
+
+            assertThat(watcher.ask("discard")).isEqualTo("+OK");
+            assertThat(watcher.ask("multi")).isEqualTo("+OK");
+            assertThat(watcher.ask("exec")).startsWith("-EXECABORT").contains("BUSY");
+            assertThat(other.ask("script kill")).startsWith("-BUSY").contains("FUNCTION KILL");
+            assertThat(other.ask("function kill")).isEqualTo("+OK");
+
+            assertThat(runner.reply()).contains("killed");
+            assertThat(watcher.ask("set a 1")).isEqualTo("+OK");
+        }
+    }
+
+    @Test
+    void aBusyServerIsNotEndedByClientsWithoutTheRight() throws Exception {
+        try (RunningServer server =
+                        new RunningServer("busy-reply-threshold 50", "event-loops 1", "requirepass secret");
+                TestClient runner = server.connect();
+                TestClient user = server.connect();
+                TestClient stranger = server.connect()) {
+            runner.ask("auth secret");
+            runner.ask("acl setuser app on nopass +@all -shutdown");
+            user.ask("auth app any");
+            runner.send("eval \"while true do end\" 0\r\n");
+            awaitBusy(user);
+
+            assertThat(stranger.ask("shutdown nosave")).startsWith("-");
+            assertThat(user.ask("shutdown nosave")).startsWith("-");
+
+            assertThat(user.ask("script kill")).isEqualTo("+OK");
+            assertThat(runner.reply()).contains("killed");
+        }
+    }
+
+    @Test
+    void monitorShowsAScriptAndThenItsCommands() throws Exception {
+        try (RunningServer server = new RunningServer();
+                TestClient monitor = server.connect();
+                TestClient client = server.connect()) {
+            monitor.ask("monitor");
+            client.ask("eval \"return redis.call('incr','n')\" 0");
+
+            assertThat(monitor.reply()).contains("] \"eval\" ");
+            assertThat(monitor.reply()).endsWith("[0 lua] \"incr\" \"n\"");
+        }
+    }
+
     private static void awaitBusy(TestClient client) throws IOException {
         for (int i = 0; i < 100_000; i++) {
             if (client.ask("ping").startsWith("-BUSY")) {

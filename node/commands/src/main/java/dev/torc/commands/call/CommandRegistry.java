@@ -21,7 +21,6 @@ public final class CommandRegistry {
      * @param anyKey whether a call may use keys that its arguments do not name; null if none does
      * @param stores whether {@code need} is a value that it stores, which needs room in the journal too
      * @param everywhere whether it concerns all shards of a cluster
-     * @param script whether it runs other commands
      */
     record Entry(
             CommandHandler handler,
@@ -29,10 +28,9 @@ public final class CommandRegistry {
             @Nullable Predicate<Call> anyKey,
             @Nullable MemoryNeed need,
             boolean stores,
-            boolean everywhere,
-            boolean script) {
+            boolean everywhere) {
         private static Entry of(CommandHandler handler, @Nullable Locking locking) {
-            return new Entry(handler, locking, null, null, false, false, false);
+            return new Entry(handler, locking, null, null, false, false);
         }
     }
 
@@ -44,7 +42,7 @@ public final class CommandRegistry {
     private final @Nullable MemoryNeed[] stored;
     private final boolean[] everywhere;
     private final @Nullable Predicate<Call>[] anyKey;
-    private final boolean[] scripts;
+    private final @Nullable ScriptHandler[] scripts;
     private final boolean[] writes;
     private final List<Function<ServerState, AdmissionCheck>> checks;
 
@@ -59,7 +57,7 @@ public final class CommandRegistry {
         this.stored = new MemoryNeed[table.indexLimit()];
         this.everywhere = new boolean[table.indexLimit()];
         this.anyKey = new Predicate[table.indexLimit()];
-        this.scripts = new boolean[table.indexLimit()];
+        this.scripts = new ScriptHandler[table.indexLimit()];
         this.writes = new boolean[table.indexLimit()];
         for (CommandSpec spec : table.all()) {
             add(spec);
@@ -76,8 +74,8 @@ public final class CommandRegistry {
             needs[spec.index()] = entry.need;
             everywhere[spec.index()] = entry.everywhere;
             anyKey[spec.index()] = entry.anyKey;
-            scripts[spec.index()] = entry.script;
-            writes[spec.index()] = spec.isWrite() || entry.script && !spec.isReadonly();
+            scripts[spec.index()] = entry.handler instanceof ScriptHandler script ? script : null;
+            writes[spec.index()] = spec.isWrite() || isScript(spec) && !spec.isReadonly();
             stored[spec.index()] = entry.stores ? entry.need : null;
         }
     }
@@ -126,7 +124,13 @@ public final class CommandRegistry {
 
     /** Whether the command is a script, which runs other commands. */
     public boolean isScript(CommandSpec spec) {
-        return scripts[spec.index()];
+        return scripts[spec.index()] != null;
+    }
+
+    /** Returns the flags that the call's script declares, or null if it declares none or the command is no script. */
+    public @Nullable Set<ScriptFlag> scriptFlags(CommandSpec spec, Call call) {
+        ScriptHandler script = scripts[spec.index()];
+        return script == null ? null : script.flags(call);
     }
 
     /** Whether the command may change keys, by itself or by commands that it runs. */
@@ -179,7 +183,7 @@ public final class CommandRegistry {
 
         /** Attaches a handler that runs on all primaries of a cluster. Running it twice must do no harm. */
         public Builder onAllShards(String fullName, Locking locking, CommandHandler handler) {
-            return add(fullName, new Entry(handler, locking, null, null, false, true, false));
+            return add(fullName, new Entry(handler, locking, null, null, false, true));
         }
 
         /**
@@ -188,18 +192,15 @@ public final class CommandRegistry {
          * @param anyKey whether a call may do so: then all partitions are locked
          */
         public Builder onAnyKey(String fullName, Predicate<Call> anyKey, CommandHandler handler) {
-            return add(fullName, new Entry(handler, Locking.KEYS, anyKey, null, false, false, false));
+            return add(fullName, new Entry(handler, Locking.KEYS, anyKey, null, false, false));
         }
 
         /**
          * Attaches a handler that runs other commands through {@link Call#inner}. It is locked and journaled like a
          * command that writes, unless its spec says that it only reads.
-         *
-         * @param anyKey whether a call's commands may use keys that its arguments do not name: then all partitions are
-         *     locked. Asked without locks, also when MULTI has queued the call; must not reply
          */
-        public Builder onScript(String fullName, Predicate<Call> anyKey, CommandHandler handler) {
-            return add(fullName, new Entry(handler, Locking.KEYS, anyKey, null, false, false, true));
+        public Builder onScript(String fullName, ScriptHandler handler) {
+            return add(fullName, new Entry(handler, Locking.KEYS, handler::usesAnyKey, null, false, false));
         }
 
         /** Has a feature asked before each command runs. */
@@ -210,12 +211,12 @@ public final class CommandRegistry {
 
         /** Attaches a handler that may add much more to memory than the bytes of its arguments. */
         public Builder on(String fullName, MemoryNeed need, CommandHandler handler) {
-            return add(fullName, new Entry(handler, null, null, need, false, false, false));
+            return add(fullName, new Entry(handler, null, null, need, false, false));
         }
 
         /** Attaches a handler that stores a value which its arguments do not have, or not at its full length. */
         public Builder on(String fullName, Locking locking, MemoryNeed value, CommandHandler handler) {
-            return add(fullName, new Entry(handler, locking, null, value, true, false, false));
+            return add(fullName, new Entry(handler, locking, null, value, true, false));
         }
 
         /**

@@ -1,6 +1,7 @@
 package dev.torc.commands.call;
 
 import dev.torc.protocol.reply.Output;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,12 +11,11 @@ import org.jspecify.annotations.Nullable;
  */
 public interface InnerCommands {
     /**
-     * Begins a script.
+     * Begins a script. Returns the error to reply if it must not run, or null.
      *
-     * @param onlyReads whether its commands may not write, beside what the outer command's spec says
-     * @param allowsOom whether they may store although memory is full
+     * @param flags the flags that the script declares; null if it has no declaration
      */
-    void begin(boolean onlyReads, boolean allowsOom);
+    @Nullable String begin(@Nullable Set<ScriptFlag> flags);
 
     /**
      * Runs a command for the client of the outer one. A command that may not run here replies with an error. None waits

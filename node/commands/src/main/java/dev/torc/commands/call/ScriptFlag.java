@@ -1,11 +1,11 @@
-package dev.torc.commands.scripting;
+package dev.torc.commands.call;
 
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Flags by which a script or function tells when it may run. */
-enum ScriptFlag {
+public enum ScriptFlag {
     NO_WRITES("no-writes"),
     /** The script may write although memory is full. */
     ALLOW_OOM("allow-oom"),
@@ -21,12 +21,12 @@ enum ScriptFlag {
     }
 
     /** Returns the name that scripts use. */
-    String text() {
+    public String text() {
         return text;
     }
 
     /** Returns the flag with this name, or null. */
-    static @Nullable ScriptFlag of(String name) {
+    public static @Nullable ScriptFlag of(String name) {
         for (ScriptFlag flag : values()) {
             if (flag.text.equals(name)) {
                 return flag;
@@ -35,7 +35,7 @@ enum ScriptFlag {
         return null;
     }
 
-    static Set<ScriptFlag> none() {
+    public static Set<ScriptFlag> none() {
         return EnumSet.noneOf(ScriptFlag.class);
     }
 }

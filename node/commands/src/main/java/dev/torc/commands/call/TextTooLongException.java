@@ -8,7 +8,7 @@ import dev.torc.protocol.reply.Errors;
  */
 public final class TextTooLongException extends RuntimeException {
     /** Most bytes of one command's arguments that are copied to the heap. */
-    static final int TEXT_BYTES_MAX = 16 << 20;
+    public static final int TEXT_BYTES_MAX = 16 << 20;
 
     TextTooLongException() {
         super(Errors.ARGUMENTS_TOO_LONG.text(), null, false, false);

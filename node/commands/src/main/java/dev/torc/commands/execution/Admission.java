@@ -5,6 +5,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.MemoryNeed;
+import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TextTooLongException;
 import dev.torc.commands.client.Client;
@@ -17,11 +18,8 @@ import dev.torc.commands.environment.ClusterView;
 import dev.torc.commands.environment.Persistence;
 import dev.torc.commands.environment.WriteLog;
 import dev.torc.commands.interest.BlockedCommand;
-import dev.torc.commands.interest.LockSet;
 import dev.torc.commands.spec.CommandFlag;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
-import dev.torc.commands.spec.KeyPositions;
 import dev.torc.commands.spec.Rejection;
 import dev.torc.commands.stats.CommandStats;
 import dev.torc.commands.stats.LatencyMonitor;
@@ -32,6 +30,7 @@ import dev.torc.store.SsdTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,29 +61,26 @@ final class Admission {
     private final WriteLog log;
     private final SlotCheck slots;
     private final Checks checks;
-    private final KeyPositions keys = new KeyPositions();
+
     private final ValuesAhead values;
 
-    /** Whether memory was full when the running command began. Commands of a script are refused then. */
-    private boolean scriptLacksMemory;
+    private boolean lacksMemory;
 
     private final Transactions transactions;
-    private final Execution execution;
 
     /** PING, which is refused like a write when the disk fails, so that monitoring notices. */
     private final @Nullable CommandSpec ping;
 
+    /** SET and GET. A script is refused whenever the server's state forbids the one that it resembles. */
+    private final @Nullable CommandSpec anyWrite;
+
+    private final @Nullable CommandSpec anyRead;
+
     private long reservedBytes;
 
     Admission(
-            ServerState server,
-            Call call,
-            CommandStats stats,
-            WriteLog log,
-            Transactions transactions,
-            Execution execution,
-            Checks checks) {
-        this.execution = execution;
+            ServerState server, Call call, CommandStats stats, WriteLog log, Transactions transactions, Checks checks) {
+
         this.transactions = transactions;
         this.server = server;
         this.keyspace = server.keyspace();
@@ -97,6 +93,8 @@ final class Admission {
         this.checks = checks;
         this.values = new ValuesAhead(server, call);
         this.ping = registry.table().own("ping");
+        this.anyWrite = registry.table().own("set");
+        this.anyRead = registry.table().own("get");
     }
 
     /**
@@ -110,7 +108,7 @@ final class Admission {
             return Verdict.POSTPONED; // its slots are frozen
         }
         if (refusal == null && !isForOthersToo(client, spec)) {
-            if (server.cluster() != null && server.pause().holds(client, spec, registry.mayWrite(spec), nowMs)) {
+            if (server.cluster() != null && server.pause().holds(client, spec, mayWrite(spec), nowMs)) {
                 return Verdict.POSTPONED; // another node is becoming primary: check the command again afterwards
             }
             refusal = refusalNow(client, spec, nowMs);
@@ -122,8 +120,8 @@ final class Admission {
             reject(refusal, spec);
             return Verdict.REFUSED;
         }
-        return waits(client, spec, nowMs, registry.mayWrite(spec) ? journaledBytes(spec) : 0)
-                        || awaitsValues(client, spec)
+        boolean writes = mayWrite(spec);
+        return waits(client, spec, writes, nowMs, writes ? journaledBytes(spec) : 0) || awaitsValues(client, spec)
                 ? Verdict.POSTPONED
                 : Verdict.RUN;
     }
@@ -206,7 +204,7 @@ final class Admission {
         long neededBytes = 0;
         long journaledBytes = 0;
         boolean deniesOom = false;
-        String refusal = null;
+        String refusal = checks.refusal(client, exec, AdmissionCheck.Context.COMMAND);
         int slot = -1;
         values.clear();
         for (long at = transaction.first(); at != 0 && refusal == null; at = KeptRequest.next(at)) {
@@ -234,14 +232,14 @@ final class Admission {
             refusal = refusal(spec, nowMs);
             neededBytes += neededBytes(spec);
             deniesOom |= neededBytes(spec) > 0;
-            if (registry.mayWrite(spec)) {
+            if (mayWrite(spec)) {
                 strictest = spec;
                 journaledBytes += journaledBytes(spec);
             }
         }
         call.request(outer);
-        scriptLacksMemory = refusal == null && keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes, nowMs);
-        if (scriptLacksMemory && deniesOom) {
+        lacksMemory = refusal == null && keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes, nowMs);
+        if (lacksMemory && deniesOom) {
             refusal = Errors.OUT_OF_MEMORY.text();
         }
         if (refusal != null) {
@@ -249,12 +247,23 @@ final class Admission {
             return Verdict.REFUSED;
         }
         SsdTier tier = keyspace.ssd();
-        return waits(client, strictest, nowMs, journaledBytes) || tier != null && values.fetch(tier, client)
+        return waits(client, strictest, registry.mayWrite(strictest), nowMs, journaledBytes)
+                        || tier != null && values.fetch(tier, client)
                 ? Verdict.POSTPONED
                 : Verdict.RUN;
     }
 
-    private long hashOfKey(CommandSpec spec) {
+    /** Whether the call's command may change keys. A script may, unless it declares that it does not. */
+    private boolean mayWrite(CommandSpec spec) {
+        if (!registry.mayWrite(spec)) {
+            return false;
+        }
+        Set<ScriptFlag> flags = registry.scriptFlags(spec, call);
+        return flags == null || !flags.contains(ScriptFlag.NO_WRITES);
+    }
+
+    /** Returns the hash of the call's key if the command has exactly one, else 0. */
+    long hashOfKey(CommandSpec spec) {
         int key = spec.firstKey();
         return registry.locking(spec) == Locking.KEY ? keyspace.hasher().hash(call.address(key), call.length(key)) : 0;
     }
@@ -262,8 +271,7 @@ final class Admission {
     /**
      * Whether the client is postponed, because of a pause or because the journal has no room for the command's changes.
      */
-    private boolean waits(Client client, CommandSpec spec, long nowMs, long journaledBytes) {
-        boolean writes = registry.mayWrite(spec);
+    private boolean waits(Client client, CommandSpec spec, boolean writes, long nowMs, long journaledBytes) {
         return server.pause().holds(client, spec, writes, nowMs) || writes && lacksRoom(client, journaledBytes);
     }
 
@@ -293,14 +301,16 @@ final class Admission {
             return Errors.NOT_INSIDE_MULTI.text();
         }
         String denied = checks.refusal(client, spec, AdmissionCheck.Context.COMMAND);
-        return denied != null ? denied : elsewhere(client, spec, hash);
+        return denied != null
+                ? (transactions.isExec(spec) ? Errors.execAborted(denied) : denied)
+                : elsewhere(client, spec, hash);
     }
 
     /** Returns why the server's current state forbids the command, or null. */
     private @Nullable String refusalNow(Client client, CommandSpec spec, long nowMs) {
         boolean queuedInMulti = client.transaction() != null && isQueued(spec);
-        scriptLacksMemory = keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes(spec), nowMs);
-        if (scriptLacksMemory && (neededBytes(spec) > 0 || queuedInMulti)) {
+        lacksMemory = keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes(spec), nowMs);
+        if (lacksMemory && (neededBytes(spec) > 0 || queuedInMulti)) {
             return Errors.OUT_OF_MEMORY.text();
         }
         String refusal = refusal(spec, nowMs);
@@ -332,51 +342,14 @@ final class Admission {
         }
     }
 
-    boolean isInCluster() {
-        return server.cluster() != null;
-    }
-
-    /**
-     * Returns why a command of a script must not run, or null. The call points at it. Locks are held, so it can neither
-     * wait nor evict.
-     */
-    @Nullable String refusalInScript(Client client, CommandSpec spec, long nowMs, boolean allowsOom) {
-        String denied = checks.refusal(client, spec, AdmissionCheck.Context.SCRIPT);
-        if (denied != null) {
-            return denied;
-        }
-        if (!isLocked(spec)) {
-            return "ERR a script's command uses a key that the script does not name (expected: one of KEYS)";
-        }
-        Cluster cluster = server.cluster();
-        if (cluster != null) {
-            String elsewhere = slots.refusal(cluster.view(), client, spec, call, hashOfKey(spec));
-            if (elsewhere != null || slots.hasToWait()) {
-                return "ERR Script attempted to access a non local key in a cluster node";
-            }
-        }
-        return spec.isDenyOom() && scriptLacksMemory && !allowsOom ? Errors.OUT_OF_MEMORY.text() : refusal(spec, nowMs);
+    /** Whether memory was full when the running command began. */
+    boolean lacksMemory() {
+        return lacksMemory;
     }
 
     /** Whether the client has the right to run the call's command. */
     boolean permits(Client client, CommandSpec spec) {
         return checks.refusal(client, spec, AdmissionCheck.Context.QUESTION) == null;
-    }
-
-    private boolean isLocked(CommandSpec spec) {
-        LockSet held = Objects.requireNonNull(execution.held());
-        if (held.hasAll()) {
-            return true;
-        }
-        KeyFinder.find(spec, call, keys);
-        for (int i = 0; i < keys.count(); i++) {
-            int at = keys.position(i);
-            if (!held.has(keyspace.hasher().hash(call.address(at), call.length(at)))) {
-                return false;
-            }
-        }
-        return registry.locking(spec, call) != Locking.ALL
-                && (keys.count() > 0 || !spec.isReadonly() && !spec.isWrite()); // it would lock as it goes
     }
 
     /**
@@ -405,7 +378,8 @@ final class Admission {
     }
 
     /** Returns why the state of disk, role or data forbids the command, in Redis's order, or null. */
-    private @Nullable String refusal(CommandSpec spec, long nowMs) {
+    @Nullable String refusal(CommandSpec command, long nowMs) {
+        CommandSpec spec = registry.isScript(command) ? resembledBy(command) : command;
         Persistence persistence = server.persistence();
         if (spec.isWrite() || spec == ping) {
             String refusal = persistence.writeRefusal();
@@ -418,6 +392,23 @@ final class Admission {
             return role;
         }
         return !spec.isLoading() && persistence.loading() != null ? Errors.LOADING.text() : null;
+    }
+
+    /** Returns the command that the call's script resembles by its flags. */
+    private CommandSpec resembledBy(CommandSpec script) {
+        Set<ScriptFlag> flags = registry.scriptFlags(script, call);
+        if (flags != null && !flags.contains(ScriptFlag.NO_WRITES)) {
+            return Objects.requireNonNullElse(anyWrite, script);
+        }
+        return flags != null && flags.contains(ScriptFlag.ALLOW_STALE)
+                ? script
+                : Objects.requireNonNullElse(anyRead, script);
+    }
+
+    /** Whether the call's script has flags, and none of them lets it run when memory is full. */
+    private boolean declaresNeedOfMemory(CommandSpec spec) {
+        Set<ScriptFlag> flags = registry.scriptFlags(spec, call);
+        return flags != null && !flags.contains(ScriptFlag.NO_WRITES) && !flags.contains(ScriptFlag.ALLOW_OOM);
     }
 
     /** Returns about how many bytes the command adds to the journal. */
@@ -447,7 +438,7 @@ final class Admission {
     /** Returns about how many bytes the command adds to memory; 0 if it may run when memory is full. */
     private long neededBytes(CommandSpec spec) {
         long bytes = 0;
-        if (spec.isDenyOom()) {
+        if (spec.isDenyOom() || declaresNeedOfMemory(spec)) {
             bytes = ENTRY_BYTES;
             for (int i = 1; i < call.count(); i++) {
                 bytes += call.length(i);

@@ -42,10 +42,11 @@ public final class Dispatcher {
         Checks checks = new Checks(server, call);
         this.execution = new Execution(server, call, stats, log);
         this.transactions = new Transactions(server, call, log, execution, checks);
-        this.admission = new Admission(server, call, stats, log, transactions, execution, checks);
+        this.admission = new Admission(server, call, stats, log, transactions, checks);
         this.waits = new KeyWaits(server, call, execution, admission);
         call.waits(waits);
-        call.inner(new ScriptedCommands(registry, call, execution, admission));
+        call.inner(new ScriptedCommands(
+                call, execution, admission, new ScriptAdmission(call, execution, admission, checks)));
     }
 
     /** Returns the command or subcommand that the call's arguments name, or null. */

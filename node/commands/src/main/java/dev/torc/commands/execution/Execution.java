@@ -215,7 +215,7 @@ final class Execution {
             }
             return;
         }
-        if (monitors.any()) {
+        if (monitors.any() && !registry.isScript(spec)) {
             monitors.feed(call, nowMs);
         }
         if (timed) {

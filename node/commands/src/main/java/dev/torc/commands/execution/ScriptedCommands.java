@@ -4,38 +4,42 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.InnerCommands;
+import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.client.Client;
-import dev.torc.commands.spec.CommandFlag;
 import dev.torc.commands.spec.CommandSpec;
+import dev.torc.commands.stats.Monitors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the commands of scripts under the locks of the script. One per event loop. */
 final class ScriptedCommands implements InnerCommands {
     private static final String UNKNOWN = "ERR Unknown Redis command called from script";
     private static final String WRONG_ARITY = "ERR Wrong number of args calling Redis command from script";
-    private static final String NOT_ALLOWED = "ERR This Redis command is not allowed from script";
-    private static final String READ_ONLY = "ERR Write commands are not allowed from read-only scripts.";
 
     private final CommandRegistry registry;
     private final Call call;
     private final Execution execution;
     private final Admission admission;
-    private boolean onlyReads;
-    private boolean allowsOom;
+    private final ScriptAdmission rules;
+    private final Monitors monitors;
 
-    ScriptedCommands(CommandRegistry registry, Call call, Execution execution, Admission admission) {
-        this.registry = registry;
+    ScriptedCommands(Call call, Execution execution, Admission admission, ScriptAdmission rules) {
+        this.registry = call.server().commands();
+        this.rules = rules;
+        this.monitors = Monitors.of(call.server());
         this.call = call;
         this.execution = execution;
         this.admission = admission;
     }
 
     @Override
-    public void begin(boolean reads, boolean oom) {
-        onlyReads = reads;
-        allowsOom = oom;
+    public @Nullable String begin(@Nullable Set<ScriptFlag> flags) {
+        if (monitors.any()) {
+            monitors.feed(call, call.nowMs());
+        }
+        return rules.begin(flags);
     }
 
     @Override
@@ -66,9 +70,13 @@ final class ScriptedCommands implements InnerCommands {
             call.arguments(addresses, lengths, 0, count);
             CommandSpec spec = registry.table().resolve(call);
             CommandHandler handler = spec == null ? null : registry.handler(spec);
-            String refusal = refusal(outer.spec(), client, spec, nowMs);
-            if (refusal != null || spec == null || handler == null) {
-                reply.error(refusal == null ? WRONG_ARITY : refusal);
+            if (spec == null || handler == null || !spec.allowsArguments(count)) {
+                admission.reject(spec == null ? UNKNOWN : WRONG_ARITY, spec);
+                return false;
+            }
+            String refusal = rules.admit(client, spec, nowMs);
+            if (refusal != null) {
+                admission.reject(refusal, spec);
                 return false;
             }
             call.begin(client, spec, nowMs);
@@ -81,30 +89,5 @@ final class ScriptedCommands implements InnerCommands {
             call.begin(client, outer.spec(), nowMs);
             call.request(outer);
         }
-    }
-
-    /**
-     * Whether a command may wait for a thread that needs a partition: administrators' commands do, but for SLOWLOG.
-     * Others about the server only take partitions themselves. A script that calls one has all of them.
-     */
-    private static boolean mayWait(CommandSpec spec) {
-        CommandSpec container = spec.container();
-        return spec.isAdmin() && (container == null || !container.name().equals("slowlog"));
-    }
-
-    private @Nullable String refusal(CommandSpec script, Client client, @Nullable CommandSpec spec, long nowMs) {
-        if (spec == null) {
-            return UNKNOWN;
-        }
-        if (!spec.allowsArguments(call.count())) {
-            return WRONG_ARITY;
-        }
-        if (spec.has(CommandFlag.NOSCRIPT) || registry.isForAllShards(spec) && admission.isInCluster()) {
-            return NOT_ALLOWED;
-        }
-        if (spec.isWrite() && (onlyReads || script.isReadonly())) {
-            return READ_ONLY;
-        }
-        return mayWait(spec) ? NOT_ALLOWED : admission.refusalInScript(client, spec, nowMs, allowsOom);
     }
 }

@@ -147,8 +147,8 @@ final class Sort {
             call.reply().error("ERR " + from.count() + " elements to sort (expected: at most " + ELEMENTS_MAX + ")");
             return;
         }
-        if (!sorts && store > 0 && from.kind() == Kind.SET) {
-            // A set has no order of its own, and what is stored should not depend on the server.
+        if (!sorts && (store > 0 || call.inScript()) && from.kind() == Kind.SET) {
+            // A set has no order of its own, and what is stored or a script sees should not depend on the server.
             sorts = true;
             alpha = true;
             by = 0;

@@ -1,82 +1,94 @@
 package dev.torc.commands.scripting;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.spec.CommandSpec;
+import dev.torc.commands.call.ScriptFlag;
+import dev.torc.commands.call.ScriptHandler;
+import dev.torc.commands.call.TextTooLongException;
 import dev.torc.commands.state.StateKey;
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.script.value.LuaString;
-import java.util.Locale;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * EVAL, EVALSHA and their read-only forms. Each event loop has one such object. A script is needed twice, before
- * locking and when it runs, so the last one is remembered.
- */
-final class Evaluation {
-    private static final StateKey<Call, Evaluation> KEY = new StateKey<>(Evaluation::new);
+/** EVAL, EVALSHA and their read-only forms. */
+enum Evaluation implements ScriptHandler {
+    BY_TEXT,
+    BY_DIGEST;
 
+    private static final StateKey<Call, Last> LAST = new StateKey<>(call -> new Last());
     private static final int SHA1_LENGTH = 40;
 
-    private final Call call;
-    private final ScriptCache cache;
-    private final @Nullable CommandSpec set;
-    private long foundAddress;
-    private @Nullable Script found;
-    private @Nullable String problem;
+    /** The script that an event loop found last. One command asks for its script several times. */
+    private static final class Last {
+        @Nullable Evaluation by;
 
-    private Evaluation(Call call) {
-        this.call = call;
-        this.cache = ScriptCache.of(call.server());
-        this.set = call.server().commands().table().own("set");
+        byte[] argument = new byte[0];
+        ScriptCache.@Nullable Entry entry;
     }
 
-    static Evaluation of(Call call) {
-        return call.states().get(KEY);
+    @Override
+    public boolean usesAnyKey(Call call) {
+        Script script = findIfValid(call);
+        return script == null || !script.keepsToKeys(); // a missing script may be loaded before the command runs
     }
 
-    /** Returns whether all keys must be locked for the call's script. */
-    boolean usesAnyKey(boolean isText) {
-        find(isText);
-        Script script = found;
-        return script != null && !script.keepsToKeys();
+    @Override
+    public @Nullable Set<ScriptFlag> flags(Call call) {
+        Script script = findIfValid(call);
+        return script == null ? null : script.flags();
     }
 
-    private void find(boolean isText) {
-        foundAddress = call.address(1);
-        found = null;
-        problem = null;
-        if (isText) {
+    @Override
+    public void run(Call call) {
+        if (ScriptingCommands.hasKeys(call, Errors.NOT_AN_INTEGER.text())) {
             try {
-                found = cache.compiled(LuaString.wrap(call.bytes(1)), call.nowMs());
+                ScriptMachine.of(call).run(find(call));
             } catch (ScriptException e) {
-                problem = e.reply();
+                call.reply().error(e.reply());
             }
-        } else {
-            found = call.length(1) == SHA1_LENGTH
-                    ? cache.find(call.text(1).toLowerCase(Locale.ROOT), call.nowMs())
-                    : null;
-            problem = found == null ? "NOSCRIPT No matching script. Please use EVAL." : null;
         }
     }
 
-    void run(boolean isText) {
-        if (!ScriptingCommands.hasKeys(call, "ERR value is not an integer or out of range")) {
-            return;
-        }
-        if (foundAddress != call.address(1)) {
-            find(isText);
-        }
-        Script script = found;
-        foundAddress = 0; // the memory at this address will have another content
-        found = null;
-        String refusal = script == null ? problem : refusal(script);
-        if (refusal != null || script == null) {
-            call.reply().error(String.valueOf(refusal));
-        } else {
-            ScriptMachine.of(call).run(script);
+    private @Nullable Script findIfValid(Call call) {
+        try {
+            return find(call);
+        } catch (ScriptException e) {
+            return null;
         }
     }
 
-    private @Nullable String refusal(Script script) {
-        return script.declaresFlags() ? Refusals.of(call, script.flags(), set) : null;
+    /** @throws ScriptException if the script is unknown or invalid */
+    private Script find(Call call) {
+        Last last = call.states().get(LAST);
+        ScriptCache.Entry entry = last.entry;
+        if (entry == null || !entry.isCached() || last.by != this || !isArgument(last.argument, call)) {
+            if (call.length(1) > TextTooLongException.TEXT_BYTES_MAX) {
+                throw new ScriptException(Errors.ARGUMENTS_TOO_LONG.text());
+            }
+            byte[] argument = Memory.toArray(call.address(1), call.length(1));
+            entry = lookUp(ScriptCache.of(call.server()), argument, call.nowMs());
+            last.by = this;
+            last.argument = argument;
+            last.entry = entry;
+        }
+        return entry.use(call.nowMs());
+    }
+
+    private static boolean isArgument(byte[] bytes, Call call) {
+        return bytes.length == call.length(1) && Memory.startsWith(call.address(1), bytes);
+    }
+
+    private ScriptCache.Entry lookUp(ScriptCache cache, byte[] argument, long nowMs) {
+        if (this == BY_TEXT) {
+            return cache.compiled(LuaString.wrap(argument), nowMs);
+        }
+        ScriptCache.Entry entry =
+                argument.length == SHA1_LENGTH ? cache.find(new String(argument, StandardCharsets.ISO_8859_1)) : null;
+        if (entry == null) {
+            throw new ScriptException("NOSCRIPT No matching script. Please use EVAL.");
+        }
+        return entry;
     }
 }

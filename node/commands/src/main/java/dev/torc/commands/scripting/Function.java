@@ -1,5 +1,6 @@
 package dev.torc.commands.scripting;
 
+import dev.torc.commands.call.ScriptFlag;
 import dev.torc.script.value.LuaFunction;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

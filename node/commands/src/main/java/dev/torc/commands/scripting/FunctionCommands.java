@@ -1,7 +1,7 @@
 package dev.torc.commands.scripting;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.spec.CommandSpec;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
 import dev.torc.snapshot.rdb.DumpPayload;
@@ -11,27 +11,9 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** FCALL and the subcommands of FUNCTION. */
+/** The subcommands of FUNCTION. */
 final class FunctionCommands {
     private FunctionCommands() {}
-
-    static void call(Call call) {
-        Function function = LoadedLibraries.of(call).function(call.text(1));
-        if (function == null) {
-            call.reply().error("ERR Function not found");
-            return;
-        }
-        if (!ScriptingCommands.hasKeys(call, "ERR Bad number of keys provided")) {
-            return;
-        }
-        CommandSpec write = call.server().commands().table().own("set");
-        String refusal = Refusals.of(call, function.flags(), write);
-        if (refusal != null) {
-            call.reply().error(refusal);
-        } else {
-            ScriptMachine.of(call).run(function.name(), function.flags(), function.body());
-        }
-    }
 
     static void load(Call call) {
         boolean replaces = call.count() == 4 && call.is(2, "replace");
@@ -66,7 +48,11 @@ final class FunctionCommands {
     }
 
     static void flush(Call call) {
-        if (call.count() > 3 || call.count() == 3 && !call.is(2, "sync") && !call.is(2, "async")) {
+        if (call.count() > 3) {
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "FUNCTION"));
+            return;
+        }
+        if (call.count() == 3 && !call.is(2, "sync") && !call.is(2, "async")) {
             call.reply().error("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
             return;
         }
@@ -136,11 +122,16 @@ final class FunctionCommands {
     }
 
     static void stats(Call call) {
+        ScriptRun.Slow running = RunningScripts.of(call.server()).slow();
+        if (running != null && running.kind() == ScriptKind.SCRIPT) {
+            call.reply().error(running.kind().busyError());
+            return;
+        }
         LoadedLibraries libraries = LoadedLibraries.of(call);
         Reply reply = call.reply();
         reply.map(2);
         reply.bulk("running_script");
-        ScriptRun running = RunningScripts.of(call.server()).any();
+
         if (running == null) {
             reply.nullValue();
         } else {
@@ -152,7 +143,7 @@ final class FunctionCommands {
             reply.array(words.size());
             words.forEach(reply::bulk);
             reply.bulk("duration_ms");
-            reply.integer(running.elapsedMs());
+            reply.integer((call.server().nanoTime() - running.startNs()) / 1_000_000);
         }
         reply.bulk("engines");
         reply.map(1);
@@ -179,7 +170,7 @@ final class FunctionCommands {
         boolean flushes = call.count() == 4 && call.is(3, "flush");
         boolean replaces = call.count() == 4 && call.is(3, "replace");
         if (call.count() > 4) {
-            call.reply().error("ERR unknown subcommand or wrong number of arguments for 'restore'. Try FUNCTION HELP.");
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "FUNCTION"));
         } else if (call.count() == 4 && !flushes && !replaces && !call.is(3, "append")) {
             call.reply().error("ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
         } else if (!DumpPayload.isIntact(call.address(2), call.length(2))) {

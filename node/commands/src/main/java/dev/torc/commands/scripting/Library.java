@@ -1,5 +1,6 @@
 package dev.torc.commands.scripting;
 
+import dev.torc.commands.call.ScriptFlag;
 import dev.torc.script.interpreter.Chunk;
 import dev.torc.script.value.Arguments;
 import dev.torc.script.value.LuaError;
@@ -10,6 +11,7 @@ import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.ScriptStopped;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,7 +23,7 @@ import org.slf4j.Logger;
  * @param functions the functions that the script has registered
  */
 record Library(String name, String source, Map<String, Function> functions) {
-    private static final String CHUNK_NAME = "user_function";
+
     private static final Pattern NAME = Pattern.compile("\\w+", Pattern.UNICODE_CASE);
     private static final String WRONG_NAME =
             "Library names can only contain letters, numbers, or underscores(_) and must be at least one character long";
@@ -38,16 +40,23 @@ record Library(String name, String source, Map<String, Function> functions) {
         String name = nameIn(shebang);
         Map<String, Function> functions = new LinkedHashMap<>();
         LuaTable redis = RedisLibrary.forLoading(log);
-        redis.set("register_function", LuaFunction.of(args -> register(args, functions)));
-        ScriptMachine.refuseUnknownNames(redis);
         LuaTable whileLoading = new LuaTable();
+        boolean[] loaded = {false};
+        redis.set("register_function", LuaFunction.of(args -> {
+            if (loaded[0]) {
+                throw CommandError.of("ERR redis.register_function can only be called on FUNCTION LOAD command");
+            }
+            return register(args, functions);
+        }));
+        ScriptMachine.refuseUnknownNames(redis);
+        redis.makeReadOnly();
         whileLoading.set("redis", redis);
         ScriptMachine.refuseUnknownNames(whileLoading);
-
         LuaTable environment = new LuaTable();
         environment.setMetatable(lookingUpIn(whileLoading));
         environment.makeReadOnly();
         run(shebang.body(), lua, environment);
+        loaded[0] = true;
         if (functions.isEmpty()) {
             throw new ScriptException("ERR No functions registered");
         }
@@ -82,7 +91,7 @@ record Library(String name, String source, Map<String, Function> functions) {
     private static void run(LuaString body, LuaState lua, LuaTable environment) {
         Chunk chunk;
         try {
-            chunk = Chunk.compile(CHUNK_NAME, body);
+            chunk = Chunk.compile(ScriptKind.FUNCTION.chunkName(), body);
         } catch (LuaError e) {
             throw new ScriptException("ERR Error compiling function: " + e.getMessage());
         }
@@ -108,7 +117,7 @@ record Library(String name, String source, Map<String, Function> functions) {
             if (name != null) {
                 throw new ScriptException("ERR Invalid metadata value, name argument was given multiple times");
             }
-            name = option.substring("name=".length());
+            name = option.substring("name=".length()).replaceAll("^([\"'])(.*)\\1$", "$2");
         }
         if (name == null) {
             throw new ScriptException("ERR Library name was not given");
@@ -199,7 +208,7 @@ record Library(String name, String source, Map<String, Function> functions) {
         throw CommandError.of("ERR " + argument + " argument given to redis.register_function must be a string");
     }
 
-    private static void addFlags(LuaTable names, java.util.Set<ScriptFlag> to) {
+    private static void addFlags(LuaTable names, Set<ScriptFlag> to) {
         for (int i = 1; i <= names.length(); i++) {
             ScriptFlag flag = names.get(i) instanceof LuaString name ? ScriptFlag.of(name.toString()) : null;
             if (flag == null) {

@@ -20,6 +20,7 @@ final class LoadedLibraries {
     private final Call call;
     private final Map<String, Library> byText = new TreeMap<>();
     private final Map<String, Library> byName = new TreeMap<>();
+    private final Map<String, Function> functions = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private List<Notes.Note> seen = List.of();
 
     private LoadedLibraries(Call call) {
@@ -58,14 +59,14 @@ final class LoadedLibraries {
         }
         byName.clear();
         byText.values().forEach(library -> byName.put(library.name(), library));
+        functions.clear();
+        byName.values().forEach(library -> functions.putAll(library.functions()));
         seen = now;
     }
 
     /** @throws ScriptException if the library is invalid */
     Library load(String text) {
-        ScriptMachine machine = ScriptMachine.of(call);
-        return Library.load(
-                text, machine.lua(), machine.functionGlobals(), call.server().log());
+        return ScriptMachine.of(call).load(text);
     }
 
     /** Returns the libraries, ordered by name. */
@@ -78,13 +79,7 @@ final class LoadedLibraries {
     }
 
     @Nullable Function function(String name) {
-        for (Library library : byName.values()) {
-            Function function = library.functions().get(name);
-            if (function != null) {
-                return function;
-            }
-        }
-        return null;
+        return functions.get(name);
     }
 
     /**
@@ -99,10 +94,9 @@ final class LoadedLibraries {
             throw new ScriptException("ERR Library " + library.name() + " already exists");
         }
         for (String name : library.functions().keySet()) {
-            for (Library other : byName.values()) {
-                if (!other.name().equals(library.name()) && other.functions().containsKey(name)) {
-                    throw new ScriptException("ERR Function " + name + " already exists");
-                }
+            Function known = functions.get(name);
+            if (known != null && (old == null || !old.functions().containsKey(known.name()))) {
+                throw new ScriptException("ERR Function " + name + " already exists");
             }
         }
         if (old != null) {

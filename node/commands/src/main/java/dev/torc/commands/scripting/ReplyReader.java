@@ -64,6 +64,10 @@ final class ReplyReader {
             case '=' -> verbatim(text((int) number()));
             case '%' -> field(LuaString.of("map"), map(number()));
             case '~' -> field(LuaString.of("set"), set(number()));
+            case '|' -> {
+                map(number()); // scripts do not see attributes
+                yield value();
+            }
             default -> throw new IllegalStateException("a reply that begins with " + type);
         };
     }

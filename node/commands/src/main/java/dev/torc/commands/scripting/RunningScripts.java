@@ -6,19 +6,18 @@ import dev.torc.commands.spec.Arguments;
 import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.state.StateKey;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The running scripts and functions, at most one for each event loop. Thread-safe. */
 public final class RunningScripts {
     private static final StateKey<ServerState, RunningScripts> KEY = new StateKey<>(server -> new RunningScripts());
 
-    /** The reply to other commands while a script keeps the server busy. */
-    public static final String BUSY =
-            "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.";
-
-    private static final String UNKILLABLE =
+    static final String NOT_BUSY = "NOTBUSY No scripts in execution right now.";
+    static final String UNKILLABLE =
             "UNKILLABLE Sorry the script already executed write commands against the dataset. You can either wait the"
                     + " script termination or kill the server in a hard way using the SHUTDOWN NOSAVE command.";
 
@@ -26,6 +25,8 @@ public final class RunningScripts {
 
     /** Number of scripts that have run for longer than {@code busy-reply-threshold}. */
     private final AtomicInteger slow = new AtomicInteger();
+
+    private volatile boolean mayDebug;
 
     public static RunningScripts of(ServerState server) {
         return server.states().get(KEY);
@@ -35,14 +36,33 @@ public final class RunningScripts {
         loops.add(loop);
     }
 
-    /** Returns the script or function that an event loop is running, or null. */
-    @Nullable ScriptRun any() {
-        for (ScriptRun loop : loops) {
-            if (loop.runs()) {
-                return loop;
-            }
-        }
-        return null;
+    /** Returns a script or function that keeps the server busy, or null. */
+    ScriptRun.@Nullable Slow slow() {
+        return loops.stream()
+                .map(ScriptRun::slow)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the reply to other commands while a script keeps the server busy. */
+    public String busyError() {
+        ScriptRun.Slow script = slow();
+        return (script == null ? ScriptKind.SCRIPT : script.kind()).busyError();
+    }
+
+    /** Whether scripts may call some commands for debugging. DEBUG SET-DISABLE-DENY-SCRIPTS allows it. */
+    public boolean mayDebug() {
+        return mayDebug;
+    }
+
+    public void mayDebug(boolean allowed) {
+        mayDebug = allowed;
+    }
+
+    /** Whether the words of a SHUTDOWN ask not to save. Only such a SHUTDOWN ends a busy server. */
+    public static boolean hasNoSave(Arguments shutdown) {
+        return IntStream.range(1, shutdown.count()).anyMatch(i -> shutdown.is(i, "nosave"));
     }
 
     /** Returns whether a script has run for longer than {@code busy-reply-threshold}. */
@@ -52,11 +72,11 @@ public final class RunningScripts {
 
     /** Refuses commands while a script keeps the server busy, except those that are allowed then. */
     @Nullable String refusal(CommandSpec spec, Arguments arguments, AdmissionCheck.Context context) {
-        if (slow.get() == 0 || context == AdmissionCheck.Context.SCRIPT) {
+        if (slow.get() == 0 || context != AdmissionCheck.Context.COMMAND) {
             return null;
         }
-        boolean saves = spec.name().equals("shutdown") && !(arguments.count() == 2 && arguments.is(1, "nosave"));
-        return spec.isAllowBusy() && !saves ? null : BUSY;
+        boolean saves = spec.name().equals("shutdown") && !hasNoSave(arguments);
+        return spec.isAllowBusy() && !saves ? null : busyError();
     }
 
     void becameSlow() {
@@ -67,16 +87,26 @@ public final class RunningScripts {
         slow.decrementAndGet();
     }
 
-    /** Stops a script that has not written anything. Returns the error to reply, or null. */
-    public @Nullable String kill() {
-        boolean found = false;
-        boolean killed = false;
+    /** Stops all scripts and functions that have not written anything. */
+    public void kill() {
+        for (ScriptKind kind : ScriptKind.values()) {
+            kill(kind);
+        }
+    }
+
+    /**
+     * Stops scripts that have not written anything. While some keep the server busy, others are spared. Returns the
+     * error to reply, or null.
+     */
+    @Nullable String kill(ScriptKind kind) {
+        boolean busy = isBusy();
+        String error = NOT_BUSY;
         for (ScriptRun loop : loops) {
-            if (loop.runs()) {
-                found = true;
-                killed |= loop.kill();
+            String own = busy && loop.slow() == null ? NOT_BUSY : loop.kill(kind);
+            if (own == null || NOT_BUSY.equals(error)) {
+                error = own;
             }
         }
-        return !found ? "NOTBUSY No scripts in execution right now." : killed ? null : UNKILLABLE;
+        return error;
     }
 }

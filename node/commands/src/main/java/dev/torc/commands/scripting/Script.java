@@ -1,23 +1,26 @@
 package dev.torc.commands.scripting;
 
+import dev.torc.commands.call.ScriptFlag;
 import dev.torc.script.interpreter.Chunk;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A compiled script for EVAL. Immutable and shared by all event loops.
  *
  * @param sha1 digest in 40 digits, by which clients name the script
  * @param source the text as it was sent
- * @param flags flags in the first line
- * @param declaresFlags whether the first line declares flags; otherwise each command is checked when the script calls
- *     it
+ * @param flags the flags in the first line; null if the script has no such line
  * @param keepsToKeys whether the text shows that all keys come from {@code KEYS}
  */
 record Script(
-        String sha1, LuaString source, Chunk chunk, Set<ScriptFlag> flags, boolean declaresFlags, boolean keepsToKeys) {
-    static final String CHUNK_NAME = "user_script";
+        String sha1,
+        LuaString source,
+        Chunk chunk,
+        @Nullable Set<ScriptFlag> flags,
+        boolean keepsToKeys) {
 
     /** @throws ScriptException if the script is invalid */
     static Script compile(LuaString source, KeyUse keys) {
@@ -34,11 +37,11 @@ record Script(
         }
         Chunk chunk;
         try {
-            chunk = Chunk.compile(CHUNK_NAME, body);
+            chunk = Chunk.compile(ScriptKind.SCRIPT.chunkName(), body);
         } catch (LuaError e) {
             throw new ScriptException("ERR Error compiling script (new function): " + e.getMessage());
         }
-        return new Script(Sha1.of(source), source, chunk, flags, declares, keys.keepsToKeys(chunk.tree()));
+        return new Script(Sha1.of(source), source, chunk, declares ? flags : null, keys.keepsToKeys(chunk.tree()));
     }
 
     private static void addFlags(String option, Set<ScriptFlag> to) {

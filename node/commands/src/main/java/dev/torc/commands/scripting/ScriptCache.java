@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.state.StateKey;
 import dev.torc.script.value.LuaString;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +25,27 @@ final class ScriptCache {
      */
     private static final long USE_NOTED_EVERY_MS = 1_000;
 
-    private static final class Entry {
-        final Script script;
-        volatile long usedMs;
+    /** A script with the time of its last use. */
+    static final class Entry {
+        private final Script script;
+        private volatile long usedMs;
+        private volatile boolean cached = true;
 
-        Entry(Script script, long usedMs) {
+        private Entry(Script script, long usedMs) {
             this.script = script;
             this.usedMs = usedMs;
+        }
+
+        boolean isCached() {
+            return cached;
+        }
+
+        /** Returns the script, and notes that it is in use. */
+        Script use(long nowMs) {
+            if (nowMs - usedMs > USE_NOTED_EVERY_MS) {
+                usedMs = nowMs;
+            }
+            return script;
         }
     }
 
@@ -52,51 +67,51 @@ final class ScriptCache {
      *
      * @throws ScriptException if the script is invalid
      */
-    Script compiled(LuaString source, long nowMs) {
+    Entry compiled(LuaString source, long nowMs) {
         Entry known = bySource.get(source);
-        return known != null ? use(known, nowMs) : add(Script.compile(source, keys), nowMs);
+        return known != null ? known : add(Script.compile(source, keys), nowMs);
     }
 
     /** Returns the script with this digest in upper or lower case, or null. */
-    @Nullable Script find(String sha1, long nowMs) {
-        Entry known = bySha1.get(sha1);
-        return known == null ? null : use(known, nowMs);
+    @Nullable Entry find(String sha1) {
+        return bySha1.get(sha1.toLowerCase(Locale.ROOT));
     }
 
-    private static Script use(Entry entry, long nowMs) {
-        if (nowMs - entry.usedMs > USE_NOTED_EVERY_MS) {
-            entry.usedMs = nowMs;
-        }
-        return entry.script;
-    }
-
-    private synchronized Script add(Script script, long nowMs) {
+    private synchronized Entry add(Script script, long nowMs) {
         Entry known = bySource.get(script.source());
         if (known != null) {
-            return known.script;
+            return known;
         }
         while (heapBytes + script.heapBytes() > HEAP_BYTES_MAX && !bySha1.isEmpty()) {
-            remove(bySha1.values().stream()
-                    .min(Comparator.comparingLong(entry -> entry.usedMs))
-                    .orElseThrow());
+            removeOldestTenth();
         }
         Entry entry = new Entry(script, nowMs);
         bySource.put(script.source(), entry);
         bySha1.put(script.sha1(), entry);
         heapBytes += script.heapBytes();
-        return script;
+        return entry;
+    }
+
+    /** Removes many scripts at once, so that a client who sends a new text each time seldom pays for the search. */
+    private void removeOldestTenth() {
+        record Use(Entry entry, long atMs) {}
+        bySha1.values().stream()
+                .map(entry -> new Use(entry, entry.usedMs))
+                .sorted(Comparator.comparingLong(Use::atMs))
+                .limit(1 + bySha1.size() / 10)
+                .toList()
+                .forEach(use -> remove(use.entry()));
     }
 
     private void remove(Entry entry) {
+        entry.cached = false;
         bySource.remove(entry.script.source());
         bySha1.remove(entry.script.sha1());
         heapBytes -= entry.script.heapBytes();
     }
 
     synchronized void clear() {
-        bySource.clear();
-        bySha1.clear();
-        heapBytes = 0;
+        bySha1.values().forEach(this::remove);
     }
 
     int count() {

@@ -2,7 +2,6 @@ package dev.torc.commands.scripting;
 
 import dev.torc.commands.call.Call;
 import dev.torc.script.value.LuaString;
-import java.util.Locale;
 
 /** The subcommands of SCRIPT. */
 final class ScriptCommand {
@@ -10,7 +9,9 @@ final class ScriptCommand {
 
     static void load(Call call) {
         try {
-            Script script = ScriptCache.of(call.server()).compiled(LuaString.wrap(call.bytes(2)), call.nowMs());
+            Script script = ScriptCache.of(call.server())
+                    .compiled(LuaString.wrap(call.bytes(2)), call.nowMs())
+                    .use(call.nowMs());
             call.reply().bulk(script.sha1());
         } catch (ScriptException e) {
             call.reply().error(e.reply());
@@ -21,7 +22,7 @@ final class ScriptCommand {
         ScriptCache cache = ScriptCache.of(call.server());
         call.reply().array(call.count() - 2);
         for (int i = 2; i < call.count(); i++) {
-            call.reply().integer(cache.find(call.text(i).toLowerCase(Locale.ROOT), call.nowMs()) == null ? 0 : 1);
+            call.reply().integer(cache.find(call.text(i)) == null ? 0 : 1);
         }
     }
 
@@ -34,8 +35,8 @@ final class ScriptCommand {
         call.reply().ok();
     }
 
-    static void kill(Call call) {
-        String refusal = RunningScripts.of(call.server()).kill();
+    static void kill(Call call, ScriptKind kind) {
+        String refusal = RunningScripts.of(call.server()).kill(kind);
         if (refusal == null) {
             call.reply().ok();
         } else {

@@ -2,10 +2,8 @@ package dev.torc.commands.scripting;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.state.StateKey;
-import dev.torc.script.value.Budget;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaTable;
-import dev.torc.script.value.ScriptStopped;
 import dev.torc.store.Notes;
 import java.util.List;
 
@@ -19,30 +17,6 @@ public final class ScriptFigures {
      * @param bytes of their texts
      */
     public record Libraries(int count, int functions, long bytes) {}
-
-    /** A library comes with a snapshot too, which may have any text. */
-    private static final class SmallBudget implements Budget {
-        private static final int LOOKS = 1_000;
-        private static final long BYTES = 64L << 20;
-
-        private int looks;
-        private long bytes;
-
-        @Override
-        public void steps(LuaState lua) {
-            if (++looks > LOOKS) {
-                throw new ScriptStopped("it takes too long");
-            }
-        }
-
-        @Override
-        public void memory(LuaState lua, long more) {
-            bytes += more;
-            if (bytes > BYTES) {
-                throw new ScriptStopped("it takes too much memory");
-            }
-        }
-    }
 
     private final ServerState server;
     private List<Notes.Note> seen = List.of();
@@ -84,7 +58,7 @@ public final class ScriptFigures {
             String source = note.text().substring(Notes.FUNCTION.length());
             bytes += source.length();
             try {
-                functions += Library.load(source, new LuaState(new SmallBudget()), new LuaTable(), server.log())
+                functions += Library.load(source, new LuaState(new LoadBudget()), new LuaTable(), server.log())
                         .functions()
                         .size();
             } catch (ScriptException e) {

@@ -1,11 +1,11 @@
 package dev.torc.commands.scripting;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.InnerCommands;
+import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.client.Client;
-import dev.torc.commands.environment.ServerProcess;
 import dev.torc.commands.state.StateKey;
+import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Output;
 import dev.torc.script.formats.BitLibrary;
 import dev.torc.script.formats.JsonLibrary;
@@ -20,9 +20,8 @@ import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.ScriptStopped;
 import dev.torc.script.value.Values;
-import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs scripts and functions for the clients of one event loop, one at a time. */
@@ -31,7 +30,6 @@ final class ScriptMachine {
 
     private static final LuaString KEYS = LuaString.of("KEYS");
     private static final LuaString ARGV = LuaString.of("ARGV");
-    private static final int WORDS_SHOWN_MAX = 32;
 
     /** Number of commands between two looks at the clock. Commands take longer than other steps of a script. */
     private static final int COMMANDS_A_LOOK = 100;
@@ -53,7 +51,7 @@ final class ScriptMachine {
     private ScriptMachine(Call call) {
         this.call = call;
         ServerState server = call.server();
-        this.run = new ScriptRun(hostOf(server), RunningScripts.of(server));
+        this.run = new ScriptRun(call, RunningScripts.of(server));
         this.lua = new LuaState(
                 run,
                 server.process().scriptStackBytes(),
@@ -65,36 +63,6 @@ final class ScriptMachine {
 
     static ScriptMachine of(Call call) {
         return call.states().get(KEY);
-    }
-
-    private static ScriptRun.Host hostOf(ServerState server) {
-        ServerProcess process = server.process();
-        return new ScriptRun.Host() {
-            @Override
-            public LongSupplier nanoTime() {
-                return server::nanoTime;
-            }
-
-            @Override
-            public long busyAfterMs() {
-                return server.settings().server.busyReplyThreshold.value();
-            }
-
-            @Override
-            public long heapMaxBytes() {
-                return process.heapMaxBytes();
-            }
-
-            @Override
-            public long heapUsedBytes() {
-                return process.heapUsedBytes();
-            }
-
-            @Override
-            public long heapLiveBytes() {
-                return process.heapLiveBytes();
-            }
-        };
     }
 
     private LuaTable globals(ServerState server, boolean scripts) {
@@ -129,50 +97,49 @@ final class ScriptMachine {
         globals.setMetatable(metatable);
     }
 
-    LuaState lua() {
-        return lua;
-    }
-
-    LuaTable functionGlobals() {
-        return functionGlobals;
+    /** @throws ScriptException if the library is invalid */
+    Library load(String source) {
+        return run.load(
+                () -> Library.load(source, lua, functionGlobals, call.server().log()));
     }
 
     // ---- a script
 
     /** Runs a script with the call's keys and arguments, and replies with its result. */
     void run(Script script) {
-        scriptGlobals.replaceByHost(KEYS, keys());
-        scriptGlobals.replaceByHost(ARGV, arguments());
-        run(script.sha1(), script.flags(), script.chunk().function(scriptGlobals));
+        run(ScriptKind.SCRIPT, script.sha1(), script.flags(), script.chunk().function(scriptGlobals));
     }
 
     /** Calls a function with the call's keys and arguments, and replies with its result. */
-    void run(String name, Set<ScriptFlag> flags, LuaFunction function) {
-        run(name, flags, function, keys(), arguments());
+    void run(Function function) {
+        run(ScriptKind.FUNCTION, function.name(), function.flags(), function.body());
     }
 
-    private void run(String name, Set<ScriptFlag> flags, LuaFunction function, @Nullable Object... arguments) {
+    private void run(ScriptKind kind, String name, @Nullable Set<ScriptFlag> flags, LuaFunction function) {
+        String refusal = call.inner().begin(flags);
+        if (refusal != null) {
+            call.reply().error(refusal);
+            return;
+        }
         Client client = call.client();
         int db = client.db();
-        InnerCommands inner = call.inner();
-        inner.begin(flags.contains(ScriptFlag.NO_WRITES), flags.contains(ScriptFlag.ALLOW_OOM));
         Output own = new Output(client.connection().memory());
         output = own;
         replies = new ReplyReader(lua, own);
         protocol = 2;
-        run.begin(name, shownWords(), client.connection());
+        run.begin(kind, name);
         Object result;
         try {
-            result = LuaFunction.first(lua.call(function, arguments));
+            result = LuaFunction.first(invoke(kind, function));
         } catch (LuaError e) {
             result = failure(e, name);
         } catch (ScriptStopped e) {
-            result = errorTable(e.getMessage() + place(name, Script.CHUNK_NAME, 1));
+            result = errorTable(e.getMessage() + place(name, kind.chunkName(), 1));
         } catch (OutOfMemoryError e) {
             result = errorTable(
-                    "ERR the script needs more memory than the server has" + place(name, Script.CHUNK_NAME, 1));
+                    "ERR the script needs more memory than the server has" + place(name, kind.chunkName(), 1));
         } catch (StackOverflowError e) {
-            result = errorTable("ERR stack overflow" + place(name, Script.CHUNK_NAME, 1));
+            result = errorTable("ERR stack overflow" + place(name, kind.chunkName(), 1));
         } finally {
             run.end();
             own.close();
@@ -183,11 +150,13 @@ final class ScriptMachine {
         new ReplyWriter(call.reply(), protocol == 3).write(result);
     }
 
-    private List<String> shownWords() {
-        int count = Math.min(call.count(), WORDS_SHOWN_MAX);
-        return java.util.stream.IntStream.range(0, count)
-                .mapToObj(i -> call.length(i) <= 128 ? call.text(i) : "(" + call.length(i) + " bytes)")
-                .toList();
+    private @Nullable Object invoke(ScriptKind kind, LuaFunction function) {
+        if (kind == ScriptKind.FUNCTION) {
+            return lua.call(function, keys(), arguments());
+        }
+        scriptGlobals.replaceByHost(KEYS, keys());
+        scriptGlobals.replaceByHost(ARGV, arguments());
+        return lua.call(function);
     }
 
     private LuaTable keys() {
@@ -206,7 +175,8 @@ final class ScriptMachine {
     private LuaTable list(int first, int count) {
         LuaTable list = new LuaTable(lua, count, 0);
         for (int i = 0; i < count; i++) {
-            list.set(i + 1, LuaString.wrap(call.bytes(first + i)));
+            lua.allocate(call.length(first + i));
+            list.set(i + 1, LuaString.wrap(Memory.toArray(call.address(first + i), call.length(first + i))));
         }
         return list;
     }
@@ -240,7 +210,7 @@ final class ScriptMachine {
             run.steps(lua);
         }
         Client client = call.client();
-        Output to = java.util.Objects.requireNonNull(output);
+        Output to = Objects.requireNonNull(output);
         words.take(args.from(1), client.connection().memory());
         try {
             if (call.inner().run(words.addresses, words.lengths, words.count, to, protocol)) {
@@ -249,7 +219,7 @@ final class ScriptMachine {
         } finally {
             words.free();
         }
-        return java.util.Objects.requireNonNull(replies).read(to);
+        return Objects.requireNonNull(replies).read(to);
     }
 
     /**

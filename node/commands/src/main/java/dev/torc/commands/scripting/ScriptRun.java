@@ -1,18 +1,20 @@
 package dev.torc.commands.scripting;
 
-import dev.torc.commands.client.ClientConnection;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.environment.ServerProcess;
 import dev.torc.script.value.Budget;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.ScriptStopped;
 import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the time and memory of one event loop's scripts, and lets others stop them. Only {@link #kill}, {@link #name},
- * {@link #command} and {@link #elapsedMs} may be called by other threads.
+ * Limits the time and memory of one event loop's scripts, and lets others stop them. Only {@link #kill} and
+ * {@link #slow} may be called by other threads.
  */
 final class ScriptRun implements Budget {
     /** Number of bytes that a script may allocate before the heap is checked. Ordinary scripts need less. */
@@ -24,119 +26,131 @@ final class ScriptRun implements Budget {
     private static final LuaString TOO_MUCH_MEMORY =
             LuaString.of("the script needs more memory than the server has for scripts");
 
-    private final Host host;
+    private static final int WORDS_SHOWN_MAX = 32;
+    private static final int WORD_BYTES_SHOWN_MAX = 128;
+
+    /**
+     * A script that has run for longer than {@code busy-reply-threshold}.
+     *
+     * @param name digest of a script or name of a function
+     * @param command the words of the command that runs it, shortened
+     */
+    record Slow(ScriptKind kind, String name, List<String> command, long startNs) {}
+
+    private final Call call;
     private final RunningScripts all;
+
     private String name = "";
-    private List<String> command = List.of();
-    private @Nullable ClientConnection connection;
     private long startNs;
+    private long allocated;
+    private @Nullable LoadBudget loading;
     private volatile boolean wrote;
     private volatile boolean killed;
 
-    /** Written last when a script begins. A thread that reads true therefore also sees the fields above. */
-    private volatile boolean runs;
+    /** The kind of the running script; null between two scripts. */
+    private volatile @Nullable ScriptKind running;
 
-    private boolean slow;
-    private long allocated;
+    private volatile @Nullable Slow slow;
 
-    /** The server's settings and memory, as far as scripts need them. */
-    interface Host {
-        LongSupplier nanoTime();
-
-        /** Returns {@code busy-reply-threshold}, or 0 for never. */
-        long busyAfterMs();
-
-        long heapMaxBytes();
-
-        long heapUsedBytes();
-
-        /** Returns the heap memory of live objects in bytes. This collects garbage. */
-        long heapLiveBytes();
-    }
-
-    ScriptRun(Host host, RunningScripts all) {
-        this.host = host;
+    ScriptRun(Call call, RunningScripts all) {
+        this.call = call;
         this.all = all;
     }
 
     /** @param what digest of a script or name of a function */
-    void begin(String what, List<String> words, ClientConnection of) {
-        connection = of;
+    void begin(ScriptKind kind, String what) {
         name = what;
-        command = words;
-        startNs = host.nanoTime().getAsLong();
+        startNs = call.server().nanoTime();
+        allocated = 0;
         wrote = false;
         killed = false;
-        slow = false;
-        allocated = 0;
-        runs = true;
+        running = kind;
     }
 
     void end() {
-        runs = false;
-        if (slow) {
-            slow = false;
+        running = null;
+        if (slow != null) {
+            slow = null;
             all.slowOneEnded();
-            if (connection != null) {
-                connection.turnGoesOn();
-            }
+            call.client().connection().turnGoesOn();
         }
     }
 
-    boolean runs() {
-        return runs;
+    /** Loads a library within a {@link LoadBudget}. */
+    Library load(Supplier<Library> loader) {
+        loading = new LoadBudget();
+        try {
+            return loader.get();
+        } finally {
+            loading = null;
+        }
     }
 
     void wrote() {
         wrote = true;
     }
 
-    String name() {
-        return name;
-    }
-
-    /** Returns the words of the command that runs the script, as FUNCTION STATS shows them. */
-    List<String> command() {
-        return command;
-    }
-
-    long elapsedMs() {
-        return (host.nanoTime().getAsLong() - startNs) / 1_000_000;
+    /** Returns the running script if it keeps the server busy, else null. */
+    @Nullable Slow slow() {
+        return slow;
     }
 
     /**
-     * Stops the script soon. Returns false if it has written something, because half of its work would remain. Any
-     * thread may call this.
+     * Stops the running script soon, if it is of this kind and has not written. Returns the error to reply, or null.
      */
-    boolean kill() {
+    @Nullable String kill(ScriptKind wanted) {
+        ScriptKind kind = running;
+        if (kind == null) {
+            return RunningScripts.NOT_BUSY;
+        }
         if (wrote) {
-            return false;
+            return RunningScripts.UNKILLABLE;
+        }
+        if (kind != wanted) {
+            return kind.busyError();
         }
         killed = true;
-        return true;
+        return null;
     }
 
     @Override
     public void steps(LuaState lua) {
+        if (loading != null) {
+            loading.steps(lua);
+            return;
+        }
         if (killed && !wrote) {
             throw new ScriptStopped("ERR Script killed by user with SCRIPT KILL...");
         }
-        long busyAfterMs = host.busyAfterMs();
-        if (!slow && busyAfterMs > 0 && elapsedMs() >= busyAfterMs) {
-            slow = true;
+        long busyAfterMs = call.server().settings().server.busyReplyThreshold.value();
+        ScriptKind kind = running;
+        if (kind != null
+                && slow == null
+                && busyAfterMs > 0
+                && (call.server().nanoTime() - startNs) / 1_000_000 >= busyAfterMs) {
+            slow = new Slow(kind, name, shownWords(), startNs);
             all.becameSlow();
-            if (connection != null) {
-                connection.turnTakesLong();
-            }
+            call.client().connection().turnTakesLong();
         }
+    }
+
+    private List<String> shownWords() {
+        return IntStream.range(0, Math.min(call.count(), WORDS_SHOWN_MAX))
+                .mapToObj(i -> call.length(i) <= WORD_BYTES_SHOWN_MAX ? call.text(i) : "(" + call.length(i) + " bytes)")
+                .toList();
     }
 
     @Override
     public void memory(LuaState lua, long bytes) {
+        if (loading != null) {
+            loading.memory(lua, bytes);
+            return;
+        }
         allocated += bytes;
         if (allocated < UNWATCHED_BYTES) {
             return;
         }
+        ServerProcess host = call.server().process();
         long max = (long) (host.heapMaxBytes() * HEAP_SHARE_MAX);
         if (bytes > max - host.heapUsedBytes() && bytes > max - host.heapLiveBytes()) {
             throw new LuaError(TOO_MUCH_MEMORY, 0);

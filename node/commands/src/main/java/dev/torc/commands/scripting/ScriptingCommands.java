@@ -14,24 +14,12 @@ public final class ScriptingCommands {
                     RunningScripts running = RunningScripts.of(server);
                     return (client, spec, arguments, context) -> running.refusal(spec, arguments, context);
                 })
-                .onScript(
-                        "eval",
-                        call -> Evaluation.of(call).usesAnyKey(true),
-                        call -> Evaluation.of(call).run(true))
-                .onScript(
-                        "eval_ro",
-                        call -> Evaluation.of(call).usesAnyKey(true),
-                        call -> Evaluation.of(call).run(true))
-                .onScript(
-                        "evalsha",
-                        call -> Evaluation.of(call).usesAnyKey(false),
-                        call -> Evaluation.of(call).run(false))
-                .onScript(
-                        "evalsha_ro",
-                        call -> Evaluation.of(call).usesAnyKey(false),
-                        call -> Evaluation.of(call).run(false))
-                .onScript("fcall", call -> true, FunctionCommands::call)
-                .onScript("fcall_ro", call -> true, FunctionCommands::call)
+                .onScript("eval", Evaluation.BY_TEXT)
+                .onScript("eval_ro", Evaluation.BY_TEXT)
+                .onScript("evalsha", Evaluation.BY_DIGEST)
+                .onScript("evalsha_ro", Evaluation.BY_DIGEST)
+                .onScript("fcall", new FunctionCall())
+                .onScript("fcall_ro", new FunctionCall())
                 .on("function|load", Locking.ALL, FunctionCommands::load)
                 .on("function|delete", Locking.ALL, FunctionCommands::delete)
                 .on("function|flush", Locking.ALL, FunctionCommands::flush)
@@ -39,11 +27,11 @@ public final class ScriptingCommands {
                 .on("function|dump", FunctionCommands::dump)
                 .on("function|list", FunctionCommands::list)
                 .on("function|stats", FunctionCommands::stats)
-                .on("function|kill", ScriptCommand::kill)
+                .on("function|kill", call -> ScriptCommand.kill(call, ScriptKind.FUNCTION))
                 .on("script|load", ScriptCommand::load)
                 .on("script|exists", ScriptCommand::exists)
                 .on("script|flush", ScriptCommand::flush)
-                .on("script|kill", ScriptCommand::kill)
+                .on("script|kill", call -> ScriptCommand.kill(call, ScriptKind.SCRIPT))
                 .on("script|debug", ScriptCommand::debug);
     }
 

@@ -3,6 +3,7 @@ package dev.torc.commands.server;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.environment.Persistence.ReloadOption;
 import dev.torc.commands.key.ObjectCommand;
+import dev.torc.commands.scripting.RunningScripts;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
 import dev.torc.protocol.text.Numbers;
@@ -83,8 +84,12 @@ final class DebugCommand {
                     call.reply().error("ERR argument must be a memory value bigger than 1 and smaller than 4gb");
                 }
             }
-            case "set-skip-checksum-validation", "pause-cron", "aof-flush-sleep", "set-disable-deny-scripts" ->
+            case "set-skip-checksum-validation", "pause-cron", "aof-flush-sleep" ->
                 call.reply().ok();
+            case "set-disable-deny-scripts" -> {
+                RunningScripts.of(call.server()).mayDebug(call.is(2, "1"));
+                call.reply().ok();
+            }
             case "htstats" -> tableStats(call);
             case "reload" -> reload(call);
             default -> {

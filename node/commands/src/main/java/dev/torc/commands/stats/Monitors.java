@@ -49,9 +49,10 @@ public final class Monitors {
         watching.remove(client);
     }
 
-    /** Sends a command that has just run to all these clients. */
+    /** Sends a command to all these clients: a script before it runs, any other afterwards. */
     public void feed(Call call, long nowMs) {
-        if (call.spec().isSkipMonitor() || call.spec().isAdmin()) {
+        if (call.spec().isSkipMonitor() && !call.server().commands().isScript(call.spec())
+                || call.spec().isAdmin()) {
             return;
         }
         byte[] line = line(call, nowMs).getBytes(StandardCharsets.ISO_8859_1);
@@ -67,7 +68,9 @@ public final class Monitors {
         out.append(micros, 1, micros.length());
         ClientConnection connection = call.client().connection();
         out.append(" [").append(call.db()).append(' ');
-        if (connection.isUnix()) {
+        if (call.inScript()) {
+            out.append("lua");
+        } else if (connection.isUnix()) {
             String path = connection.remoteAddress();
             out.append("unix:").append(path, 0, path.lastIndexOf(':'));
         } else {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.ScriptFlag;
+import dev.torc.commands.call.ScriptHandler;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.connection.ConnectionCommands;
 import dev.torc.commands.key.KeyCommands;
@@ -13,6 +15,8 @@ import dev.torc.commands.server.ServerCommands;
 import dev.torc.commands.string.StringCommands;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Output;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,14 +32,32 @@ class ScriptedCommandsTest {
         ServerCommands.register(all);
         ConnectionCommands.register(all);
         Transactions.register(all);
-        all.onScript("eval", call -> anyKey, ScriptedCommandsTest::runRest);
-        all.onScript("eval_ro", call -> anyKey, ScriptedCommandsTest::runRest);
+        all.onScript("eval", new OneCommand(anyKey));
+        all.onScript("eval_ro", new OneCommand(anyKey));
         all.check(server ->
                 (client, spec, arguments, context) -> spec.name().equals("append") ? "NOPERM no APPEND" : null);
         return new CommandFixture(all.build());
     }
 
+    private record OneCommand(boolean anyKey) implements ScriptHandler {
+        @Override
+        public boolean usesAnyKey(Call call) {
+            return anyKey;
+        }
+
+        @Override
+        public @Nullable Set<ScriptFlag> flags(Call call) {
+            return null;
+        }
+
+        @Override
+        public void run(Call call) {
+            runRest(call);
+        }
+    }
+
     private static void runRest(Call call) {
+        call.inner().begin(null);
         int first = 3 + (int) call.integer(2);
         int count = call.count() - first;
         long[] addresses = new long[count];

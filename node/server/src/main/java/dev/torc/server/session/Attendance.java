@@ -60,6 +60,8 @@ final class Attendance implements LongWait {
             synchronized (this) {
                 running = false;
             }
+        } finally {
+            desk.finish();
         }
     }
 

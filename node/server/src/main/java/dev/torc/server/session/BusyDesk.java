@@ -7,9 +7,11 @@ import dev.torc.commands.client.Transaction;
 import dev.torc.commands.environment.ServerProcess;
 import dev.torc.commands.environment.WriteLog;
 import dev.torc.commands.execution.Dispatcher;
+import dev.torc.commands.interest.WatchedKeys;
 import dev.torc.commands.scripting.RunningScripts;
 import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.stats.LoopStats;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.request.PartialRequest;
@@ -19,6 +21,8 @@ import dev.torc.protocol.request.Requests;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.ConnectionHandler;
 import java.lang.foreign.Arena;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -26,8 +30,8 @@ import java.util.Set;
  * such as SCRIPT KILL. Belongs to the thread of {@link Attendance}.
  */
 final class BusyDesk implements Attendant {
-    /** Allowed in Redis, but here they would wait for keys that the script has locked. */
-    private static final Set<String> LOCKING = Set.of("watch", "unwatch");
+
+    private static final Set<String> ENDING_TRANSACTION = Set.of("exec", "discard");
 
     private static final int REPLY_BYTES = 64 << 10;
 
@@ -38,6 +42,10 @@ final class BusyDesk implements Attendant {
     private final Reply reply;
     private final Dispatcher dispatcher;
     private final long replies = Arena.global().allocate(REPLY_BYTES, 64).address();
+
+    /** Watches that clients have ended. Removing them from their keys needs locks that the script may hold. */
+    private final List<WatchedKeys> endedWatches = new ArrayList<>();
+
     private long replyAddress;
     private int replyLength;
 
@@ -78,26 +86,44 @@ final class BusyDesk implements Attendant {
 
     private void answer(Client client) {
         CommandSpec spec = dispatcher.resolve();
-        if (spec == null || !spec.isAllowBusy() || LOCKING.contains(spec.name())) {
-            Transaction transaction = client.transaction();
+        String name = spec == null ? "" : spec.fullName();
+        Transaction transaction = client.transaction();
+        boolean endsWatch = name.equals("reset")
+                || (transaction == null ? name.equals("unwatch") : ENDING_TRANSACTION.contains(name));
+        WatchedKeys ended = endsWatch ? WatchedKeys.take(client) : null;
+        if (ended != null) {
+            endedWatches.add(ended);
+        }
+        if (name.equals("exec")) {
+            client.endTransaction();
+            reply.error(Errors.execAborted(RunningScripts.of(server).busyError()));
+        } else if (spec == null
+                || !spec.isAllowBusy()
+                || name.equals("watch")) { // WATCH would wait for the script's keys
             if (transaction != null) {
                 transaction.abort();
             }
-            reply.error(RunningScripts.BUSY);
+            reply.error(RunningScripts.of(server).busyError());
         } else if (spec.name().equals("shutdown")) {
-            shutdown();
+            shutdown(client, spec);
         } else {
             dispatcher.run(client, spec, 0, server.wallMs());
         }
     }
 
-    private void shutdown() {
-        if (call.count() == 2 && call.is(1, "nosave")) {
+    /** Does what had to wait until the script has released its keys. */
+    void finish() {
+        endedWatches.forEach(WatchedKeys::forget);
+    }
+
+    private void shutdown(Client client, CommandSpec spec) {
+        boolean loggedIn = client.authenticated() || !server.requiresPassword();
+        if (RunningScripts.hasNoSave(call) && loggedIn && dispatcher.permits(client, spec, server.wallMs())) {
             server.log().warn("Received SHUTDOWN NOSAVE while a script runs: the process ends at once");
             ServerProcess process = server.process();
             process.halt();
         } else {
-            reply.error(RunningScripts.BUSY);
+            reply.error(RunningScripts.of(server).busyError());
         }
     }
 

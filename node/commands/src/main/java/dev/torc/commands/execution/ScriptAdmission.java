@@ -1,0 +1,159 @@
+package dev.torc.commands.execution;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.ScriptFlag;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.client.Client;
+import dev.torc.commands.environment.Cluster;
+import dev.torc.commands.interest.LockSet;
+import dev.torc.commands.scripting.RunningScripts;
+import dev.torc.commands.spec.CommandFlag;
+import dev.torc.commands.spec.CommandSpec;
+import dev.torc.commands.spec.KeyFinder;
+import dev.torc.commands.spec.KeyPositions;
+import dev.torc.protocol.reply.Errors;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a running script may call a command. The script holds its locks, so nothing here waits or evicts. One
+ * per event loop.
+ */
+final class ScriptAdmission {
+    private final ServerState server;
+    private final CommandRegistry registry;
+    private final Call call;
+    private final Execution execution;
+    private final Admission admission;
+    private final Checks checks;
+    private final SlotCheck slots;
+    private final KeyPositions keys = new KeyPositions();
+
+    private boolean onlyReads;
+    private boolean allowsOom;
+    private boolean crossesSlots;
+    private boolean wrote;
+
+    /** The slot of the script's keys so far, or -1. */
+    private int slot;
+
+    ScriptAdmission(Call call, Execution execution, Admission admission, Checks checks) {
+        this.server = call.server();
+        this.registry = server.commands();
+        this.call = call;
+        this.execution = execution;
+        this.admission = admission;
+        this.checks = checks;
+        this.slots = new SlotCheck(server);
+    }
+
+    /** Begins the call's script, as {@link dev.torc.commands.call.InnerCommands#begin} describes. */
+    @Nullable String begin(@Nullable Set<ScriptFlag> flags) {
+        boolean declaresNoWrites = flags != null && flags.contains(ScriptFlag.NO_WRITES);
+        onlyReads = declaresNoWrites || call.spec().isReadonly();
+        allowsOom = flags != null && flags.contains(ScriptFlag.ALLOW_OOM);
+        crossesSlots = flags == null || flags.contains(ScriptFlag.ALLOW_CROSS_SLOT_KEYS);
+        wrote = false;
+        slot = crossesSlots || server.cluster() == null ? -1 : slots.slot(call.spec(), call, 0);
+        if (flags != null && flags.contains(ScriptFlag.NO_CLUSTER) && server.cluster() != null) {
+            return "ERR Can not run script on cluster, 'no-cluster' flag is set.";
+        }
+        return flags != null && onlyReads && !declaresNoWrites
+                ? "ERR Can not execute a script with write flag using *_ro command."
+                : null;
+    }
+
+    /** Returns why the command that the call points at must not run, or null. The caller then runs it. */
+    @Nullable String admit(Client client, CommandSpec spec, long nowMs) {
+        if (!isForScripts(spec)) {
+            return "ERR This Redis command is not allowed from script";
+        }
+        String denied = checks.refusal(client, spec, AdmissionCheck.Context.SCRIPT);
+        if (denied != null) {
+            return denied;
+        }
+        if (onlyReads && (spec.isWrite() || reachesReplicas(spec))) {
+            return "ERR Write commands are not allowed from read-only scripts.";
+        }
+        if (!isLocked(spec)) {
+            return "ERR a script's command uses a key that the script does not name (expected: one of KEYS)";
+        }
+        String refusal = refusalOfSlots(client, spec);
+        if (refusal == null && !wrote) { // after a write, a refusal would leave half of the script's changes
+            refusal = refusalOfState(spec, nowMs);
+            wrote = refusal == null && spec.isWrite();
+        }
+        return refusal;
+    }
+
+    /** Administrators' commands but SLOWLOG are not for scripts: they may wait for a thread that needs a partition. */
+    private boolean isForScripts(CommandSpec spec) {
+        CommandSpec container = spec.container();
+        boolean mayWait =
+                spec.isAdmin() && (container == null || !container.name().equals("slowlog"));
+        if (mayWait || spec.has(CommandFlag.NOSCRIPT)) {
+            return RunningScripts.of(server).mayDebug() && isHarmlessDebugging(spec);
+        }
+        return !registry.isForAllShards(spec) || server.cluster() == null;
+    }
+
+    private boolean isHarmlessDebugging(CommandSpec spec) {
+        return spec.fullName().equals("client|list")
+                || spec.fullName().equals("debug") && (call.is(1, "protocol") || call.is(1, "sleep"));
+    }
+
+    /** Whether Redis sends a command to replicas although it is no write. Read-only scripts must not call those. */
+    private static boolean reachesReplicas(CommandSpec spec) {
+        return switch (spec.name()) {
+            case "publish", "spublish", "pfcount" -> true;
+            default -> false;
+        };
+    }
+
+    private boolean isLocked(CommandSpec spec) {
+        LockSet held = Objects.requireNonNull(execution.held());
+        if (held.hasAll()) {
+            return true;
+        }
+        KeyFinder.find(spec, call, keys);
+        for (int i = 0; i < keys.count(); i++) {
+            int at = keys.position(i);
+            if (!held.has(server.keyspace().hasher().hash(call.address(at), call.length(at)))) {
+                return false;
+            }
+        }
+        boolean locksAsItGoes = keys.count() == 0 && (spec.isReadonly() || spec.isWrite());
+        return !locksAsItGoes && registry.locking(spec, call) != Locking.ALL;
+    }
+
+    private @Nullable String refusalOfSlots(Client client, CommandSpec spec) {
+        Cluster cluster = server.cluster();
+        if (cluster == null) {
+            return null;
+        }
+        long hash = admission.hashOfKey(spec);
+        if (slots.refusal(cluster.view(), client, spec, call, hash) != null || slots.hasToWait()) {
+            return "ERR Script attempted to access a non local key in a cluster node";
+        }
+        int next = crossesSlots ? -1 : slots.slot(spec, call, hash);
+        if (next >= 0 && slot >= 0 && !slots.mayBeTogether(slot, next, cluster.view())) {
+            return "ERR Script attempted to access keys that do not hash to the same slot";
+        }
+        slot = next >= 0 ? next : slot;
+        return null;
+    }
+
+    private @Nullable String refusalOfState(CommandSpec spec, long nowMs) {
+        String refusal = admission.refusal(spec, nowMs);
+        if (refusal == null) {
+            return spec.isDenyOom() && admission.lacksMemory() && !allowsOom ? Errors.OUT_OF_MEMORY.text() : null;
+        }
+        return refusal.equals(Errors.MASTER_DOWN.text())
+                ? "ERR Can not execute the command on a stale replica"
+                : refusal;
+    }
+}
