@@ -26,6 +26,13 @@ public final class NewerServersSettings extends SettingGroup {
         tuning("locale-collate", "", "Order of texts for SORT ALPHA");
         tuning("set-max-listpack-entries", "128", "Members of a small set");
         tuning("set-max-listpack-value", "64", "Length of a small set's members");
+        tuning("array-slice-size", "4096", "Elements in one part of an array");
+        tuning("array-sparse-kmax", "10", "Elements from which such a part is stored densely");
+        tuning("array-sparse-kmin", "5", "Elements below which it is stored sparsely again");
+        tuning("slowlog-entry-max-argc", "32", "Arguments that the slow log keeps of a command");
+        tuning("slowlog-entry-max-string-len", "128", "Bytes that it keeps of each");
+        tuning("hash-seed", "", "Seed of the hash that orders keys");
+        tuning("cluster-config-save-behavior", "sync", "How nodes.conf is written");
         tuning("stream-idmp-duration", "100", "Seconds for which ids of messages are kept");
         tuning("stream-idmp-maxsize", "100", "Ids of messages that are kept for a producer");
         tuning("vset-force-single-threaded-execution", "no", "How vector sets are searched");
@@ -75,6 +82,7 @@ public final class NewerServersSettings extends SettingGroup {
         tuning("rdma-completion-vector", "-1", "A queue of the network card");
         tuning("rdma-rx-size", "1048576", "Buffer of such a client");
         only("rdma-port", "0", "Port for such clients: there is none");
+        only("tls-auto-reload-interval", "0", "Seconds until certificates are read again: CONFIG SET does it here");
         only("import-mode", "no", "Whether expired keys stay while data is imported");
         only("tls-auth-clients-user", "off", "Whether a certificate's name logs its client in");
     }
