@@ -39,6 +39,9 @@ spec:
   template:
     metadata:
       labels: {{- $selector | nindent 8 }}
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "9121"
     spec:
       {{- include "torc.pod" (list . "managers") | nindent 6 }}
       containers:
@@ -54,14 +57,19 @@ spec:
             - {{ .Values.nodes.shards | quote }}
             - --replicas
             - {{ .Values.nodes.replicas | quote }}
+            - --admin-port
+            - "9121"
+            - --admin-bind
+            - 0.0.0.0
             - '@/etc/torc/config/cluster.options'
           env:
             - name: ID
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
           ports:
             - {name: managers, containerPort: 2181}
+            - {name: admin, containerPort: 9121}
           readinessProbe:
-            tcpSocket: {port: managers}
+            httpGet: {path: /health/ready, port: admin}
             periodSeconds: 5
           resources: {{- toYaml .Values.managers.resources | nindent 12 }}
           volumeMounts:

@@ -121,7 +121,7 @@ class ChartTest {
                         files,
                         hosts,
                         List.of())) {
-            for (Pod pod : List.of(first, second, proxy)) {
+            for (Pod pod : List.of(manager, first, second, proxy)) {
                 await().atMost(PATIENCE)
                         .untilAsserted(() -> assertThat(pod.passes("readinessProbe"))
                                 .as(() -> logs(manager, pod))
