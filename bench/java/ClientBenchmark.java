@@ -73,8 +73,8 @@ final class ClientBenchmark {
                     .toList()
                     .get(ROUNDS / 2);
             String read = one.read.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            System.out.printf(
-                    Locale.ROOT, "| %s | %s | %,.0f | %.2f |%n", read, one.client, median.callsASecond, median.cpuMicros);
+            String row = "| %s | %s | %,.0f | %.2f |%n";
+            System.out.printf(Locale.ROOT, row, read, one.client, median.callsASecond, median.cpuMicros);
         }
         System.exit(0);
     }
