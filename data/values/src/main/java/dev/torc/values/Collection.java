@@ -253,7 +253,15 @@ public final class Collection extends CollectionCursor {
 
     /** Sets the score of a sorted set's member. The score must not be NaN. Returns true if the member is new. */
     public boolean put(long member, int length, double score) {
-        long entry = find(member, length);
+        return putFound(find(member, length), member, length, score);
+    }
+
+    /**
+     * Sets a member's score like {@link #put(long, int, double)}, without another search.
+     *
+     * @param entry what {@link #find} has returned for the member since the last change
+     */
+    public boolean putFound(long entry, long member, int length, double score) {
         if (entry == 0) {
             insertNamed(score, member, length, 0, 0);
             return true;
@@ -262,7 +270,7 @@ public final class Collection extends CollectionCursor {
         if (before != score) {
             reserveLog(kind.sizeFor(length, 0));
             if (isLarge) {
-                moveInTree(before, score, member, length);
+                moveInTree(entry, score, member, length);
             } else {
                 move(entry, score, member, length);
             }
@@ -299,23 +307,30 @@ public final class Collection extends CollectionCursor {
      * Moves a member of a large sorted set to the place of its new score. The member is added there before it is
      * removed from its old place, so on an allocation failure nothing has changed.
      */
-    private void moveInTree(double before, double score, long member, int length) {
-        space.own();
-        tree.seek(score, member, length);
+    private void moveInTree(long entry, double score, long member, int length) {
+        double before = score(entry);
+        int size = kind.size(entry);
+        tree.seekLeaf(before, member, length);
         int leaf = tree.leaf();
-        int to = tree.offsetOfSought();
-        tree.seek(before, member, length);
+        int offset = (int) (entry - tree.start());
+        forgetPositions();
+        space.own();
+        tree.own();
+        tree.seek(score, member, length);
         if (tree.leaf() == leaf) { // usual: the tree of names need not change
-            tree.own();
             long start = tree.start();
-            kind.write(moveEntry(start + tree.offsetOfSought(), start + to), score, member, length, 0, 0);
-            forgetPositions();
+            kind.write(moveEntry(start + offset, start + tree.offsetOfSought()), score, member, length, 0, 0);
             changed = true;
             return;
         }
-        ownMember(before, member, length);
-        insertInTree(score, member, length, 0, 0, false);
-        removeFromTree(before, member, length);
+        long hash = tree.hash(member, length);
+        names.own(hash);
+        kind.write(tree.splice(tree.offsetOfSought(), 0, size, 1), score, member, length, 0, 0);
+        names.relabel(hash, leaf, tree.leaf());
+        tree.splitIfLarge();
+        tree.seekLeaf(before, member, length);
+        tree.splice(offset, size, 0, -1);
+        tree.balance();
         writeHeader();
     }
 
@@ -405,7 +420,7 @@ public final class Collection extends CollectionCursor {
                 throw e;
             }
         } else {
-            tree.seekKey(tree.hash(name, code), true);
+            tree.seekHash(tree.hash(name, code));
             at = tree.splice(tree.length(), 0, size, 1);
         }
         kind.write(at, score, name, code, value, valueLength);
@@ -450,7 +465,7 @@ public final class Collection extends CollectionCursor {
             tree.seek(score, name, code);
         } else if (kind != Kind.STREAM) { // in a stream, find has led to the entry already
 
-            tree.seekKey(tree.hash(name, code), true);
+            tree.seekHash(tree.hash(name, code));
         }
         tree.own();
     }
@@ -464,7 +479,7 @@ public final class Collection extends CollectionCursor {
             names.remove(tree.hash(name, code), tree.leaf());
             offset = tree.offsetOfSought();
         } else {
-            tree.seekKey(tree.hash(name, code), true);
+            tree.seekHash(tree.hash(name, code));
             offset = (int) (tree.findInLeaf(tree.leaf(), name, code) - tree.start());
         }
         tree.splice(offset, kind.size(tree.start() + offset), 0, -1);
@@ -618,8 +633,8 @@ public final class Collection extends CollectionCursor {
             Memory.copy(space.base() + at + removed, space.base() + at + inserted, behind);
         } else {
             space.own();
-            Memory.copy(space.base() + at + removed, space.base() + at + inserted, behind);
             if (after < before) {
+                Memory.copy(space.base() + at + removed, space.base() + at + inserted, behind);
                 space.resize(after);
             }
         }

@@ -19,6 +19,7 @@ public abstract class CollectionCursor {
     final Sizes sizes;
     final NameTree names;
     final EntryTree tree;
+    private final BlockSearch search = new BlockSearch();
     Kind kind = Kind.SET;
     int count;
     boolean isLarge;
@@ -368,7 +369,7 @@ public abstract class CollectionCursor {
     private long findCoded(int code) {
         long name = coded;
         if (!isLarge) {
-            return kind.find(space.base() + CollectionHead.PACKED, count, name, code);
+            return search.find(kind, space.base() + CollectionHead.PACKED, space.base() + space.length(), name, code);
         }
         if (kind == Kind.STREAM) {
             tree.seek(0, name, code);
@@ -376,11 +377,10 @@ public abstract class CollectionCursor {
         }
         long hash = tree.hash(name, code);
         if (!kind.isScored()) {
-            tree.seekKey(hash, true);
+            tree.seekHash(hash);
             return tree.findInLeaf(tree.leaf(), name, code);
         }
-        names.seekKey(hash, true);
-        for (long word = names.next(names.start(), hash); word != 0; word = names.next(word + Long.BYTES, hash)) {
+        for (long word = names.find(hash); word != 0; word = names.next(word)) {
             long entry = tree.findInLeaf(NameTree.leaf(word), name, code);
             if (entry != 0) {
                 return entry;

@@ -10,6 +10,7 @@ import dev.torc.memory.Memory;
  */
 final class EntryTree extends Tree {
     private final NameTree names;
+    private final BlockSearch search = new BlockSearch();
     private Kind kind = Kind.SET;
     private int seed;
     private long soughtKey;
@@ -85,8 +86,8 @@ final class EntryTree extends Tree {
         };
     }
 
-    /** Finds the leaf and the place in it where an entry of a sorted set or stream is or belongs. */
-    void seek(double score, long name, int length) {
+    /** Finds the leaf where an entry of a sorted set or stream is or belongs. */
+    void seekLeaf(double score, long name, int length) {
         soughtScore = score;
         soughtName = name;
         soughtLength = length;
@@ -96,10 +97,22 @@ final class EntryTree extends Tree {
             default -> key(score);
         };
         seekSought(soughtKey);
+    }
+
+    /** Finds the leaf and the place in it where an entry of a sorted set or stream is or belongs. */
+    void seek(double score, long name, int length) {
+        seekLeaf(score, name, length);
         long node = node();
         int entries = Nodes.entries(node);
         long at = node + Nodes.HEADER;
+        search.readAhead(at, at + Nodes.used(node));
         int index = 0;
+        if (kind == Kind.SORTED_SET) { // the score alone decides about most entries
+            while (index < entries && kind.score(at) < score) {
+                at = Strings.end(at + Long.BYTES);
+                index++;
+            }
+        }
         while (index < entries && compareToSought(at) < 0) {
             at += kind.size(at);
             index++;
@@ -176,16 +189,11 @@ final class EntryTree extends Tree {
         }
     }
 
-    /** Returns the entry with this name in the current leaf, or 0. */
-    long findInLeaf(long name, int code) {
-        long node = node();
-        return kind.find(node + Nodes.HEADER, Nodes.entries(node), name, code);
-    }
-
     /** Returns the entry with this name in a given leaf, or 0. */
     long findInLeaf(int leaf, long name, int code) {
         long node = node(leaf);
-        return kind.find(node + Nodes.HEADER, Nodes.entries(node), name, code);
+        long start = node + Nodes.HEADER;
+        return search.find(kind, start, start + Nodes.used(node), name, code);
     }
 
     /** Visits the entries of a leaf whose names have this hash. */

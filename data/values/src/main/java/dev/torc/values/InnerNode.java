@@ -17,6 +17,7 @@ final class InnerNode {
 
     private static final int BELOW = 4;
     private static final int KEY = 8;
+    private static final int LONG_STEP = 12;
 
     private InnerNode() {}
 
@@ -58,19 +59,34 @@ final class InnerNode {
         }
         return sum;
     }
-    /** Returns the last child whose key is below {@code key}, or equal to it if {@code inclusive}. */
+
+    /**
+     * Returns the last child whose key is below {@code key}, or equal to it if {@code inclusive}. Long steps and then
+     * short ones beat a binary search, because the processor loads the keys of several steps at once.
+     */
     static int slotOf(long node, long key, boolean inclusive) {
-        int low = 0;
-        int high = Nodes.entries(node) - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            long own = key(node, middle);
-            if (own < key || inclusive && own == key) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
+        if (!inclusive && key == Long.MIN_VALUE) {
+            return 0;
         }
-        return low;
+        long most = inclusive ? key : key - 1;
+        int children = Nodes.entries(node);
+        int slot = 0;
+        while (slot + LONG_STEP < children && key(node, slot + LONG_STEP) <= most) {
+            slot += LONG_STEP;
+        }
+        return slotNear(node, slot, most);
+    }
+
+    /** Returns the last child whose key is at most {@code key}. The search begins at the child {@code guess}. */
+    static int slotNear(long node, int guess, long key) {
+        int last = Nodes.entries(node) - 1;
+        int slot = guess;
+        while (slot < last && key(node, slot + 1) <= key) {
+            slot++;
+        }
+        while (slot > 0 && key(node, slot) > key) {
+            slot--;
+        }
+        return slot;
     }
 }

@@ -84,27 +84,22 @@ public enum Kind {
         return at + Strings.codeSize(Strings.code(at));
     }
 
-    private long end(long string) {
-        int code = Strings.code(string);
-        return string + Strings.codeSize(code) + Strings.length(code);
-    }
-
     double score(long entry) {
         return Double.longBitsToDouble(Memory.getLong(entry));
     }
 
     int valueLength(long entry) {
-        return Strings.code(end(entry + scoreBytes));
+        return Strings.code(Strings.end(entry + scoreBytes));
     }
 
     long value(long entry) {
-        long at = end(entry + scoreBytes);
+        long at = Strings.end(entry + scoreBytes);
         return at + Strings.codeSize(Strings.code(at));
     }
 
     int size(long entry) {
-        long end = end(entry + scoreBytes);
-        return (int) ((hasValue ? end(end) : end) - entry);
+        long end = Strings.end(entry + scoreBytes);
+        return (int) ((hasValue ? Strings.end(end) : end) - entry);
     }
 
     long sizeFor(int nameCode, int valueLength) {
@@ -133,24 +128,5 @@ public enum Kind {
             }
         }
         return Bytes.compare(name(entry), nameCode(entry), name, nameLength);
-    }
-
-    /** Returns the entry with this name among {@code count} adjacent entries, or 0. */
-    long find(long first, int count, long name, int nameCode) {
-        int length = Strings.length(nameCode);
-        long at = first;
-        for (int i = 0; i < count; i++) {
-            long string = at + scoreBytes;
-            int code = Strings.code(string);
-            string += Strings.codeSize(code);
-            if (code == nameCode && Memory.equal(string, name, length)) {
-                return at;
-            }
-            at = string + Strings.length(code);
-            if (hasValue) {
-                at = end(at);
-            }
-        }
-        return 0;
     }
 }

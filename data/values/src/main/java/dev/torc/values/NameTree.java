@@ -4,9 +4,12 @@ import dev.torc.memory.Memory;
 
 /**
  * Finds the leaf in which a member of a large sorted set lies. Each entry is a word of 8 bytes: the member's hash in
- * the upper half, the leaf's number in the lower one.
+ * the upper half, the leaf's number in the lower one. Words are in the order of their hashes, also within a leaf.
  */
 final class NameTree extends Tree {
+    /** Address behind the last word of the leaf that was sought last. */
+    private long end;
+
     NameTree(Sizes sizes) {
         super(sizes);
         isHashed(true);
@@ -44,27 +47,45 @@ final class NameTree extends Tree {
         return Memory.getInt(word);
     }
 
-    /** Returns the address of the first word with this hash in the current leaf, from address {@code from} on, or 0. */
-    long next(long from, long hash) {
-        long end = start() + length();
-        for (long at = from; at < end; at += Long.BYTES) {
-            if (key(at) == hash) {
-                return at;
-            }
+    /** Seeks a hash's leaf. Returns the address at which the first word with this hash is or belongs. */
+    private long seek(long hash) {
+        seekHash(hash);
+        long node = node();
+        long start = node + Nodes.HEADER;
+        end = start + Nodes.used(node);
+        long at = start + (long) guess(hash, Nodes.entries(node)) * Long.BYTES;
+        while (at < end && key(at) < hash) {
+            at += Long.BYTES;
         }
-        return 0;
+        while (at > start && key(at - Long.BYTES) >= hash) {
+            at -= Long.BYTES;
+        }
+        return at;
+    }
+
+    /** Returns the address of the first word with this hash, or 0. */
+    long find(long hash) {
+        long word = seek(hash);
+        return word < end && key(word) == hash ? word : 0;
+    }
+
+    /** Returns the address of the next word with the same hash as the one that was found last, or 0. */
+    long next(long word) {
+        long next = word + Long.BYTES;
+        return next < end && key(next) == key(word) ? next : 0;
     }
 
     void add(long hash, int leaf) {
-        seekKey(hash, true);
-        Memory.putLong(splice(length(), 0, Long.BYTES, 1), hash << 32 | leaf);
+        Memory.putLong(splice((int) (seek(hash) - start()), 0, Long.BYTES, 1), hash << 32 | leaf);
         balance();
     }
 
     /** Prepares the removal of a member with this hash, so that it needs no memory. */
     void own(long hash) {
-        seekKey(hash, true);
-        own();
+        if (nodes.hasViews()) {
+            seekHash(hash);
+            own();
+        }
     }
 
     /** Prepares the removal of {@code count} adjacent members, so that it needs no memory. */
@@ -77,10 +98,9 @@ final class NameTree extends Tree {
     }
 
     private long locate(long hash, int leaf) {
-        seekKey(hash, true);
-        long word = next(start(), hash);
+        long word = find(hash);
         while (leaf(word) != leaf) {
-            word = next(word + Long.BYTES, hash);
+            word = next(word);
         }
         return word;
     }

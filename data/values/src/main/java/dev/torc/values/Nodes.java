@@ -273,6 +273,11 @@ public final class Nodes {
         noteViews();
     }
 
+    /** Returns whether a view is open, so that a write may have to copy its node. */
+    boolean hasViews() {
+        return viewCount > 0;
+    }
+
     private void noteViews() {
         oldestView = viewCount == 0 ? LIVE : views[0];
         newestView = viewCount == 0 ? LIVE : views[viewCount - 1];

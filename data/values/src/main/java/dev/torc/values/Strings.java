@@ -36,6 +36,26 @@ public final class Strings {
         return Math.abs(code);
     }
 
+    /** Returns the address behind a stored string. */
+    static long end(long string) {
+        int first = Memory.getUnsignedByte(string);
+        if (isLength(first)) {
+            return string + 1 + first;
+        }
+        int code = code(string);
+        return string + codeSize(code) + length(code);
+    }
+
+    /** Returns whether the unsigned first byte of a stored string is small enough to be its length. */
+    static boolean isLength(int firstByte) {
+        return firstByte < NUMBERS;
+    }
+
+    /** Returns the first byte of an encoded code, unsigned. */
+    static int firstByte(int code) {
+        return code < 0 ? NUMBERS - 1 - code : codeSize(code) == 1 ? code : code & 0x7F | 0x80;
+    }
+
     /** Writes a code and returns the address after it. */
     static long put(long at, int code) {
         if (code < 0) {

@@ -10,8 +10,8 @@ import java.util.Arrays;
  *
  * <p><b>Order.</b> Entries are found by their position or by a key of 64 bits. All keys below a child are at least the
  * child's key. All keys before the child are at most that. The first child's key counts as the smallest possible one.
- * In a <em>hashed</em> tree the key is a hash. All entries with the same hash lie in one leaf, and a leaf's entries are
- * not in order.
+ * In a <em>hashed</em> tree the key is a hash. All entries with the same hash lie in one leaf, and a leaf's entries need
+ * not be in order. Splits and joins keep an order that they have.
  *
  * <p><b>Use.</b> First call a method that seeks: it leads to a leaf. Then {@link #splice} makes room in that leaf, and
  * the caller writes the entry. Finally {@link #balance} splits the leaf if it is too large, or joins it with its
@@ -165,6 +165,9 @@ abstract class Tree extends TreeCursor {
 
     /** Prepares the leaf and the inner nodes above it for a change, so that the change needs no memory. */
     void own() {
+        if (!nodes.hasViews()) {
+            return;
+        }
         nodes.reserve(HEIGHT_MAX);
         for (int level = 0; level <= height; level++) {
             nodes.own(path[level]);
@@ -185,7 +188,9 @@ abstract class Tree extends TreeCursor {
         long after = (long) used - removed + inserted;
         long node = after > used ? grow(leaf, after) : nodes.address(leaf);
         long at = node + Nodes.HEADER + offset;
-        Memory.copy(at + removed, at + inserted, used - offset - removed);
+        if (after != used) {
+            Memory.copy(at + removed, at + inserted, used - offset - removed);
+        }
         Nodes.used(node, (int) after);
         Nodes.entries(node, Nodes.entries(node) + more);
         if (after < used) {
@@ -249,6 +254,13 @@ abstract class Tree extends TreeCursor {
             }
         } catch (MemoryExhaustedException e) {
             // The leaf keeps its unusual size, which is harmless.
+        }
+    }
+
+    /** Splits the leaf like {@link #balance}, but joins none. So the entries of all other leaves stay where they are. */
+    void splitIfLarge() {
+        if (length() > leafBytes) {
+            balance();
         }
     }
 

@@ -32,6 +32,11 @@ abstract class TreeCursor {
     final int[] slots = new int[HEIGHT_MAX];
     private long leafKey;
 
+    /** The node that {@link #seekHash} has reached covers the hashes from this one to before {@link #hashesEnd}. */
+    private long hashesStart;
+
+    private long hashesEnd;
+
     /** Returns whether an entry comes after the sought one. Both have the same key. */
     abstract boolean isBehindSought(long entry);
 
@@ -148,6 +153,31 @@ abstract class TreeCursor {
             number = enter(level, number, node, InnerNode.slotOf(node, key, inclusive));
         }
         path[height] = number;
+    }
+
+    /** Seeks the leaf for a hash of 32 bits. Hashes are spread evenly, so a hash tells about where its child is. */
+    void seekHash(long hash) {
+        hashesStart = 0;
+        hashesEnd = 1L << Integer.SIZE;
+        int number = root;
+        for (int level = 0; level < height; level++) {
+            long node = address(number);
+            int children = Nodes.entries(node);
+            int slot = InnerNode.slotNear(node, guess(hash, children), hash);
+            if (slot > 0) {
+                hashesStart = InnerNode.key(node, slot);
+            }
+            if (slot + 1 < children) {
+                hashesEnd = InnerNode.key(node, slot + 1);
+            }
+            number = enter(level, number, node, slot);
+        }
+        path[height] = number;
+    }
+
+    /** Returns the likely index of a hash among the sorted entries of the node that {@link #seekHash} has reached. */
+    final int guess(long hash, int entries) {
+        return (int) ((hash - hashesStart) * entries / (hashesEnd - hashesStart));
     }
 
     /**

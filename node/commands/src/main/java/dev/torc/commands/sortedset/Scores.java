@@ -95,11 +95,11 @@ final class Scores {
             long entry = set.find(call.address(i + 1), call.length(i + 1));
             if (entry == 0) {
                 if (!has(options, XX)) {
-                    set.put(call.address(i + 1), call.length(i + 1), score);
+                    set.putFound(entry, call.address(i + 1), call.length(i + 1), score);
                     added++;
                 }
             } else if (set.score(entry) != score && allows(options, set.score(entry), score)) {
-                set.put(call.address(i + 1), call.length(i + 1), score);
+                set.putFound(entry, call.address(i + 1), call.length(i + 1), score);
                 changed++;
             }
         }
@@ -123,7 +123,7 @@ final class Scores {
         } else if (entry != 0 && !allows(options, before, after)) {
             call.reply().nullValue();
         } else {
-            set.put(call.address(first + 1), call.length(first + 1), after + 0.0); // no -0
+            set.putFound(entry, call.address(first + 1), call.length(first + 1), after + 0.0); // no -0
             call.reply().doubleValue(after);
         }
     }
