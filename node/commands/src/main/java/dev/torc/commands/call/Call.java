@@ -35,6 +35,8 @@ public final class Call implements Arguments {
     /** Requests with more arguments lie in memory in one piece. */
     private static final int SCATTERED_MAX = 4;
 
+    private static final int QUEUED_ARGUMENTS = 64;
+
     private final ServerState server;
     private final Reply reply;
     private final long scratch = Arena.global().allocate(SCRATCH_BYTES, 64).address();
@@ -42,6 +44,8 @@ public final class Call implements Arguments {
     private final Key other = new Key();
     private final OpenCollections collections;
     private final UnlockedRest rest;
+    private final long[] queuedAddresses = new long[QUEUED_ARGUMENTS];
+    private final int[] queuedLengths = new int[QUEUED_ARGUMENTS];
     private long[] addresses = new long[0];
     private int[] lengths = new int[0];
     private int first;
@@ -91,6 +95,20 @@ public final class Call implements Arguments {
         int[] keptLengths = new int[arguments];
         KeptRequest.find(kept, keptAddresses, keptLengths);
         arguments(keptAddresses, keptLengths, 0, arguments);
+    }
+
+    /**
+     * Points at the arguments of a command that MULTI has queued. Allocates nothing for a usual command, and overwrites
+     * the arguments of the queued command before it.
+     */
+    public void queuedArguments(long kept) {
+        int arguments = KeptRequest.count(kept);
+        if (arguments > QUEUED_ARGUMENTS) {
+            arguments(kept);
+        } else {
+            KeptRequest.find(kept, queuedAddresses, queuedLengths);
+            arguments(queuedAddresses, queuedLengths, 0, arguments);
+        }
     }
 
     /** The command that a call points at, for code that runs other commands with the call and then returns to it. */

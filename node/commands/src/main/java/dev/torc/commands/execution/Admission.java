@@ -209,10 +209,11 @@ final class Admission {
         values.clear();
         for (long at = transaction.first(); at != 0 && refusal == null; at = KeptRequest.next(at)) {
             CommandSpec spec = registry.spec(KeptRequest.specIndex(at));
-            call.arguments(at);
-            String elsewhere = elsewhere(client, spec, hashOfKey(spec));
+            call.queuedArguments(at);
+            long hash = KeptRequest.keyHash(at);
+            String elsewhere = elsewhere(client, spec, hash);
             Cluster cluster = server.cluster();
-            int next = cluster == null ? -1 : slots.slot(spec, call, hashOfKey(spec));
+            int next = cluster == null ? -1 : slots.slot(spec, call, hash);
             if (cluster != null && next >= 0 && !client.postponed()) {
                 boolean apart = slot >= 0 && !slots.mayBeTogether(slot, next, cluster.view());
                 elsewhere = elsewhere == null && apart ? Errors.CROSS_SLOT.text() : elsewhere;

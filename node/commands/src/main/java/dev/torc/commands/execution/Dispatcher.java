@@ -98,7 +98,7 @@ public final class Dispatcher {
                     : checkInMulti(client, transaction, spec, hash, nowMs);
             if (verdict == Admission.Verdict.RUN) {
                 if (transaction != null && transactions.isQueued(spec)) {
-                    transactions.queue(transaction);
+                    transactions.queue(transaction, hash);
                 } else {
                     execution.run(spec, handler, hash, nowMs);
                 }

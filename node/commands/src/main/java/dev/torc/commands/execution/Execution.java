@@ -148,6 +148,22 @@ final class Execution {
         if (registry.locking(spec) == Locking.KEY) {
             call.key(spec.firstKey());
         }
+        runNested(spec, handler, nowMs);
+    }
+
+    /**
+     * Runs the call's command under the caller's locks, without hashing its key again.
+     *
+     * @param hash the hash of its key; only used for {@link Locking#KEY}
+     */
+    void runLocked(CommandSpec spec, CommandHandler handler, long hash, long nowMs) {
+        if (registry.locking(spec) == Locking.KEY) {
+            call.placeKey(spec.firstKey(), hash);
+        }
+        runNested(spec, handler, nowMs);
+    }
+
+    private void runNested(CommandSpec spec, CommandHandler handler, long nowMs) {
         long errorsBefore = errors();
         run(spec, handler, Locking.NONE, 0, nowMs);
         nestedErrors += errors() - errorsBefore;

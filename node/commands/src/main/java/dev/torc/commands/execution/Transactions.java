@@ -102,13 +102,14 @@ public final class Transactions {
         return spec == exec;
     }
 
-    void queue(Transaction transaction) {
-        if (!transaction.isAborted() && !transaction.add(call, call.spec())) {
+    /** @param hash the hash of the command's key, if it has exactly one */
+    void queue(Transaction transaction, long hash) {
+        if (!transaction.isAborted() && !transaction.add(call, call.spec(), hash)) {
             transaction.abort();
             call.reply().error(Errors.TRANSACTION_TOO_LARGE);
             return;
         }
-        call.reply().simple("QUEUED");
+        call.reply().queued();
     }
 
     // ---- the commands
@@ -202,12 +203,13 @@ public final class Transactions {
                 } else {
                     lock();
                 }
-                call.arguments(at);
+                call.queuedArguments(at);
                 call.begin(client, spec, nowMs);
                 String denied = checks.refusal(
                         client, spec, AdmissionCheck.Context.EXEC); // its rights may have changed since it was queued
                 if (denied == null) {
-                    execution.runLocked(spec, Objects.requireNonNull(registry.handler(spec)), nowMs);
+                    execution.runLocked(
+                            spec, Objects.requireNonNull(registry.handler(spec)), KeptRequest.keyHash(at), nowMs);
                 } else {
                     call.reply().error(denied);
                 }
@@ -241,12 +243,12 @@ public final class Transactions {
         }
         for (long at = transaction.first(); at != 0; at = KeptRequest.next(at)) {
             CommandSpec spec = registry.spec(KeptRequest.specIndex(at));
-            call.arguments(at);
+            call.queuedArguments(at);
             Locking locking = registry.locking(spec, call);
             if (locking == Locking.ALL || locking == Locking.NONE && (spec.isReadonly() || spec.isWrite())) {
                 locks.addAll(); // it locks as it goes, which is safe only if all partitions are locked
             } else if (locking == Locking.KEY) {
-                addKey(spec.firstKey());
+                locks.add(KeptRequest.keyHash(at));
             } else if (locking == Locking.KEYS) {
                 KeyFinder.find(spec, call, positions);
                 for (int i = 0; i < positions.count(); i++) {

@@ -220,7 +220,8 @@ final class Combination {
                         long entry = set.entry(i);
                         double score = orZero(input.score(entry));
                         long found = to.find(set.name(entry), set.nameLength(entry));
-                        to.putFound(found,
+                        to.putFound(
+                                found,
                                 set.name(entry),
                                 set.nameLength(entry),
                                 found == 0 ? score : aggregate.of(to.score(found), score));

@@ -31,6 +31,7 @@ public final class Reply {
     private static final long MAX_DEFERRED = 9_999_999_999L;
 
     private static final short CRLF = 0x0A0D;
+    private static final byte[] QUEUED = {'+', 'Q', 'U', 'E', 'U', 'E', 'D', '\r', '\n'};
     private static final int OK = word("+OK\r");
     private static final int NULL_BULK = word("$-1\r");
     private static final int NULL_ARRAY = word("*-1\r");
@@ -102,6 +103,13 @@ public final class Reply {
         Memory.putInt(p, OK);
         Memory.putByte(p + 4, '\n');
         o.position = p + 5;
+    }
+
+    /** Writes {@code +QUEUED}. */
+    public void queued() {
+        Output o = room(QUEUED.length);
+        Memory.copy(QUEUED, 0, o.position, QUEUED.length);
+        o.position += QUEUED.length;
     }
 
     /** Writes {@code +text}: at most 1000 characters, without line breaks. */
