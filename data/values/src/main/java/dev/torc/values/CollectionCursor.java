@@ -482,6 +482,21 @@ public abstract class CollectionCursor {
         }
     }
 
+    /** Returns whether another collection has the same blocks of entries, as an unchanged {@link #copy} does. */
+    public final boolean hasSameBlocks(CollectionCursor other) {
+        if (kind != other.kind || count != other.count) {
+            return false;
+        }
+        for (int i = 0; i < count; i += blockCount) {
+            openBlock(i);
+            other.openBlock(i);
+            if (blockLength != other.blockLength || !Memory.equal(block, other.block, blockLength)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Walks through the whole collection. Throws AssertionError at the first broken invariant. */
     public final void check() {
         int found = 0;

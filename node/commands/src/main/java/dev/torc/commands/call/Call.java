@@ -22,6 +22,7 @@ import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -408,7 +409,7 @@ public final class Call implements Arguments {
     void closeCollections() {
         collections.closeEditors();
         if (!hasRest()) {
-            collections.closeBuffers();
+            rest.end();
         }
     }
 
@@ -428,19 +429,44 @@ public final class Call implements Arguments {
         rest.finish(collectionsRead, visited, work);
     }
 
+    /**
+     * Builds a collection that the command will store. Much work is done on copies after the partitions are unlocked.
+     * The handler then runs a second time, and gets the result. So it must not have changed anything, replied or called
+     * {@link #newCollection} before.
+     *
+     * @param inputs all that the result depends on beside the arguments, in the same order in both runs
+     * @param visited about how many entries the work visits
+     * @param work gets the inputs or their copies; returns null after an error reply
+     * @return null if the handler has nothing more to do in this run
+     */
+    public @Nullable CollectionBuffer build(
+            Collection[] inputs, long visited, Function<Collection[], @Nullable CollectionBuffer> work) {
+        return rest.build(inputs, visited, work);
+    }
+
+    /** Whether the handler runs for the second time, see {@link #build}. Its look-ups are not counted again. */
+    public boolean isRepeated() {
+        return rest.repeats();
+    }
+
     /** @param frees whether the partitions are unlocked after the handler */
     public void locked(boolean frees) {
         rest.begin(frees);
     }
 
-    /** Does the work that the handler has left for when the partitions are unlocked. */
-    public void doRest() {
-        if (hasRest()) {
-            try {
-                rest.run();
-            } finally {
-                collections.closeBuffers();
+    /**
+     * Does the work that the handler has left for when the partitions are unlocked.
+     *
+     * @param again runs the handler under its locks once more, to store what was built
+     */
+    public void doRest(Runnable again) {
+        try {
+            rest.run();
+            if (rest.repeats()) {
+                again.run();
             }
+        } finally {
+            rest.end();
         }
     }
 
@@ -522,7 +548,7 @@ public final class Call implements Arguments {
      */
     public long findKey(Key of, Partition.Access access) {
         Partition.Access effective = client().noTouch() ? withoutTouch(access) : access;
-        return partition(of).find(db(), of, nowMs, effective);
+        return partition(of).find(db(), of, nowMs, isRepeated() ? Partition.Access.PEEK : effective);
     }
 
     /**

@@ -1,11 +1,21 @@
 package dev.torc.commands.call;
 
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.store.CollectionBuffer;
 import dev.torc.values.Collection;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Work on large collections that a command leaves until its partitions are unlocked, see {@link Call#finish}. */
+/**
+ * Work on large collections that a command leaves until its partitions are unlocked. The work reads copies.
+ *
+ * <p>A command that only reads ends with this work ({@link Call#finish}). A command that stores its result then runs a
+ * second time under its locks ({@link Call#build}). It uses the result only if its inputs still equal the copies. So it
+ * acts as if all of it had happened in the second run.
+ */
 final class UnlockedRest {
     /** With fewer entries the work takes a few milliseconds and is done under the locks. */
     private static final int ENTRIES_MIN = 10_000;
@@ -16,6 +26,15 @@ final class UnlockedRest {
     private final OpenCollections buffers;
     private boolean frees;
     private @Nullable Runnable waiting;
+    private boolean repeats;
+    private @Nullable Built built;
+
+    /** A result, and the copies that it was built from. */
+    private record Built(CollectionBuffer result, List<Collection> inputs) {
+        boolean isResultOf(Collection[] current) {
+            return IntStream.range(0, current.length).allMatch(i -> current[i].hasSameBlocks(inputs.get(i)));
+        }
+    }
 
     UnlockedRest(OpenCollections buffers) {
         this.buffers = buffers;
@@ -43,23 +62,57 @@ final class UnlockedRest {
         }
     }
 
+    /** Whether the handler has to run a second time, or does so now. */
+    boolean repeats() {
+        return repeats;
+    }
+
+    /** Frees copies and results. */
+    void end() {
+        repeats = false;
+        built = null;
+        buffers.closeBuffers();
+    }
+
     void finish(Collection[] from, long visited, Consumer<Collection[]> work) {
+        Collection[] copies = copies(from, visited);
+        if (copies == null) {
+            work.accept(from);
+        } else {
+            waiting = () -> work.accept(copies);
+        }
+    }
+
+    @Nullable CollectionBuffer build(Collection[] from, long visited, Function<Collection[], @Nullable CollectionBuffer> work) {
+        if (built != null && built.isResultOf(from)) {
+            return built.result;
+        }
+        Collection[] copies = repeats ? null : copies(from, visited);
+        if (copies == null) {
+            buffers.closeBuffers();
+            return work.apply(from);
+        }
+        waiting = () -> {
+            try {
+                CollectionBuffer result = work.apply(copies);
+                built = result == null ? null : new Built(result, List.of(copies));
+                repeats = result != null;
+            } catch (MemoryExhaustedException e) {
+                repeats = true; // the second run needs no memory for copies
+            }
+        };
+        return null;
+    }
+
+    /** Copies the collections. Returns null if that does not pay off, or if there is no memory. */
+    private Collection @Nullable [] copies(Collection[] from, long visited) {
         long entries = 0;
         for (Collection each : from) {
             entries += each.count();
         }
-        if (frees && visited >= ENTRIES_MIN && visited > entries / COPY_GAIN) {
-            Collection[] copies = copies(from);
-            if (copies != null) {
-                waiting = () -> work.accept(copies);
-                return;
-            }
+        if (!frees || visited < ENTRIES_MIN || visited <= entries / COPY_GAIN) {
+            return null;
         }
-        work.accept(from);
-    }
-
-    /** Copies the collections, or returns null if there is no memory. */
-    private Collection @Nullable [] copies(Collection[] from) {
         Collection[] copies = new Collection[from.length];
         try {
             for (int i = 0; i < from.length; i++) {

@@ -191,13 +191,10 @@ final class Execution {
         long mark = reply.mark();
         call.locked(locking != Locking.NONE);
         try {
-            switch (locking) {
-                case NONE -> invoke(handler);
-                case KEY -> runOnKey(spec, handler, hash);
-                case KEYS -> runOnKeys(spec, handler);
-                case ALL -> runOnAll(spec, handler);
+            lockAndRun(spec, handler, locking, hash);
+            if (call.hasRest()) {
+                call.doRest(() -> runAgain(spec, handler, locking, hash));
             }
-            call.doRest();
         } catch (MemoryExhaustedException e) {
             reply.truncate(mark);
             reply.error(Errors.OUT_OF_MEMORY);
@@ -242,6 +239,24 @@ final class Execution {
             stats.ranInBatch(spec, failed);
         }
         timedAlone = timed;
+    }
+
+    private void lockAndRun(CommandSpec spec, CommandHandler handler, Locking locking, long hash) {
+        switch (locking) {
+            case NONE -> invoke(handler);
+            case KEY -> runOnKey(spec, handler, hash);
+            case KEYS -> runOnKeys(spec, handler);
+            case ALL -> runOnAll(spec, handler);
+        }
+    }
+
+    /**
+     * Lets a command store what it has built without locks. If a pause has begun meanwhile, it is postponed instead.
+     */
+    private void runAgain(CommandSpec spec, CommandHandler handler, Locking locking, long hash) {
+        if (!server.pause().holds(call.client(), spec, true, call.nowMs())) {
+            lockAndRun(spec, handler, locking, hash);
+        }
     }
 
     private void tellWhatWasSeen(CommandSpec spec) {

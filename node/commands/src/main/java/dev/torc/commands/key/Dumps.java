@@ -30,6 +30,9 @@ final class Dumps {
     /** How many bytes can be compressed in the time of visiting an entry. */
     private static final int BYTES_LIKE_AN_ENTRY = 50;
 
+    /** A low estimate of the bytes that an entry takes in a payload. */
+    private static final int PAYLOAD_BYTES_AN_ENTRY = 8;
+
     private Dumps() {}
 
     static void dump(Call call) {
@@ -142,7 +145,7 @@ final class Dumps {
             call.reply().error(KeyErrors.BAD_TTL);
             return;
         }
-        if (!DumpPayload.isIntact(call.address(3), call.length(3))) {
+        if (!call.isRepeated() && !DumpPayload.isIntact(call.address(3), call.length(3))) {
             call.reply().error(KeyErrors.BAD_DUMP);
             return;
         }
@@ -150,29 +153,45 @@ final class Dumps {
         try {
             RdbReader reader = new RdbReader();
             DumpPayload.read(reader, call.address(3), call.length(3));
-            restore(call, key, reader, options, expireAtMs);
+            if (reader.type() == Record.STRING) {
+                restoreString(call, key, reader, options, expireAtMs);
+            } else {
+                long entries = call.length(3) / PAYLOAD_BYTES_AN_ENTRY;
+                CollectionBuffer value = call.build(new Collection[0], entries, none -> collection(call, reader));
+                if (value == null) {
+                    return;
+                }
+                store(call, key, value, 0, 0, reader.extension(), options, expireAtMs);
+            }
             call.reply().ok();
         } catch (RdbFormatException e) {
-            if (e.isUnsupported()) {
-                call.reply().error("ERR Bad data format, " + e.getMessage());
-            } else {
-                call.reply().error(KeyErrors.BAD_DATA_FORMAT);
-            }
+            refuse(call, e);
         }
     }
 
-    private static void restore(Call call, Key key, RdbReader reader, Options options, long expireAtMs) {
-        if (reader.type() != Record.STRING) {
-            CollectionBuffer buffer = call.newCollection();
-            try (CollectionReader collections =
-                    new CollectionReader(call.keyspace().pages(), buffer)) {
-                if (collections.read(reader).isEmpty()) {
-                    throw new RdbFormatException("empty collection", 0);
-                }
-                store(call, key, buffer, 0, 0, reader.extension(), options, expireAtMs);
-            }
-            return;
+    private static void refuse(Call call, RdbFormatException why) {
+        if (why.isUnsupported()) {
+            call.reply().error("ERR Bad data format, " + why.getMessage());
+        } else {
+            call.reply().error(KeyErrors.BAD_DATA_FORMAT);
         }
+    }
+
+    /** Builds a payload's collection. Returns null after an error reply. */
+    private static @Nullable CollectionBuffer collection(Call call, RdbReader reader) {
+        CollectionBuffer buffer = call.newCollection();
+        try (CollectionReader collections = new CollectionReader(call.keyspace().pages(), buffer)) {
+            if (collections.read(reader).isEmpty()) {
+                throw new RdbFormatException("empty collection", 0);
+            }
+            return buffer;
+        } catch (RdbFormatException e) {
+            refuse(call, e);
+            return null;
+        }
+    }
+
+    private static void restoreString(Call call, Key key, RdbReader reader, Options options, long expireAtMs) {
         int length = reader.value().length();
         if (reader.value().isPlain()) {
             store(call, key, null, reader.value().address(), length, reader.extension(), options, expireAtMs);

@@ -17,6 +17,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * SORT and SORT_RO: sort a list, set or sorted set by its elements or by other keys' values, and reply with elements or
@@ -54,6 +55,9 @@ final class Sort {
 
     /** Text of an element that is stored as a number. Freed with this object. */
     private MemorySegment digits = MemorySegment.NULL;
+
+    /** The numbers that BY leads to, by position, if they were looked up so that the sorting needs no locks. */
+    private double @Nullable [] weights;
 
     private Sort(Call call) {
         this.call = call;
@@ -153,35 +157,44 @@ final class Sort {
             alpha = true;
             by = 0;
         }
-        if (store > 0 || looksUp()) {
-            run(from);
+        Collection[] inputs = {from};
+        boolean getsKeys = gets.stream().anyMatch(get -> star(get) >= 0);
+        boolean isByKeys = sorts && by > 0;
+        if (getsKeys || isByKeys && (alpha || store > 0)) { // other keys must stay locked to the end
+            runLocked(from);
+        } else if (store > 0) {
+            Stores.build(call, store, inputs, from.count(), copies -> list(copies[0]));
         } else {
-            call.finish(new Collection[] {from}, from.count(), copies -> run(copies[0]));
+            weights = isByKeys ? lookUpWeights(from) : null;
+            call.finish(inputs, from.count(), copies -> reply(copies[0]));
         }
     }
 
-    /** Whether patterns lead to other keys. */
-    private boolean looksUp() {
-        return by > 0 && star(by) >= 0 || gets.stream().anyMatch(get -> star(get) >= 0);
+    private void runLocked(Collection from) {
+        if (store == 0) {
+            reply(from);
+            return;
+        }
+        CollectionBuffer list = list(from);
+        if (list != null) {
+            Stores.store(call, store, list);
+        }
     }
 
-    private void run(Collection from) {
+    /** Returns the elements that LIMIT selects, in their order; null after an error reply. */
+    private @Nullable List<Element> sorted(Collection from) {
         Element[] elements = elements(from);
         if (sorts) {
             if (!weigh(elements)) {
                 call.reply().error(KeyErrors.SORT_NOT_A_NUMBER);
-                return;
+                return null;
             }
             Arrays.sort(elements, this::compare);
         }
         int size = elements.length;
         int start = (int) Math.clamp(skipped, 0L, size);
         int end = limit < 0 ? size : (int) Math.min(size, start + Math.min(limit, size));
-        if (store > 0) {
-            store(elements, start, end);
-        } else {
-            reply(elements, start, end);
-        }
+        return Arrays.asList(elements).subList(start, end);
     }
 
     private Element[] elements(Collection from) {
@@ -213,20 +226,32 @@ final class Sort {
     /** Finds each element's sort key. Returns false if one must be a number and is none. */
     private boolean weigh(Element[] elements) {
         boolean good = true;
-        for (Element element : elements) {
-            if (by == 0) {
-                element.text = element.address;
-                element.textLength = element.length;
-            } else if (look(by, element)) {
-                element.text = found;
-                element.textLength = foundLength;
-            }
-            if (!alpha && element.textLength >= 0) {
-                element.weight = element.textLength == 0 ? 0 : Numbers.parseDouble(element.text, element.textLength);
-                good &= !Double.isNaN(element.weight);
-            }
+        for (int i = 0; i < elements.length; i++) {
+            elements[i].weight = weights == null ? weigh(elements[i]) : weights[i];
+            good &= !Double.isNaN(elements[i].weight);
         }
         return good;
+    }
+
+    /** Finds the text that an element is sorted by. Returns it as a number, or 0 if it is missing or ALPHA is given. */
+    private double weigh(Element element) {
+        if (by == 0) {
+            element.text = element.address;
+            element.textLength = element.length;
+        } else if (look(by, element)) {
+            element.text = found;
+            element.textLength = foundLength;
+        }
+        return alpha || element.textLength <= 0 ? 0 : Numbers.parseDouble(element.text, element.textLength);
+    }
+
+    private double[] lookUpWeights(Collection from) {
+        double[] all = new double[from.count()];
+        for (int i = 0; i < all.length; i++) {
+            long entry = from.entry(i);
+            all[i] = weigh(new Element(from.name(entry), from.nameLength(entry)));
+        }
+        return all;
     }
 
     private int compare(Element a, Element b) {
@@ -298,14 +323,18 @@ final class Sort {
 
     // ---- the result
 
-    private void reply(Element[] elements, int start, int end) {
-        call.reply().array((long) (end - start) * Math.max(1, gets.size()));
-        for (int i = start; i < end; i++) {
+    private void reply(Collection from) {
+        List<Element> elements = sorted(from);
+        if (elements == null) {
+            return;
+        }
+        call.reply().array((long) elements.size() * Math.max(1, gets.size()));
+        for (Element element : elements) {
             if (gets.isEmpty()) {
-                call.reply().bulk(elements[i].address, elements[i].length);
+                call.reply().bulk(element.address, element.length);
             }
             for (int get : gets) {
-                if (look(get, elements[i])) {
+                if (look(get, element)) {
                     call.reply().bulk(found, foundLength);
                 } else {
                     call.reply().nullValue();
@@ -314,18 +343,23 @@ final class Sort {
         }
     }
 
-    private void store(Element[] elements, int start, int end) {
+    /** Returns the list for STORE, or null after an error reply. */
+    private @Nullable CollectionBuffer list(Collection from) {
+        List<Element> elements = sorted(from);
+        if (elements == null) {
+            return null;
+        }
         CollectionBuffer result = call.newCollection();
         Collection list = result.begin(Record.LIST);
-        for (int i = start; i < end; i++) {
+        for (Element element : elements) {
             if (gets.isEmpty()) {
-                list.insert(list.count(), elements[i].address, elements[i].length);
+                list.insert(list.count(), element.address, element.length);
             }
             for (int get : gets) {
-                boolean there = look(get, elements[i]);
+                boolean there = look(get, element);
                 list.insert(list.count(), found, there ? foundLength : 0);
             }
         }
-        Stores.store(call, store, result);
+        return result;
     }
 }

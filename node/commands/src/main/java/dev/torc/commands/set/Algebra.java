@@ -46,7 +46,7 @@ final class Algebra {
     static void store(Call call, Operation operation) {
         Collection[] sets = open(call, 2, call.count() - 2);
         if (sets != null) {
-            Stores.store(call, 1, result(call, operation, sets));
+            Stores.build(call, 1, sets, visited(operation, sets), inputs -> result(call, operation, inputs));
         }
     }
 

@@ -14,6 +14,8 @@ import dev.torc.values.Kind;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** ZUNION, ZINTER, ZDIFF, their STORE forms and ZINTERCARD. Members of plain sets count with the score 1. */
@@ -67,22 +69,28 @@ final class Combination {
         }
     }
 
-    /** Does the work on the inputs, or later on copies of them. */
-    private void finish(Runnable work) {
-        Collection[] sets = Arrays.stream(inputs).map(Input::set).toArray(Collection[]::new);
-        long visited = operation == Operation.UNION
-                ? Arrays.stream(sets).mapToLong(Collection::count).sum()
-                : sets[0].count();
-        call.finish(sets, limit > 0 ? Math.min(limit, visited) : visited, copies -> {
-            for (int i = 0; i < copies.length; i++) {
-                inputs[i] = new Input(copies[i], inputs[i].weight);
-            }
-            work.run();
-        });
+    /** Returns the inputs' collections in the order of the arguments. */
+    private Collection[] sets() {
+        return Arrays.stream(inputs).map(Input::set).toArray(Collection[]::new);
     }
 
-    private void reply() {
-        Collection result = result().collection();
+    /** Returns how many members the operation visits. */
+    private long visited() {
+        LongStream counts = Arrays.stream(inputs).mapToLong(input -> input.set.count());
+        long visited = switch (operation) {
+            case UNION -> counts.sum();
+            case INTERSECTION -> counts.min().orElseThrow();
+            case DIFFERENCE -> inputs[0].set.count();
+        };
+        return limit > 0 ? Math.min(limit, visited) : visited;
+    }
+
+    /** Passes on the result, now or after the partitions are unlocked. */
+    private void finish(Consumer<Collection> to) {
+        call.finish(sets(), visited(), sets -> to.accept(result(sets).collection()));
+    }
+
+    private void reply(Collection result) {
         Reply reply = call.reply();
         boolean nested = withScores && reply.isResp3();
         reply.array(withScores && !nested ? 2L * result.count() : result.count());
@@ -97,15 +105,14 @@ final class Combination {
     static void store(Call call, Operation operation) {
         Combination combination = new Combination(call, operation, 2, false);
         if (combination.read()) {
-            Stores.store(call, 1, combination.result());
+            Stores.build(call, 1, combination.sets(), combination.visited(), combination::result);
         }
     }
 
     static void count(Call call) {
         Combination combination = new Combination(call, Operation.INTERSECTION, 1, true);
         if (combination.read()) {
-            combination.finish(
-                    () -> call.reply().integer(combination.result().collection().count()));
+            combination.finish(result -> call.reply().integer(result.count()));
         }
     }
 
@@ -139,10 +146,6 @@ final class Combination {
                 return false;
             }
             i = behind;
-        }
-        if (operation != Operation.DIFFERENCE) {
-            // As Redis does: sums of fractions depend on their order.
-            Arrays.sort(inputs, Comparator.comparingInt(input -> input.set.count()));
         }
         return true;
     }
@@ -194,7 +197,13 @@ final class Combination {
 
     // ---- the result
 
-    private CollectionBuffer result() {
+    /** @param sets {@link #sets}, or copies of them */
+    private CollectionBuffer result(Collection[] sets) {
+        Arrays.setAll(inputs, i -> new Input(sets[i], inputs[i].weight));
+        if (operation != Operation.DIFFERENCE) {
+            // As Redis does: sums of fractions depend on their order.
+            Arrays.sort(inputs, Comparator.comparingInt(input -> input.set.count()));
+        }
         CollectionBuffer buffer = call.newCollection();
         Collection to = buffer.begin(Record.SORTED_SET);
         collect(to);

@@ -109,7 +109,7 @@ final class RangeCommand {
         int n = limit < 0 ? size - skip : (int) Math.min(limit, size - skip);
         int start = reverse ? from + size - 1 - skip : from + skip;
         if (stores) {
-            store(set, start, n);
+            Stores.build(call, 1, new Collection[] {set}, n, inputs -> result(inputs[0], start, n));
         } else {
             reply(set, start, n);
         }
@@ -142,13 +142,13 @@ final class RangeCommand {
         SortedSetCommands.reply(to, set, entry, true);
     }
 
-    private void store(Collection set, int start, int n) {
+    private CollectionBuffer result(Collection set, int start, int n) {
         CollectionBuffer result = call.newCollection();
         Collection to = result.begin(Record.SORTED_SET);
         for (int i = 0; i < n; i++) {
             long entry = set.entry(reverse ? start - i : start + i);
             to.put(set.name(entry), set.nameLength(entry), set.score(entry));
         }
-        Stores.store(call, 1, result);
+        return result;
     }
 }
