@@ -5,34 +5,15 @@ import dev.torc.memory.Memory;
 /**
  * Finds an entry by its name in a block of adjacent entries: a packed collection or a leaf.
  *
- * <p>Each entry's length tells where the next one begins, so a plain walk waits for memory at every cache line. This
- * search first loads the block's lines, all at once. Java has no prefetch instruction, so it uses plain loads.
- *
- * <p>Neighbours often have the same lengths. So the search compares a length with the one that it expects, and steps by
+ * <p>Each entry's length tells where the next one begins, so a plain walk waits for one load after the other. But
+ * neighbours often have the same lengths. So the search compares a length with the one that it expects, and steps by
  * the expected one. The processor predicts the comparison, and goes on before the length has arrived.
  */
 final class BlockSearch {
-    private static final int CACHE_LINE = 64;
-
-    /** Maximum number of bytes to load ahead. The processor itself fetches what follows. */
-    private static final int AHEAD_MAX = 1024;
-
-    @SuppressWarnings("unused") // the sum keeps the compiler from removing the loads
-    private int loaded;
-
-    /** Loads the bytes from {@code start} to before {@code end} into the processor's cache. */
-    void readAhead(long start, long end) {
-        long limit = Math.min(end, start + AHEAD_MAX);
-        int sum = 0;
-        for (long at = start + CACHE_LINE; at < limit; at += CACHE_LINE) {
-            sum += Memory.getByte(at);
-        }
-        loaded = sum;
-    }
+    private BlockSearch() {}
 
     /** Returns the entry with this name among those from {@code start} to before {@code end}, or 0. */
-    long find(Kind kind, long start, long end, long name, int code) {
-        readAhead(start, end);
+    static long find(Kind kind, long start, long end, long name, int code) {
         int length = Strings.length(code);
         int firstByte = Strings.firstByte(code);
         boolean isShort = Strings.codeSize(code) == 1;

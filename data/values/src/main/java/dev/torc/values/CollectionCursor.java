@@ -19,7 +19,6 @@ public abstract class CollectionCursor {
     final Sizes sizes;
     final NameTree names;
     final EntryTree tree;
-    private final BlockSearch search = new BlockSearch();
     Kind kind = Kind.SET;
     int count;
     boolean isLarge;
@@ -369,7 +368,8 @@ public abstract class CollectionCursor {
     private long findCoded(int code) {
         long name = coded;
         if (!isLarge) {
-            return search.find(kind, space.base() + CollectionHead.PACKED, space.base() + space.length(), name, code);
+            return BlockSearch.find(
+                    kind, space.base() + CollectionHead.PACKED, space.base() + space.length(), name, code);
         }
         if (kind == Kind.STREAM) {
             tree.seek(0, name, code);

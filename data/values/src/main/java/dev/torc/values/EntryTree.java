@@ -10,7 +10,6 @@ import dev.torc.memory.Memory;
  */
 final class EntryTree extends Tree {
     private final NameTree names;
-    private final BlockSearch search = new BlockSearch();
     private Kind kind = Kind.SET;
     private int seed;
     private long soughtKey;
@@ -105,7 +104,6 @@ final class EntryTree extends Tree {
         long node = node();
         int entries = Nodes.entries(node);
         long at = node + Nodes.HEADER;
-        search.readAhead(at, at + Nodes.used(node));
         int index = 0;
         if (kind == Kind.SORTED_SET) { // the score alone decides about most entries
             while (index < entries && kind.score(at) < score) {
@@ -193,7 +191,7 @@ final class EntryTree extends Tree {
     long findInLeaf(int leaf, long name, int code) {
         long node = node(leaf);
         long start = node + Nodes.HEADER;
-        return search.find(kind, start, start + Nodes.used(node), name, code);
+        return BlockSearch.find(kind, start, start + Nodes.used(node), name, code);
     }
 
     /** Visits the entries of a leaf whose names have this hash. */

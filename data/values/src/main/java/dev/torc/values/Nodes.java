@@ -291,7 +291,8 @@ public final class Nodes {
     }
 
     /**
-     * Returns the size in bytes of all nodes that belong to collections. It is the sum of {@link Collection#nodeBytes}.
+     * Returns the size in bytes of all nodes that belong to collections. It is the sum of
+     * {@link CollectionHead#nodeBytes}.
      */
     public long liveBytes() {
         return bytes - held;

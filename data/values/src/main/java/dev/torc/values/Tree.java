@@ -10,8 +10,8 @@ import java.util.Arrays;
  *
  * <p><b>Order.</b> Entries are found by their position or by a key of 64 bits. All keys below a child are at least the
  * child's key. All keys before the child are at most that. The first child's key counts as the smallest possible one.
- * In a <em>hashed</em> tree the key is a hash. All entries with the same hash lie in one leaf, and a leaf's entries need
- * not be in order. Splits and joins keep an order that they have.
+ * In a <em>hashed</em> tree the key is a hash. All entries with the same hash lie in one leaf, and a leaf's entries
+ * need not be in order. Splits and joins keep an order that they have.
  *
  * <p><b>Use.</b> First call a method that seeks: it leads to a leaf. Then {@link #splice} makes room in that leaf, and
  * the caller writes the entry. Finally {@link #balance} splits the leaf if it is too large, or joins it with its
@@ -257,7 +257,9 @@ abstract class Tree extends TreeCursor {
         }
     }
 
-    /** Splits the leaf like {@link #balance}, but joins none. So the entries of all other leaves stay where they are. */
+    /**
+     * Splits the leaf like {@link #balance}, but joins none. So the entries of all other leaves stay where they are.
+     */
     void splitIfLarge() {
         if (length() > leafBytes) {
             balance();

@@ -126,6 +126,22 @@ class CollectionModelTest {
         }
     }
 
+    /** Lengths from 112 on take two bytes, and those that are 128 apart share the first one. */
+    @ParameterizedTest
+    @CsvSource({"0", "120", "255"})
+    void namesOfEveryLengthAreToldApart(int character) {
+        Text text = Text.of(Character.toString(character).repeat(260));
+        replica.open(Kind.HASH, null);
+        for (int length = text.length(); length >= 0; length--) {
+            assertThat(replica.put(text.address(), length, text.address(), length / 2))
+                    .isTrue();
+        }
+        for (int length = 0; length <= text.length(); length++) {
+            assertThat(replica.valueLength(replica.find(text.address(), length)))
+                    .isEqualTo(length / 2);
+        }
+    }
+
     private record Scored(double score, String member) {}
 
     @ParameterizedTest
