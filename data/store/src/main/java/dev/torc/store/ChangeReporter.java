@@ -3,6 +3,8 @@ package dev.torc.store;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Change.Effect;
 import dev.torc.values.Operations;
+import dev.torc.values.ShortScores;
+import java.lang.foreign.Arena;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,7 +145,21 @@ final class ChangeReporter {
             c.valueLength = valueLength;
             c.expireAtMs = Record.expireAtMs(record, layout);
             c.extension = Record.extension(record, layout);
-            sink.changed(c);
+            if (c.type == Record.SORTED_SET && ShortScores.areIn(value)) {
+                reportWithDoubles(sink, c);
+            } else {
+                sink.changed(c);
+            }
+        }
+    }
+
+    private static void reportWithDoubles(ChangeSink sink, Change sortedSet) {
+        try (Arena arena = Arena.ofConfined()) {
+            long value = sortedSet.value;
+            sortedSet.valueLength += ShortScores.savedBytes(value);
+            sortedSet.value = arena.allocate(sortedSet.valueLength).address();
+            ShortScores.widen(value, sortedSet.value);
+            sink.changed(sortedSet);
         }
     }
 

@@ -66,7 +66,7 @@ public final class CollectionPieces implements AutoCloseable {
         valueLength = length;
         inView = nodesView;
         backwards = fromTheEnd;
-        int count = CollectionHead.count(address);
+        int count = CollectionHead.count(kind, address);
         range(0, count);
         return count;
     }

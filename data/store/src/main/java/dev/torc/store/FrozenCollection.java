@@ -41,7 +41,8 @@ public final class FrozenCollection implements AutoCloseable {
                 Record.valueAddress(record, Record.layout(record)),
                 Record.valueLength(Record.layout(record)),
                 0,
-                CollectionHead.count(Record.valueAddress(record, Record.layout(record))),
+                CollectionHead.count(
+                        CollectionEditor.kind(Record.type(record)), Record.valueAddress(record, Record.layout(record))),
                 false,
                 pages);
     }

@@ -5,6 +5,8 @@ import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import dev.torc.values.ShortScores;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,27 @@ public final class PackedValue implements AutoCloseable {
         long layout = Record.layout(record);
         address = Record.valueAddress(record, layout);
         length = Record.valueLength(layout);
+        return Record.type(record) == Record.SORTED_SET ? withDoubles() : this;
+    }
+
+    /** Replaces the selected sorted set by a copy if it has short scores. */
+    private PackedValue withDoubles() {
+        if (ShortScores.areIn(address)) {
+            length += ShortScores.savedBytes(address);
+            reserve(length);
+            ShortScores.widen(address, copy);
+            address = copy;
+        }
         return this;
+    }
+
+    private void reserve(long bytes) {
+        if (bytes > (long) copyPages * PageHeap.PAGE_SIZE) {
+            close();
+            int needed = PageHeap.pages(bytes);
+            copy = pages.allocateBytes((long) needed * PageHeap.PAGE_SIZE);
+            copyPages = needed;
+        }
     }
 
     /**
@@ -89,19 +111,14 @@ public final class PackedValue implements AutoCloseable {
         if (!collection.isLarge()) {
             address = collection.space().base();
             length = collection.space().length();
-            return this;
+            return collection.kind() == Kind.SORTED_SET ? withDoubles() : this;
         }
         long bytes = collection.packedLength();
         if (bytes > Record.VALUE_MAX) {
             throw new MemoryExhaustedException(
                     "collection of " + bytes + " bytes in one piece (expected: at most " + Record.VALUE_MAX + ")");
         }
-        if (bytes > (long) copyPages * PageHeap.PAGE_SIZE) {
-            close();
-            int needed = PageHeap.pages(bytes);
-            copy = pages.allocateBytes((long) needed * PageHeap.PAGE_SIZE);
-            copyPages = needed;
-        }
+        reserve(bytes);
         collection.copyPacked(0, collection.count(), copy);
         address = copy;
         length = (int) bytes;

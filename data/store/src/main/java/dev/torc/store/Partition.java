@@ -7,6 +7,7 @@ import dev.torc.store.Change.Cause;
 import dev.torc.store.eviction.Evictor;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
+import dev.torc.values.ShortScores;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -388,6 +389,13 @@ public final class Partition extends PartitionLock {
             long nowMs) {
         if (type != Record.STRING && !CollectionHead.staysPacked(CollectionEditor.kind(type), value, valueLength)) {
             return largeWriter.set(db, key, type, encoding, value, valueLength, expireAtMs, extension, nowMs);
+        }
+        if (type == Record.SORTED_SET && ShortScores.wouldFit(value, valueLength)) {
+            int length = valueLength - ShortScores.savedBytes(value);
+            long record = place(db, key, type, encoding, length, expireAtMs, extension, nowMs);
+            ShortScores.shorten(value, Record.valueAddress(record, Record.layout(record)));
+            reporter.set(db, key, record, value, valueLength);
+            return record;
         }
         long record = place(db, key, type, encoding, valueLength, expireAtMs, extension, nowMs);
         try {

@@ -13,15 +13,15 @@ final class BlockSearch {
     private BlockSearch() {}
 
     /** Returns the entry with this name among those from {@code start} to before {@code end}, or 0. */
-    static long find(Kind kind, long start, long end, long name, int code) {
+    static long find(EntryForm form, long start, long end, long name, int code) {
         int length = Strings.length(code);
         int firstByte = Strings.firstByte(code);
         boolean isShort = Strings.codeSize(code) == 1;
         int tailBytes = Math.min(length, Integer.BYTES);
         int tailMask = (int) (-1L << Byte.SIZE * (Integer.BYTES - tailBytes));
         int tail = tail(name + length, tailBytes);
-        int scoreBytes = kind.scoreBytes;
-        boolean hasValue = kind.hasValue;
+        int scoreBytes = form.scoreBytes();
+        boolean hasValue = form.hasValue();
         int valueLength = 0;
         long at = start;
         while (at < end) {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * {@link CollectionCursor} finds and reads entries, and this class changes them.
  *
  * <p><b>Entries.</b> Each entry has a name: a set's or sorted set's member, a hash's field, or a list's element. In a
- * sorted set the score (8 bytes, a double) stands before the name. In a hash the value follows it. Names and values are
- * strings: a length and bytes. Lists and sets keep integers as numbers ({@link Strings}).
+ * sorted set the score (a double, or see {@link ShortScores}) stands before the name. In a hash the value follows it.
+ * Names and values are strings: a length and bytes. Lists and sets keep integers as numbers ({@link Strings}).
  *
  * <p><b>Two shapes.</b> A small collection is <em>packed</em>: a word with the number of entries, followed by the
  * entries. Packed collections need the least memory, and a search through a few hundred bytes is faster than any index.
@@ -67,7 +67,7 @@ public final class Collection extends CollectionCursor {
 
     private void writeHeader() {
         long base = space.base();
-        Memory.putInt(base, count << 1 | (isLarge ? 1 : 0));
+        CollectionHead.write(base, count, isLarge, form);
         if (isLarge) {
             tree.writeHeader(base + CollectionHead.TREE);
             if (kind.isScored()) {
@@ -123,7 +123,7 @@ public final class Collection extends CollectionCursor {
             insertNamed(expireAtMs, field, length, value, valueLength);
             return true;
         }
-        reserveLog(kind.sizeFor(length, valueLength));
+        reserveLog(kind.form.sizeFor(length, valueLength));
         if (!kind.isScored() || score(entry) == expireAtMs) {
             replaceValue(entry, expireAtMs, field, length, value, valueLength);
         } else {
@@ -188,7 +188,7 @@ public final class Collection extends CollectionCursor {
     /** Replaces an entry by one with another score. The new entry is added before the old one is removed. */
     private void replaceEntry(long found, double score, long name, int length, long value, int valueLength) {
         double before = score(found);
-        long size = kind.sizeFor(length, valueLength);
+        long size = form.sizeFor(length, valueLength);
         prepareInsert(size);
         if (isLarge) {
             ownMember(before, name, length);
@@ -202,11 +202,11 @@ public final class Collection extends CollectionCursor {
             from++;
         }
         int to = rank(score, name, length);
-        kind.write(splice(packedOffset(to), 0, (int) size), score, name, length, value, valueLength);
+        form.write(splice(packedOffset(to), 0, (int) size), score, name, length, value, valueLength);
         count++;
         forgetPositions();
         int old = packedOffset(to <= from ? from + 1 : from);
-        splice(old, kind.size(space.base() + old), 0);
+        splice(old, form.size(space.base() + old), 0);
         count--;
         writeHeader();
     }
@@ -230,8 +230,8 @@ public final class Collection extends CollectionCursor {
 
     private void replaceValue(long found, double score, long field, int length, long value, int valueLength) {
         long entry = found;
-        int before = kind.size(entry);
-        long after = kind.sizeFor(length, valueLength);
+        int before = form.size(entry);
+        long after = form.sizeFor(length, valueLength);
         if (!isLarge && !fitsPacked(0, after - before)) {
             enlarge();
             entry = find(field, length);
@@ -247,7 +247,7 @@ public final class Collection extends CollectionCursor {
         } else {
             at = splice((int) (entry - space.base()), before, (int) after);
         }
-        kind.write(at, score, field, length, value, valueLength);
+        form.write(at, score, field, length, value, valueLength);
         finish();
     }
 
@@ -262,13 +262,17 @@ public final class Collection extends CollectionCursor {
      * @param entry what {@link #find} has returned for the member since the last change
      */
     public boolean putFound(long entry, long member, int length, double score) {
+        if (form.hasShortScore() && !ShortScores.canHold(score)) {
+            widenScores();
+            return put(member, length, score);
+        }
         if (entry == 0) {
             insertNamed(score, member, length, 0, 0);
             return true;
         }
         double before = score(entry);
         if (before != score) {
-            reserveLog(kind.sizeFor(length, 0));
+            reserveLog(kind.form.sizeFor(length, 0));
             if (isLarge) {
                 moveInTree(entry, score, member, length);
             } else {
@@ -279,13 +283,24 @@ public final class Collection extends CollectionCursor {
         return false;
     }
 
+    private void widenScores() {
+        if (count > 0) {
+            long to = space.renew((long) space.length() + ShortScores.savedBytes(space.base()));
+            ShortScores.widen(space.base(), to);
+            space.settle();
+            changed = true;
+            forgetPositions();
+        }
+        form = kind.form;
+    }
+
     private void move(long entry, double score, long member, int length) {
         int offset = (int) (entry - space.base());
         space.own();
         forgetPositions();
         int position = rank(score, member, length);
         long before = position == count ? space.base() + space.length() : entry(position);
-        kind.write(moveEntry(space.base() + offset, before), score, member, length, 0, 0);
+        form.write(moveEntry(space.base() + offset, before), score, member, length, 0, 0);
         writeHeader();
     }
 
@@ -294,7 +309,7 @@ public final class Collection extends CollectionCursor {
      * caller writes the entry there.
      */
     private long moveEntry(long from, long before) {
-        int size = kind.size(from);
+        int size = form.size(from);
         if (before <= from) {
             Memory.copy(before, before + size, from - before);
             return before;
@@ -309,7 +324,7 @@ public final class Collection extends CollectionCursor {
      */
     private void moveInTree(long entry, double score, long member, int length) {
         double before = score(entry);
-        int size = kind.size(entry);
+        int size = form.size(entry);
         tree.seekLeaf(before, member, length);
         int leaf = tree.leaf();
         int offset = (int) (entry - tree.start());
@@ -319,13 +334,13 @@ public final class Collection extends CollectionCursor {
         tree.seek(score, member, length);
         if (tree.leaf() == leaf) { // usual: the tree of names need not change
             long start = tree.start();
-            kind.write(moveEntry(start + offset, start + tree.offsetOfSought()), score, member, length, 0, 0);
+            form.write(moveEntry(start + offset, start + tree.offsetOfSought()), score, member, length, 0, 0);
             changed = true;
             return;
         }
         long hash = tree.hash(member, length);
         names.own(hash);
-        kind.write(tree.splice(tree.offsetOfSought(), 0, size, 1), score, member, length, 0, 0);
+        form.write(tree.splice(tree.offsetOfSought(), 0, size, 1), score, member, length, 0, 0);
         names.relabel(hash, leaf, tree.leaf());
         tree.splitIfLarge();
         tree.seekLeaf(before, member, length);
@@ -341,7 +356,7 @@ public final class Collection extends CollectionCursor {
 
     /** Adds a row to a stream. Its name must be greater than those of all other rows. */
     public void append(long name, int length, long value, int valueLength) {
-        long size = kind.sizeFor(length, valueLength);
+        long size = form.sizeFor(length, valueLength);
         reserveLog(size);
         prepareInsert(size);
         long at;
@@ -351,7 +366,7 @@ public final class Collection extends CollectionCursor {
         } else {
             at = splice(Math.max(space.length(), CollectionHead.PACKED), 0, (int) size);
         }
-        kind.write(at, 0, name, length, value, valueLength);
+        form.write(at, 0, name, length, value, valueLength);
         count++;
         finish();
         note(Operations.PUT, 0, 0, name, length, value, valueLength);
@@ -360,8 +375,8 @@ public final class Collection extends CollectionCursor {
     private void insertNamed(double score, long name, int length, long value, int valueLength) {
         int code = code(name, length);
         long bytes = coded;
-        long size = kind.sizeFor(code, valueLength);
-        reserveLog(kind.sizeFor(length, valueLength));
+        long size = form.sizeFor(code, valueLength);
+        reserveLog(kind.form.sizeFor(length, valueLength));
         boolean isSought = isLarge && kind == Kind.STREAM; // addMissing follows a find that led to this place
         prepareInsert(size);
         if (isLarge) {
@@ -369,7 +384,7 @@ public final class Collection extends CollectionCursor {
         } else {
             int position = kind.isOrdered ? rank(score, name, length) : kind == Kind.SET ? place(name, length) : count;
             long at = splice(packedOffset(position), 0, (int) size);
-            kind.write(at, score, bytes, code, value, valueLength);
+            form.write(at, score, bytes, code, value, valueLength);
         }
         count++;
         writeHeader();
@@ -390,7 +405,7 @@ public final class Collection extends CollectionCursor {
         int position = 0;
         while (position < count) {
             long entry = entry(position);
-            if (Strings.isGreater(kind.name(entry), kind.nameCode(entry), number)) {
+            if (Strings.isGreater(form.name(entry), form.nameCode(entry), number)) {
                 return position;
             }
             position++;
@@ -400,7 +415,7 @@ public final class Collection extends CollectionCursor {
 
     /** @param isSought whether {@link EntryTree#seek} has already found the entry's place */
     private void insertInTree(double score, long name, int code, long value, int valueLength, boolean isSought) {
-        long size = kind.sizeFor(code, valueLength);
+        long size = kind.form.sizeFor(code, valueLength);
         long at;
         if (kind == Kind.STREAM) {
             if (!isSought) {
@@ -423,7 +438,7 @@ public final class Collection extends CollectionCursor {
             tree.seekHash(tree.hash(name, code));
             at = tree.splice(tree.length(), 0, size, 1);
         }
-        kind.write(at, score, name, code, value, valueLength);
+        kind.form.write(at, score, name, code, value, valueLength);
         tree.balance();
     }
 
@@ -433,7 +448,7 @@ public final class Collection extends CollectionCursor {
         if (entry == 0) {
             return false;
         }
-        int code = kind.nameCode(entry);
+        int code = form.nameCode(entry);
         long bytes = coded;
         reserveLog(length);
         int offset = (int) (entry - space.base());
@@ -450,7 +465,7 @@ public final class Collection extends CollectionCursor {
         if (isLarge) {
             removeFromTree(score, bytes, code);
         } else {
-            splice(offset, kind.size(space.base() + offset), 0);
+            splice(offset, form.size(space.base() + offset), 0);
         }
         count--;
         writeHeader();
@@ -482,7 +497,7 @@ public final class Collection extends CollectionCursor {
             tree.seekHash(tree.hash(name, code));
             offset = (int) (tree.findInLeaf(tree.leaf(), name, code) - tree.start());
         }
-        tree.splice(offset, kind.size(tree.start() + offset), 0, -1);
+        tree.splice(offset, form.size(tree.start() + offset), 0, -1);
         tree.balance();
     }
 
@@ -496,15 +511,15 @@ public final class Collection extends CollectionCursor {
             tree.own();
         }
         forgetPositions();
-        Memory.putLong(entry(position), 0);
+        Memory.fill(entry(position), form.scoreBytes(), 0);
     }
 
     /** Inserts an element into a list, before the one at {@code position}. {@link #count} is the end of the list. */
     public void insert(int position, long element, int length) {
         int code = code(element, length);
         long bytes = coded;
-        long size = kind.sizeFor(code, 0);
-        reserveLog(kind.sizeFor(length, 0));
+        long size = form.sizeFor(code, 0);
+        reserveLog(kind.form.sizeFor(length, 0));
         prepareInsert(size);
         long at;
         if (isLarge) {
@@ -513,7 +528,7 @@ public final class Collection extends CollectionCursor {
         } else {
             at = splice(packedOffset(position), 0, (int) size);
         }
-        kind.write(at, 0, bytes, code, 0, 0);
+        form.write(at, 0, bytes, code, 0, 0);
         count++;
         finish();
         note(Operations.INSERT, position, 0, element, length, 0, 0);
@@ -523,9 +538,9 @@ public final class Collection extends CollectionCursor {
     public void replace(int position, long element, int length) {
         int code = code(element, length);
         long bytes = coded;
-        long after = kind.sizeFor(code, 0);
-        reserveLog(kind.sizeFor(length, 0));
-        int before = kind.size(entry(position));
+        long after = form.sizeFor(code, 0);
+        reserveLog(kind.form.sizeFor(length, 0));
+        int before = form.size(entry(position));
         if (!isLarge && !fitsPacked(0, after - before)) {
             enlarge();
         }
@@ -536,7 +551,7 @@ public final class Collection extends CollectionCursor {
         } else {
             at = splice(packedOffset(position), before, (int) after);
         }
-        kind.write(at, 0, bytes, code, 0, 0);
+        form.write(at, 0, bytes, code, 0, 0);
         finish();
         note(Operations.REPLACE, position, 0, element, length, 0, 0);
     }
@@ -615,8 +630,8 @@ public final class Collection extends CollectionCursor {
     private void note(int operation, int position, double score, long name, int length, long value, int valueLength) {
         changes++;
         if (log != null) {
-            long to = log.entry(operation, position, (int) kind.sizeFor(length, valueLength));
-            kind.write(to, score, name, length, value, valueLength);
+            long to = log.entry(operation, position, (int) kind.form.sizeFor(length, valueLength));
+            kind.form.write(to, score, name, length, value, valueLength);
         }
     }
 
@@ -693,7 +708,7 @@ public final class Collection extends CollectionCursor {
             long at = space.base() + CollectionHead.PACKED;
             for (int i = 0; i < count; i++) {
                 plant(at, i);
-                at += kind.size(at);
+                at += form.size(at);
             }
             to = space.renew(CollectionHead.bytes(kind));
         } catch (MemoryExhaustedException e) {
@@ -701,6 +716,7 @@ public final class Collection extends CollectionCursor {
             isLarge = false;
             throw e;
         }
+        form = kind.form;
         Memory.putInt(to + 4, seed);
         space.settle();
         writeHeader();
@@ -712,10 +728,10 @@ public final class Collection extends CollectionCursor {
             double score = kind.scoreBytes > 0 ? score(entry) : 0;
             long value = kind.hasValue ? value(entry) : 0;
             int valueLength = kind.hasValue ? valueLength(entry) : 0;
-            insertInTree(score, kind.name(entry), kind.nameCode(entry), value, valueLength, false);
+            insertInTree(score, form.name(entry), form.nameCode(entry), value, valueLength, false);
             return;
         }
-        int size = kind.size(entry);
+        int size = form.size(entry);
         tree.seekPosition(position);
         Memory.copy(entry, tree.splice(tree.length(), 0, size, 1), size);
         tree.balance();

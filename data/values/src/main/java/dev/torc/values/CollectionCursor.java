@@ -20,6 +20,7 @@ public abstract class CollectionCursor {
     final NameTree names;
     final EntryTree tree;
     Kind kind = Kind.SET;
+    EntryForm form = kind.form;
     int count;
     boolean isLarge;
 
@@ -63,9 +64,11 @@ public abstract class CollectionCursor {
         kind = of;
         hidden = 0;
         forgetPositions();
-        int head = space.length() == 0 ? 0 : Memory.getInt(space.base());
-        count = head >>> 1;
-        isLarge = (head & 1) != 0;
+        boolean exists = space.length() > 0;
+        count = exists ? CollectionHead.count(kind, space.base()) : 0;
+        isLarge = exists && CollectionHead.isLarge(space.base());
+        boolean isShort = kind == Kind.SORTED_SET && (!exists || ShortScores.areIn(space.base()));
+        form = isShort ? ShortScores.FORM : kind.form;
         if (isLarge) {
             long base = space.base();
             tree.kind(kind, Memory.getInt(base + 4));
@@ -136,25 +139,25 @@ public abstract class CollectionCursor {
     // ---- entries
 
     public final int nameLength(long entry) {
-        int code = kind.nameCode(entry);
-        return code < 0 ? Strings.write(kind.name(entry), code, digits()) : code;
+        int code = form.nameCode(entry);
+        return code < 0 ? Strings.write(form.name(entry), code, digits()) : code;
     }
 
     /** Returns the address of an entry's name. If {@link #isNumber} is true, it is valid only until the next call. */
     public final long name(long entry) {
-        int code = kind.nameCode(entry);
+        int code = form.nameCode(entry);
         if (code < 0) {
-            Strings.write(kind.name(entry), code, digits());
+            Strings.write(form.name(entry), code, digits());
             return digits();
         }
-        return kind.name(entry);
+        return form.name(entry);
     }
 
     /**
      * Returns whether the entry's name is stored as a number. {@link #name} then writes its digits to scratch memory.
      */
     public final boolean isNumber(long entry) {
-        return kind.nameCode(entry) < 0;
+        return form.nameCode(entry) < 0;
     }
 
     private long scratch() {
@@ -180,15 +183,15 @@ public abstract class CollectionCursor {
     }
 
     public final double score(long entry) {
-        return kind.score(entry);
+        return form.score(entry);
     }
 
     public final int valueLength(long entry) {
-        return kind.valueLength(entry);
+        return form.valueLength(entry);
     }
 
     public final long value(long entry) {
-        return kind.value(entry);
+        return form.value(entry);
     }
 
     // ---- walking
@@ -216,7 +219,7 @@ public abstract class CollectionCursor {
             return block + offsets[i];
         }
         while (seen < i) {
-            seenAt += kind.size(seenAt);
+            seenAt += form.size(seenAt);
             seen++;
         }
         return seenAt;
@@ -264,7 +267,7 @@ public abstract class CollectionCursor {
         long at = block;
         for (int i = 0; i < blockCount; i++) {
             offsets[i] = (int) (at - block);
-            at += kind.size(at);
+            at += form.size(at);
         }
         hasOffsets = true;
     }
@@ -369,7 +372,7 @@ public abstract class CollectionCursor {
         long name = coded;
         if (!isLarge) {
             return BlockSearch.find(
-                    kind, space.base() + CollectionHead.PACKED, space.base() + space.length(), name, code);
+                    form, space.base() + CollectionHead.PACKED, space.base() + space.length(), name, code);
         }
         if (kind == Kind.STREAM) {
             tree.seek(0, name, code);
@@ -423,7 +426,7 @@ public abstract class CollectionCursor {
             return tree.first() + tree.indexOfSought();
         }
         int rank = 0;
-        while (rank < count && kind.compare(entry(rank), score, name, length) < 0) {
+        while (rank < count && form.compare(entry(rank), score, name, length) < 0) {
             rank++;
         }
         return rank;
@@ -473,7 +476,7 @@ public abstract class CollectionCursor {
      * {@link #packedLength} tells the size.
      */
     public final void copyPacked(int from, int to, long address) {
-        Memory.putInt(address, (to - from) << 1);
+        CollectionHead.write(address, to - from, false, form);
         long at = address + CollectionHead.PACKED;
         for (int i = from; i < to; i = blockFirst + blockCount) {
             entry(i);
@@ -484,7 +487,7 @@ public abstract class CollectionCursor {
 
     /** Returns whether another collection has the same blocks of entries, as an unchanged {@link #copy} does. */
     public final boolean hasSameBlocks(CollectionCursor other) {
-        if (kind != other.kind || count != other.count) {
+        if (kind != other.kind || !form.equals(other.form) || count != other.count) {
             return false;
         }
         for (int i = 0; i < count; i += blockCount) {
@@ -510,11 +513,11 @@ public abstract class CollectionCursor {
             double score = kind.scoreBytes > 0 ? score(entry) : 0;
             if (kind.isSorted()
                     && previous != 0
-                    && kind.compare(previous, score, name(entry), nameLength(entry)) >= 0) {
+                    && form.compare(previous, score, name(entry), nameLength(entry)) >= 0) {
                 throw new AssertionError("entry " + i + " is out of order");
             }
             previous = entry;
-            bytes += kind.size(entry);
+            bytes += form.size(entry);
             found++;
         }
         if (found != count || bytes != Math.max(0, packedLength() - CollectionHead.PACKED)) {

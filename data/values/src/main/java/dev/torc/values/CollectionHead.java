@@ -17,6 +17,9 @@ public final class CollectionHead {
     /** Offset of the head of a sorted set's tree of names. */
     static final int NAMES = TREE + Tree.HEADER;
 
+    /** Marks a packed sorted set with {@link ShortScores}. Its number of entries never reaches this bit. */
+    static final int SHORT_SCORES = 1 << 31;
+
     private CollectionHead() {}
 
     /** Returns whether a collection's bytes are only the head of its trees. */
@@ -25,8 +28,14 @@ public final class CollectionHead {
     }
 
     /** Returns the number of entries of the collection with these bytes or this head. */
-    public static int count(long value) {
-        return Memory.getInt(value) >>> 1;
+    public static int count(Kind kind, long value) {
+        int word = Memory.getInt(value);
+        return (kind == Kind.SORTED_SET && !isLarge(value) ? word & ~SHORT_SCORES : word) >>> 1;
+    }
+
+    /** Writes the first word of a collection. */
+    static void write(long value, int count, boolean isLarge, EntryForm form) {
+        Memory.putInt(value, count << 1 | (isLarge ? 1 : 0) | (form.hasShortScore() ? SHORT_SCORES : 0));
     }
 
     /** Returns the size in bytes of all nodes of a large collection. */
@@ -47,7 +56,7 @@ public final class CollectionHead {
         if (isLarge(packed)) {
             throw new IllegalArgumentException("head of a large collection (expected: its entries)");
         }
-        return Sizes.STANDARD.fitsPacked(kind, count(packed), length);
+        return Sizes.STANDARD.fitsPacked(kind, count(kind, packed), length);
     }
 
     /** Returns the size in bytes of a large collection's head. */

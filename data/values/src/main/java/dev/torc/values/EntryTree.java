@@ -11,6 +11,7 @@ import dev.torc.memory.Memory;
 final class EntryTree extends Tree {
     private final NameTree names;
     private Kind kind = Kind.SET;
+    private EntryForm form = kind.form;
     private int seed;
     private long soughtKey;
     private double soughtScore;
@@ -28,13 +29,14 @@ final class EntryTree extends Tree {
     /** Sets the kind of collection. Must be called before {@link #open} and {@link #create}. */
     void kind(Kind of, int hashSeed) {
         kind = of;
+        form = of.form;
         seed = hashSeed;
         isHashed(!of.isOrdered);
     }
 
     @Override
     int size(long entry) {
-        return kind.size(entry);
+        return form.size(entry);
     }
 
     long hash(long name, int code) {
@@ -46,7 +48,7 @@ final class EntryTree extends Tree {
     }
 
     long nameHash(long entry) {
-        return hash(kind.name(entry), kind.nameCode(entry));
+        return hash(form.name(entry), form.nameCode(entry));
     }
 
     /** Maps a score to a key with the same order. 0 and -0 have the same key. */
@@ -78,9 +80,9 @@ final class EntryTree extends Tree {
     long key(long entry) {
         return switch (kind) {
             case LIST -> 0;
-            case SORTED_SET -> key(kind.score(entry));
-            case EXPIRING_HASH -> key(kind.score(entry), kind.name(entry), kind.nameCode(entry));
-            case STREAM -> key(kind.name(entry), kind.nameCode(entry));
+            case SORTED_SET -> key(form.score(entry));
+            case EXPIRING_HASH -> key(form.score(entry), form.name(entry), form.nameCode(entry));
+            case STREAM -> key(form.name(entry), form.nameCode(entry));
             case SET, HASH -> nameHash(entry);
         };
     }
@@ -106,13 +108,13 @@ final class EntryTree extends Tree {
         long at = node + Nodes.HEADER;
         int index = 0;
         if (kind == Kind.SORTED_SET) { // the score alone decides about most entries
-            while (index < entries && kind.score(at) < score) {
+            while (index < entries && form.score(at) < score) {
                 at = Strings.end(at + Long.BYTES);
                 index++;
             }
         }
         while (index < entries && compareToSought(at) < 0) {
-            at += kind.size(at);
+            at += form.size(at);
             index++;
         }
         soughtIndex = index;
@@ -126,7 +128,7 @@ final class EntryTree extends Tree {
                 return key < soughtKey ? -1 : 1;
             }
         }
-        return kind.compare(entry, soughtScore, soughtName, soughtLength);
+        return form.compare(entry, soughtScore, soughtName, soughtLength);
     }
 
     /** Returns the index in the leaf at which the sought entry is or belongs. */
@@ -150,7 +152,7 @@ final class EntryTree extends Tree {
         long start = start();
         long at = start;
         for (int i = 0; i < index; i++) {
-            at += kind.size(at);
+            at += form.size(at);
         }
         return (int) (at - start);
     }
@@ -191,7 +193,7 @@ final class EntryTree extends Tree {
     long findInLeaf(int leaf, long name, int code) {
         long node = node(leaf);
         long start = node + Nodes.HEADER;
-        return BlockSearch.find(kind, start, start + Nodes.used(node), name, code);
+        return BlockSearch.find(form, start, start + Nodes.used(node), name, code);
     }
 
     /** Visits the entries of a leaf whose names have this hash. */

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * whole leaves are written one after the other.
  */
 final class FieldsCopy {
-    private static final Kind FROM = Kind.HASH;
+    private static final EntryForm FROM = Kind.HASH.form;
     private static final Kind TO = Kind.EXPIRING_HASH;
 
     private final EntryTree source;

@@ -1,7 +1,5 @@
 package dev.torc.values;
 
-import dev.torc.memory.Memory;
-
 /** The kinds of collections and the form of their entries. */
 public enum Kind {
     LIST(false, false, true, false, 128, 8 << 10),
@@ -35,6 +33,10 @@ public enum Kind {
     /** Size in bytes of the score that stands before an entry's name, or 0. */
     final int scoreBytes;
 
+    /** The form of entries in trees and in the journal. */
+    @SuppressWarnings("ImmutableEnumChecker") // a record of two plain values
+    final EntryForm form;
+
     /** Maximum number of entries of a packed collection. Larger ones are trees. */
     final int packedEntriesMax;
 
@@ -52,14 +54,10 @@ public enum Kind {
         this.hasValue = hasValue;
         this.isOrdered = isOrdered;
         this.scoreBytes = hasScore ? Long.BYTES : 0;
+        this.form = new EntryForm(scoreBytes, hasValue);
         this.packedEntriesMax = packedEntriesMax;
         this.packedBytesMax = packedBytesMax;
     }
-
-    // ---- an entry: the score, the name, the value; see Collection
-
-    // Names and values start with a code instead of a plain length: see Strings. Only lists and sets keep names as
-    // numbers.
 
     /** Whether entries are in the order of their scores, so that a second tree finds large ones by name. */
     boolean isScored() {
@@ -73,60 +71,5 @@ public enum Kind {
 
     boolean keepsNumbers() {
         return scoreBytes == 0 && !hasValue;
-    }
-
-    int nameCode(long entry) {
-        return Strings.code(entry + scoreBytes);
-    }
-
-    long name(long entry) {
-        long at = entry + scoreBytes;
-        return at + Strings.codeSize(Strings.code(at));
-    }
-
-    double score(long entry) {
-        return Double.longBitsToDouble(Memory.getLong(entry));
-    }
-
-    int valueLength(long entry) {
-        return Strings.code(Strings.end(entry + scoreBytes));
-    }
-
-    long value(long entry) {
-        long at = Strings.end(entry + scoreBytes);
-        return at + Strings.codeSize(Strings.code(at));
-    }
-
-    int size(long entry) {
-        long end = Strings.end(entry + scoreBytes);
-        return (int) ((hasValue ? Strings.end(end) : end) - entry);
-    }
-
-    long sizeFor(int nameCode, int valueLength) {
-        long size = (long) scoreBytes + Strings.codeSize(nameCode) + Strings.length(nameCode);
-        return hasValue ? size + Strings.codeSize(valueLength) + valueLength : size;
-    }
-
-    void write(long to, double score, long name, int nameCode, long value, int valueLength) {
-        if (scoreBytes > 0) {
-            Memory.putLong(to, Double.doubleToRawLongBits(score));
-        }
-        long at = Strings.put(to + scoreBytes, nameCode);
-        Memory.copy(name, at, Strings.length(nameCode));
-        if (hasValue) {
-            at = Strings.put(at + nameCode, valueLength);
-            Memory.copy(value, at, valueLength);
-        }
-    }
-
-    /** Compares an entry with a score, if entries have one, and then with a name. */
-    int compare(long entry, double score, long name, int nameLength) {
-        if (scoreBytes > 0) {
-            double own = score(entry);
-            if (own != score) {
-                return own < score ? -1 : 1;
-            }
-        }
-        return Bytes.compare(name(entry), nameCode(entry), name, nameLength);
     }
 }

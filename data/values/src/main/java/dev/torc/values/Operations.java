@@ -125,10 +125,10 @@ public final class Operations implements AutoCloseable {
             int length = entries.nameLength(from);
             long value = kind.hasValue ? entries.value(from) : 0;
             int valueLength = kind.hasValue ? entries.valueLength(from) : 0;
-            int size = (int) kind.sizeFor(length, valueLength);
+            int size = (int) kind.form.sizeFor(length, valueLength);
             reserve(size);
             long to = entry(kind == Kind.LIST ? INSERT : PUT, before + i, size);
-            kind.write(to, score, entries.name(from), length, value, valueLength);
+            kind.form.write(to, score, entries.name(from), length, value, valueLength);
         }
     }
 

@@ -147,6 +147,16 @@ class CollectionModelTest {
     @ParameterizedTest
     @CsvSource({"1, 20", "2, 300", "3, 3000"})
     void sortedSetsAreInOrder(long seed, int range) {
+        changeSortedSet(seed, range, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 14", "5, 100", "6, 300"})
+    void sortedSetsOfIntegersTakeFractionsLater(long seed, int range) {
+        changeSortedSet(seed, range, STEPS * 3 / 4);
+    }
+
+    private void changeSortedSet(long seed, int range, int stepsWithIntegers) {
         SplittableRandom random = new SplittableRandom(seed);
         TreeSet<Scored> model =
                 new TreeSet<>(Comparator.comparingDouble(Scored::score).thenComparing(Scored::member));
@@ -165,7 +175,7 @@ class CollectionModelTest {
                 gone.forEach(model::remove);
                 gone.forEach(each -> scores.remove(each.member()));
             } else if (choice < (i / 4000 % 2 == 0 ? 80 : 20)) {
-                double score = random.nextInt(10) / 2.0;
+                double score = i < stepsWithIntegers ? random.nextInt(-5, 5) : random.nextInt(10) / 2.0;
                 Double before = scores.put(name, score);
                 assertThat(collection.put(member.address(), member.length(), score))
                         .isEqualTo(before == null);
