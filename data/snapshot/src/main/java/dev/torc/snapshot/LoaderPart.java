@@ -30,6 +30,8 @@ final class LoaderPart implements Runnable {
         }
     }
 
+    private static final int PREPARED_BYTES = 1 << 20;
+
     private final Keyspace keyspace;
     private final long nowMs;
     private final long expiredBeforeMs;
@@ -50,6 +52,7 @@ final class LoaderPart implements Runnable {
     private long offset;
     private long loaded;
     private long expired;
+    private long unpreparedBytes;
     private volatile @Nullable RuntimeException failure;
 
     /** @param unsupported collects the keys whose values cannot be stored */
@@ -157,6 +160,9 @@ final class LoaderPart implements Runnable {
         if (!isString && isLeftOut()) {
             return;
         }
+        if (isString) {
+            prepareFor(reader.value().length());
+        }
         Partition partition = keyspace.partitionOf(key);
         partition.lock();
         try {
@@ -182,6 +188,15 @@ final class LoaderPart implements Runnable {
         }
         keyspace.moveSurplus();
         loaded++;
+    }
+
+    /** Keeps huge pages ready within a part, because compressed values need many times the part's size. */
+    private void prepareFor(int bytes) {
+        unpreparedBytes += bytes;
+        if (unpreparedBytes >= PREPARED_BYTES) {
+            unpreparedBytes = 0;
+            pages.prepareBulk();
+        }
     }
 
     /** Returns the entry's database. */

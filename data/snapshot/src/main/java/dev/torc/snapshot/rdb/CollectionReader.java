@@ -4,6 +4,7 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Record;
+import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 
@@ -173,6 +174,9 @@ public final class CollectionReader implements AutoCloseable {
     static double number(long address, int length) {
         if (length == 0 || length > SCORE_MAX) {
             return Double.NaN;
+        }
+        if (Bytes.isInteger(address, length)) {
+            return (double) Bytes.integer(address, length);
         }
         String text = Memory.toLatin1(address, length);
         return switch (text) {

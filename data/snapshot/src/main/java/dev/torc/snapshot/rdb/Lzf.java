@@ -178,14 +178,13 @@ final class Lzf {
 
     /**
      * Copies {@code run} bytes from {@code distance} bytes before. Source and target may overlap, which repeats bytes.
+     * Each step copies all repetitions so far, so their number doubles.
      */
     private static void copyWithin(long to, int distance, int run) {
-        if (distance >= run) {
-            Memory.copy(to - distance, to, run);
-        } else {
-            for (int i = 0; i < run; i++) {
-                Memory.putByte(to + i, Memory.getByte(to + i - distance));
-            }
+        for (int done = 0; done < run; ) {
+            int length = Math.min(distance + done, run - done);
+            Memory.copy(to - distance, to + done, length);
+            done += length;
         }
     }
 }

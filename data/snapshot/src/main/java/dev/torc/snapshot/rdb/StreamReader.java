@@ -21,6 +21,9 @@ final class StreamReader implements AutoCloseable {
     /** Field names that the entries of the current block share. */
     private final PackedStrings names = new PackedStrings();
 
+    /** Walks through the shared names for one entry. */
+    private final PackedStrings entryNames = new PackedStrings();
+
     StreamReader(PageHeap pages) {
         this.stream = new Stream(pages);
         this.group = new Group(stream);
@@ -96,7 +99,7 @@ final class StreamReader implements AutoCloseable {
         boolean same = (flags & StreamBlock.SAME_FIELDS) != 0;
         boolean deleted = (flags & StreamBlock.DELETED) != 0;
         int fields = same ? shared : count();
-        PackedStrings shownNames = same ? new PackedStrings().at(names) : block;
+        PackedStrings shownNames = same ? entryNames.at(names) : block;
         stream.begin(fields);
         for (int i = 0; i < fields; i++) {
             require(shownNames.next());
