@@ -3,7 +3,9 @@ package dev.torc.topology;
 import dev.torc.topology.Topology.SlotRange;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ final class SlotMap {
     static final int MAX_MOVES = 100;
 
     private final short[] owners;
+    private final Map<Integer, List<SlotRange>> ranges = new HashMap<>();
 
     private final short[] goal;
     private final boolean isAtGoal;
@@ -34,6 +37,19 @@ final class SlotMap {
         this.isAtGoal = Arrays.equals(owners, this.goal);
         this.maxRate = isAtGoal ? 0 : maxRate;
         this.moves = List.copyOf(moves);
+        int first = 0;
+        for (int slot = 1; slot <= owners.length; slot++) {
+            if (slot == owners.length || owners[slot] != owners[first]) {
+                ranges.computeIfAbsent((int) owners[first], shard -> new ArrayList<>())
+                        .add(new SlotRange(first, slot - 1));
+                first = slot;
+            }
+        }
+    }
+
+    /** Returns the slots of a shard in ascending order. */
+    List<SlotRange> ranges(int shard) {
+        return List.copyOf(ranges.getOrDefault(shard, List.of()));
     }
 
     int owner(int slot) {

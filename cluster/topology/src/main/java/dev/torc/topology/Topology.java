@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ public final class Topology {
     private final SlotMap slots;
     private final Map<String, Node> nodes = new HashMap<>();
     private final Map<String, Shard> byNode = new HashMap<>();
+    private final Map<String, Integer> indexes = new HashMap<>();
 
     /** Checks which node is in which shard. Whoever changes the slots checks them. */
     private Topology(long epoch, Collection<Node> nodes, List<Shard> shards, Marks marks, SlotMap slots) {
@@ -41,15 +43,17 @@ public final class Topology {
         this.byIndex = this.shards.toArray(Shard[]::new);
         this.slots = slots;
         for (Node node : nodes) {
-            require(this.nodes.put(node.id(), node) == null, "node " + node.id() + " twice");
+            require(this.nodes.put(node.id(), node) == null, () -> "node " + node.id() + " twice");
         }
         for (Shard shard : shards) {
             for (String member : shard.members()) {
-                require(this.nodes.containsKey(member), "shard " + shard.id() + " has the unknown node " + member);
-                require(byNode.put(member, shard) == null, "node " + member + " in two places");
+                require(
+                        this.nodes.containsKey(member),
+                        () -> "shard " + shard.id() + " has the unknown node " + member);
+                require(byNode.put(member, shard) == null, () -> "node " + member + " in two places");
             }
+            require(indexes.put(shard.id(), indexes.size()) == null, () -> "two shards of one name");
         }
-        require(shards.stream().map(Shard::id).distinct().count() == shards.size(), "two shards of one name");
         this.marks = marks.of(this.nodes.keySet(), byNode.keySet());
     }
 
@@ -60,9 +64,9 @@ public final class Topology {
         return topology;
     }
 
-    private static void require(boolean holds, String otherwise) {
+    private static void require(boolean holds, Supplier<String> otherwise) {
         if (!holds) {
-            throw new MalformedException("topology: " + otherwise);
+            throw new MalformedException("topology: " + otherwise.get());
         }
     }
 
@@ -110,7 +114,7 @@ public final class Topology {
     }
 
     public @Nullable Shard shard(String id) {
-        int index = SlotMap.index(shards, id);
+        int index = indexes.getOrDefault(id, -1);
         return index < 0 ? null : byIndex[index];
     }
 
@@ -152,8 +156,7 @@ public final class Topology {
 
     /** Returns the slots of a shard in ascending order. */
     public List<SlotRange> slots(String shard) {
-        int index = SlotMap.index(shards, shard);
-        return index < 0 ? List.of() : runs(slot -> slots.owner(slot) == index);
+        return slots.ranges(indexes.getOrDefault(shard, -1));
     }
 
     /** Returns the slots that a condition holds for, in ascending order. */
@@ -200,7 +203,7 @@ public final class Topology {
     public Topology without(Shard shard) {
         int index = SlotMap.index(shards, shard.id());
         for (int slot = 0; slot < SLOTS; slot++) {
-            require(slots.owner(slot) != index && slots.goal(slot) != index, shard.id() + " still has slots");
+            require(slots.owner(slot) != index && slots.goal(slot) != index, () -> shard.id() + " still has slots");
         }
         List<Shard> next = new ArrayList<>(shards);
         next.remove(index);

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,9 @@ final class Balancer {
 
     private static void begin(Shard source, Draft draft) {
         Topology topology = draft.topology();
+        if (topology.moves().size() >= MAX_MOVES || source.state() != Shard.State.SERVED) {
+            return;
+        }
         Map<String, Integer> incoming = new HashMap<>();
         for (Move move : topology.moves()) {
             if (move.from().equals(source.id())) {
@@ -71,13 +75,10 @@ final class Balancer {
             }
             incoming.merge(move.to(), 1, Integer::sum);
         }
-        if (topology.moves().size() >= MAX_MOVES || source.state() != Shard.State.SERVED) {
-            return;
-        }
-        int from = topology.shards().indexOf(source);
-        for (int slot = 0; slot < Topology.SLOTS; slot++) {
+        for (int slot : slotsOf(source, topology)) {
+            int from = topology.owner(slot);
             int to = topology.goal(slot);
-            if (topology.owner(slot) != from || to == from) {
+            if (to == from) {
                 continue;
             }
             Shard target = topology.shards().get(to);
@@ -90,6 +91,12 @@ final class Balancer {
                 return;
             }
         }
+    }
+
+    private static int[] slotsOf(Shard shard, Topology topology) {
+        return topology.slots(shard.id()).stream()
+                .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
+                .toArray();
     }
 
     private static List<SlotRange> slots(Topology topology, int from, int to, int first) {

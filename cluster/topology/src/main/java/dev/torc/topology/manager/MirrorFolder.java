@@ -3,8 +3,10 @@ package dev.torc.topology.manager;
 import dev.torc.topology.Clocks;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Outcome;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -84,8 +86,9 @@ final class MirrorFolder<T> {
 
     private void adopt(List<String> names) {
         listed = true;
+        Set<String> present = new HashSet<>(names);
         mirrors.entrySet().removeIf(entry -> {
-            boolean gone = !names.contains(entry.getKey());
+            boolean gone = !present.contains(entry.getKey());
             if (gone) {
                 entry.getValue().close();
             }

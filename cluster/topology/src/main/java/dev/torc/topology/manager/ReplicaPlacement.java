@@ -62,10 +62,10 @@ final class ReplicaPlacement {
     private void adoptRegistrations(List<Node> nodes, MirrorFolder<Node> registered, Draft draft) {
         Topology topology = draft.topology();
         List<Node> next = new ArrayList<>(nodes);
+        Set<String> ids = nodes.stream().map(Node::id).collect(Collectors.toSet());
         for (Node known : topology.nodes()) {
             // A member stays, whatever became of its registration.
-            if (topology.shardOf(known.id()) != null
-                    && nodes.stream().noneMatch(node -> node.id().equals(known.id()))) {
+            if (topology.shardOf(known.id()) != null && !ids.contains(known.id())) {
                 next.add(known);
             }
         }
