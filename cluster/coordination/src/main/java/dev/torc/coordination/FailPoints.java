@@ -88,6 +88,11 @@ public final class FailPoints {
         }
 
         @Override
+        public void version(String path, VersionReply reply) {
+            service.version(path, reply);
+        }
+
+        @Override
         public void children(String path, ChildrenReply reply) {
             service.children(path, reply);
         }

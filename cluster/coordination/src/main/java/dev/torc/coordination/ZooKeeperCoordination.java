@@ -34,10 +34,11 @@ import org.slf4j.LoggerFactory;
  * one at a time.
  */
 public final class ZooKeeperCoordination implements Coordination, AutoCloseable {
-    /** Maximum size of all values in a commit in bytes. ZooKeeper refuses requests of 1 MB. */
-    public static final int MAX_COMMIT_BYTES = 900 * 1024;
+    /** Maximum size of all values in a commit in bytes. ZooKeeper refuses requests of 1 MB, paths included. */
+    public static final int MAX_COMMIT_BYTES = 800 * 1024;
 
-    public static final int MAX_CHANGES = 500;
+    /** The commit that forms a cluster has a lease for each of up to 1,000 shards. */
+    public static final int MAX_CHANGES = 1_100;
 
     private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperCoordination.class);
     private static final int MAX_KILOBYTES_IN_FLIGHT = 16 * 1024;
@@ -120,6 +121,24 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
                                             ? null
                                             : new Versioned(data == null ? new byte[0] : data, stat.getVersion());
                                     answer(1, () -> reply.read(outcome, found));
+                                },
+                                null));
+    }
+
+    @Override
+    public void version(String path, VersionReply reply) {
+        String node = at(path);
+        request(
+                1,
+                outcome -> reply.version(outcome, -1),
+                current -> current.client()
+                        .exists(
+                                node,
+                                false,
+                                (code, ignored, context, stat) -> {
+                                    Outcome outcome = readOutcome(current, code);
+                                    int version = outcome != Outcome.DONE || stat == null ? -1 : stat.getVersion();
+                                    answer(1, () -> reply.version(outcome, version));
                                 },
                                 null));
     }

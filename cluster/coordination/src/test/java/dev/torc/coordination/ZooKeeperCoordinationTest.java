@@ -76,16 +76,18 @@ class ZooKeeperCoordinationTest {
                     .isEqualTo(Outcome.DONE);
             assertThat(Blocking.read(client, "/large")).hasSize(most);
             assertThatThrownBy(() -> Blocking.commit(client, new Change.Put("/large", new byte[most + 1], 0)))
-                    .hasMessage("values of 921601 bytes for /large (expected: at most 921600 in one commit)");
+                    .hasMessage("values of 819201 bytes for /large (expected: at most 819200 in one commit)");
 
             List<Change> many = new ArrayList<>();
             for (int i = 0; i < ZooKeeperCoordination.MAX_CHANGES; i++) {
-                many.add(Blocking.create("/child-with-a-name-of-some-length-" + i, ""));
+                many.add(Blocking.create(
+                        "/child-with-a-name-of-some-length-" + i,
+                        "x".repeat(most / ZooKeeperCoordination.MAX_CHANGES)));
             }
             assertThat(Blocking.commit(client, many.toArray(Change[]::new))).isEqualTo(Outcome.DONE);
             many.add(Blocking.create("/one-more", ""));
             assertThatThrownBy(() -> Blocking.commit(client, many.toArray(Change[]::new)))
-                    .hasMessage("501 changes (expected: 1 to 500)");
+                    .hasMessage("1101 changes (expected: 1 to 1100)");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
+import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Peers;
 import dev.torc.topology.Pulse;
@@ -48,6 +49,7 @@ public final class ClusterObserver implements AutoCloseable {
     private final ExecutorService answers = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("observer").daemon().factory());
     private final ZooKeeperCoordination coordination;
+    private final PatchingCoordination tree;
     private final NodeConnections nodes;
     private volatile boolean wasAnswered;
 
@@ -62,6 +64,7 @@ public final class ClusterObserver implements AutoCloseable {
         this.settings = settings;
         nodes = new NodeConnections(NodePasswords.of(settings, nodePassword), settings.tls(), answers);
         coordination = new ZooKeeperCoordination(settings, answers);
+        tree = new PatchingCoordination(coordination);
     }
 
     /**
@@ -222,7 +225,7 @@ public final class ClusterObserver implements AutoCloseable {
 
     private Outcome commit(List<Change> changes) throws IOException {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
-        coordination.commit(changes, reply::complete);
+        tree.commit(changes, reply::complete);
         return await(reply, System.nanoTime() + PATIENCE_NS);
     }
 
@@ -231,7 +234,7 @@ public final class ClusterObserver implements AutoCloseable {
         record Answer(Outcome outcome, @Nullable Versioned found) {}
         while (true) {
             CompletableFuture<Answer> reply = new CompletableFuture<>();
-            coordination.read(path, (outcome, found) -> reply.complete(new Answer(outcome, found)));
+            tree.read(path, (outcome, found) -> reply.complete(new Answer(outcome, found)));
             Answer answer = await(reply, deadline);
             if (answer.outcome == Outcome.DONE) {
                 wasAnswered = true;

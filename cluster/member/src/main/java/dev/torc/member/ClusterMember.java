@@ -26,6 +26,7 @@ import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Health;
 import dev.torc.topology.MalformedException;
 import dev.torc.topology.Node;
+import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Question;
 import dev.torc.topology.Request;
@@ -148,7 +149,7 @@ public final class ClusterMember implements ServerCluster {
         shard = control;
         LocalNode started = new LocalNode(
                 announced,
-                FailPoints.around(service),
+                new PatchingCoordination(FailPoints.around(service)),
                 control,
                 new ShardSlots(slots, encrypted),
                 clocks,

@@ -57,6 +57,11 @@ public interface Coordination {
         void read(Outcome outcome, @org.jspecify.annotations.Nullable Versioned found);
     }
 
+    interface VersionReply {
+        /** @param version -1 if the path does not exist or the outcome is not DONE */
+        void version(Outcome outcome, int version);
+    }
+
     interface ChildrenReply {
         /** @param names names of the children in order; empty if the path does not exist or the outcome is not DONE */
         void children(Outcome outcome, List<String> names);
@@ -67,6 +72,9 @@ public interface Coordination {
     }
 
     void read(String path, ReadReply reply);
+
+    /** Reads the version of a value without the value. */
+    void version(String path, VersionReply reply);
 
     void children(String path, ChildrenReply reply);
 

@@ -6,7 +6,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/** Compresses long texts, because every node reads the topology after each change. Short texts stay readable. */
+/** Compresses long texts. Short texts stay readable. */
 final class Packed {
     private static final byte[] HEAD = "torc-packed 1\n".getBytes(StandardCharsets.US_ASCII);
     private static final int SHORT = 8 << 10;
@@ -29,6 +29,10 @@ final class Packed {
         }
     }
 
+    static boolean isPacked(byte[] value) {
+        return Arrays.equals(value, 0, Math.min(value.length, HEAD.length), HEAD, 0, HEAD.length);
+    }
+
     /**
      * Undoes {@link #pack}. Needs memory in proportion to the text.
      *
@@ -36,7 +40,7 @@ final class Packed {
      * @throws MalformedException if the value is damaged or the text is longer
      */
     static byte[] unpack(byte[] value, int max) {
-        if (!Arrays.equals(value, 0, Math.min(value.length, HEAD.length), HEAD, 0, HEAD.length)) {
+        if (!isPacked(value)) {
             return value;
         }
         Inflater inflater = new Inflater();

@@ -15,7 +15,24 @@ public final class Paths {
     /** Folders that are created before anything else. */
     public static final List<String> FOLDERS = List.of(NODES, LEASES, REQUESTS);
 
+    /** Patches have no folder, because a tree that an older version created would lack it. */
+    private static final String PATCH = "/patch-";
+
     private Paths() {}
+
+    /** Returns the path of the {@link Patch} that leads to a version of the topology. */
+    public static String patch(int version) {
+        return PATCH + version;
+    }
+
+    /** Undoes {@link #patch}. Returns -1 for any other path. */
+    public static int patchVersion(String path) {
+        try {
+            return path.startsWith(PATCH) ? Integer.parseInt(path.substring(PATCH.length())) : -1;
+        } catch (NumberFormatException e) {
+            return -1;
+        }
+    }
 
     public static String node(String id) {
         return NODES + "/" + id;

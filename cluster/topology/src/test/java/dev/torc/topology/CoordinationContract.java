@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,31 @@ public abstract class CoordinationContract {
         assertThat(commit(client, new Change.Delete("/a", 1), create("/a", "again")))
                 .isEqualTo(Outcome.DONE);
         assertThat(text(read(client, "/a"))).isEqualTo("0 again");
+    }
+
+    @Test
+    void aVersionIsReadWithoutItsValue() {
+        Coordination client = connect();
+        commit(client, create("/a", "one"), put("/a", "two", 0));
+        assertThat(version(client, "/a")).isEqualTo("DONE 1");
+        assertThat(version(client, "/missing")).isEqualTo("DONE -1");
+    }
+
+    @Test
+    void aLargeTopologyArrivesByItsPatches() {
+        String large = IntStream.range(0, 2_000).boxed().toList().toString();
+        AtomicInteger applied = new AtomicInteger();
+        Coordination writer = new PatchingCoordination(connect());
+        Coordination reader = new PatchingCoordination(connect(), (before, patch) -> {
+            applied.incrementAndGet();
+            return Patch.apply(before, patch);
+        });
+        commit(writer, create(Paths.TOPOLOGY, large));
+        await("both have read it", () -> read(writer, Paths.TOPOLOGY) != null && read(reader, Paths.TOPOLOGY) != null);
+        commit(writer, put(Paths.TOPOLOGY, large + "a", 0));
+        commit(writer, put(Paths.TOPOLOGY, "b" + large, 1));
+        await("the newest one", () -> text(read(reader, Paths.TOPOLOGY)).equals("2 b" + large));
+        assertThat(applied).hasValue(2);
     }
 
     @Test
@@ -238,6 +264,10 @@ public abstract class CoordinationContract {
             reply.set(outcome);
         }));
         return value.get();
+    }
+
+    private String version(Coordination client, String path) {
+        return answer(reply -> client.version(path, (outcome, version) -> reply.set(outcome + " " + version)));
     }
 
     private List<String> children(Coordination client, String path) {

@@ -4,7 +4,8 @@ import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -30,6 +31,8 @@ public final class ModelCoordination {
     private final List<ModelCoordinationClient> clients = new ArrayList<>();
     private final List<Runnable> undecided = new ArrayList<>();
     private NavigableMap<String, Versioned> tree = new TreeMap<>(Map.of("/", new Versioned(new byte[0], 0)));
+    private final Map<String, List<ModelCoordinationClient.Notice>> watches = new HashMap<>();
+    private boolean lags = true;
     private boolean majority = true;
     private long extraDelayNanos;
     private BiConsumer<String, Versioned> onlooker = (path, value) -> {};
@@ -54,7 +57,7 @@ public final class ModelCoordination {
 
     /** Forgets a client whose process has ended. It gets no more messages. */
     public void forget(ModelCoordinationClient client) {
-        client.cut();
+        client.end();
         clients.remove(client);
     }
 
@@ -70,6 +73,22 @@ public final class ModelCoordination {
 
     NavigableMap<String, Versioned> tree() {
         return tree;
+    }
+
+    /**
+     * Lets all servers have each commit at once. A commit then needs neither a copy of the tree nor an event for each
+     * client, which would be too slow with thousands of clients.
+     */
+    public void endLag() {
+        lags = false;
+    }
+
+    boolean lags() {
+        return lags;
+    }
+
+    List<ModelCoordinationClient.Notice> watches(String path) {
+        return watches.computeIfAbsent(path, unwatched -> new ArrayList<>());
     }
 
     public boolean hasMajority() {
@@ -114,7 +133,7 @@ public final class ModelCoordination {
     }
 
     private Outcome carryOut(List<Change> changes) {
-        NavigableMap<String, Versioned> next = new TreeMap<>(tree);
+        NavigableMap<String, Versioned> next = lags || changes.size() > 1 ? new TreeMap<>(tree) : tree;
         List<String> touched = new ArrayList<>();
         for (Change change : changes) {
             if (!apply(change, next)) {
@@ -131,9 +150,17 @@ public final class ModelCoordination {
                 onlooker.accept(path, value);
             }
         }
-        Set<String> concerned = new HashSet<>(touched);
-        touched.forEach(path -> concerned.add(parent(path)));
-        clients.forEach(client -> client.follow(next, concerned));
+        Set<String> concerned = new LinkedHashSet<>(touched);
+        for (Change change : changes) {
+            if (change instanceof Change.Create || change instanceof Change.Delete) {
+                concerned.add(parent(change.path()));
+            }
+        }
+        if (lags) {
+            clients.forEach(client -> client.follow(next, concerned));
+        } else {
+            concerned.forEach(path -> watches(path).forEach(ModelCoordinationClient.Notice::send));
+        }
         return Outcome.DONE;
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.topology;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -26,7 +27,7 @@ public final class ModelCoordinationClient implements Coordination {
     private final EventQueue events;
     private final Executor owner;
     private final List<Notice> notices = new ArrayList<>();
-    private final List<Request> sent = new ArrayList<>();
+    private final Set<Request> sent = new LinkedHashSet<>();
     private NavigableMap<String, Versioned> view;
     private boolean cut;
     private boolean stranded;
@@ -56,7 +57,7 @@ public final class ModelCoordinationClient implements Coordination {
         }
     }
 
-    private final class Notice implements Watch {
+    final class Notice implements Watch {
         private final String path;
         private final Runnable notice;
         private boolean open = true;
@@ -81,6 +82,7 @@ public final class ModelCoordinationClient implements Coordination {
         public void close() {
             open = false;
             notices.remove(this);
+            service.watches(path).remove(this);
         }
     }
 
@@ -90,9 +92,21 @@ public final class ModelCoordinationClient implements Coordination {
         request(
                 outcome -> reply.read(outcome, null),
                 request -> events.at(lastCommitted, () -> {
-                    Versioned found = view.get(path);
+                    Versioned found = view().get(path);
                     service.traffic.count(STAT_BYTES + (found == null ? 0 : found.value().length));
                     answer(request, () -> reply.read(Outcome.DONE, found));
+                }));
+    }
+
+    @Override
+    public void version(String path, VersionReply reply) {
+        service.traffic.count(PATH_BYTES);
+        request(
+                outcome -> reply.version(outcome, -1),
+                request -> events.at(lastCommitted, () -> {
+                    Versioned found = view().get(path);
+                    service.traffic.count(STAT_BYTES);
+                    answer(request, () -> reply.version(Outcome.DONE, found == null ? -1 : found.version()));
                 }));
     }
 
@@ -102,7 +116,7 @@ public final class ModelCoordinationClient implements Coordination {
         request(
                 outcome -> reply.children(outcome, List.of()),
                 request -> events.at(lastCommitted, () -> {
-                    List<String> names = ModelCoordination.children(view, path);
+                    List<String> names = ModelCoordination.children(view(), path);
                     service.traffic.count(
                             names.stream().mapToInt(name -> 4 + name.length()).sum());
                     answer(request, () -> reply.children(Outcome.DONE, names));
@@ -126,6 +140,10 @@ public final class ModelCoordinationClient implements Coordination {
         });
     }
 
+    private NavigableMap<String, Versioned> view() {
+        return service.lags() ? view : service.tree();
+    }
+
     private static int bytes(Change change) {
         return switch (change) {
             case Change.Create create -> create.value().length;
@@ -139,6 +157,7 @@ public final class ModelCoordinationClient implements Coordination {
     public Watch watch(String path, Runnable notice) {
         Notice watch = new Notice(path, notice);
         notices.add(watch);
+        service.watches(path).add(watch);
         watch.send();
         return watch;
     }
@@ -176,6 +195,12 @@ public final class ModelCoordinationClient implements Coordination {
             disconnect();
             reconnect();
         }
+    }
+
+    /** Ends the client with its process. */
+    void end() {
+        cut();
+        List.copyOf(notices).forEach(Notice::close);
     }
 
     /** Closes the connection. Messages on their way are lost, but the service may still carry out the requests. */

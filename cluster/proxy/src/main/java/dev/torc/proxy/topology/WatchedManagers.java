@@ -5,6 +5,7 @@ import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Node;
+import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
@@ -29,6 +30,7 @@ public final class WatchedManagers implements TopologySource {
     private final ExecutorService answers = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("topology").daemon().factory());
     private final ZooKeeperCoordination coordination;
+    private final PatchingCoordination tree;
     private final boolean tls;
     private final @Nullable String zone;
     private final Consumer<Placement> listener;
@@ -48,11 +50,12 @@ public final class WatchedManagers implements TopologySource {
         this.zone = zone;
         this.listener = listener;
         this.coordination = new ZooKeeperCoordination(managers, answers);
+        this.tree = new PatchingCoordination(coordination);
         coordination.watch(Paths.TOPOLOGY, this::read);
     }
 
     private void read() {
-        coordination.read(Paths.TOPOLOGY, this::answered);
+        tree.read(Paths.TOPOLOGY, this::answered);
     }
 
     private void answered(Outcome outcome, @Nullable Versioned value) {

@@ -187,7 +187,7 @@ public final class Manager {
             changes.add(new Change.Put(Paths.TOPOLOGY, next, view.topology.version()));
         }
         busy = true;
-        coordination.commit(changes, outcome -> {
+        view.coordination.commit(changes, outcome -> {
             busy = false;
             maxChanges = outcome == Outcome.CONFLICT ? 1 : MAX_CHANGES;
             log.accept(String.join("; ", draft.reasons()) + ": " + outcome);

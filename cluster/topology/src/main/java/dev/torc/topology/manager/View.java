@@ -5,6 +5,7 @@ import dev.torc.topology.Coordination;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
+import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Request;
 import dev.torc.topology.Timing;
@@ -14,13 +15,19 @@ import java.util.function.Consumer;
 
 /** All of the coordination tree that the active manager works with. */
 final class View {
+    /** Commits go through this service, because it knows the topology that their patches start from. */
+    final Coordination coordination;
+
     final Mirror<Topology> topology;
     final Mirror<FailedNodes> failed;
     final MirrorFolder<Node> nodes;
     final MirrorFolder<Lease> leases;
     final MirrorFolder<Request> requests;
+    private final OldPatches oldPatches;
 
-    View(Coordination coordination, Clocks clocks, Timing timing, Consumer<String> log) {
+    View(Coordination service, Clocks clocks, Timing timing, Consumer<String> log) {
+        coordination = new PatchingCoordination(service);
+        oldPatches = new OldPatches(service);
         // Leases change with each renewal: one that did not is read again soon, in case a notice was lost. Others are,
         // now and then.
         long soon = timing.renewalNanos() * 3 / 2;
@@ -38,6 +45,7 @@ final class View {
         nodes.tick(now);
         leases.tick(now);
         requests.tick(now);
+        oldPatches.tick(topology.version());
     }
 
     /** Reads again what a commit may have changed, before the next decision. */

@@ -47,6 +47,11 @@ final class Chaos {
         world.trace("world", shards + " shards, " + replicas + " replicas, writes wait for " + world.acks);
         world.awaitWhole();
         int spares = shape.nextInt(3) == 0 ? 0 : 1 + replicas + shape.nextInt(3);
+        if (seed % 8 == 0) { // a topology that needs patches, and some processes that know none
+            world.hostname = "h".repeat(255);
+            world.isOldVersion = id -> world.random.nextInt(4) == 0;
+            spares = 7;
+        }
         for (int i = 1; i <= spares; i++) {
             world.start("s" + i, new Journal());
         }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Shows what happens after a single fault, both if writes wait for a replica and if they do not. */
 class FailoverTest {
     private static final String SHARD = "shard-1";
-    private static final int RUNS = 10;
+    private static final int RUNS = Integer.getInteger("torc.runs", 10);
 
     private interface Scenario {
         void play(World world, String primary);

@@ -5,7 +5,6 @@ import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
-import dev.torc.topology.TopologyFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -61,7 +60,7 @@ final class Invariants {
         }
         world.coordination.onCommit((path, value) -> {
             if (path.equals(Paths.TOPOLOGY)) {
-                changed(TopologyFormat.decode(value.value()));
+                changed(world.reads.decode(value.value()));
             } else if (path.startsWith(Paths.LEASES + "/")) {
                 changed(path.substring(Paths.LEASES.length() + 1), Lease.decode(value.value()));
             }

@@ -13,10 +13,11 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Simulates a large cluster with two replicas for each shard. Counts the messages of managers, nodes and coordination
- * service, and measures how long things take.
+ * service, and measures how long things take. Prints a row of a table after each event.
  */
 final class LargeCluster {
     private static final long STEP_NANOS = 20_000_000;
@@ -30,7 +31,19 @@ final class LargeCluster {
      *
      * @param bytes size of all messages
      */
-    record Line(String event, double seconds, long messages, long bytes) {}
+    record Line(String event, double seconds, long messages, long bytes) {
+        String row() {
+            return String.format(
+                    Locale.ROOT,
+                    "| %s | %.1f | %,d | %,.1f | %,.0f | %,.1f |",
+                    event,
+                    seconds,
+                    messages,
+                    bytes / 1e6,
+                    messages / seconds,
+                    bytes / 1e6 / seconds);
+        }
+    }
 
     private final World world;
     private final int shards;
@@ -41,7 +54,10 @@ final class LargeCluster {
     LargeCluster(int shards, double dataBytes) {
         this.shards = shards;
         this.world = new World(1, shards, 2, 0, Timing.DEFAULT, null, LargeCluster::id);
+        world.coordination.endLag();
         world.slotCopyNanos = (long) (dataBytes / Topology.SLOTS / BYTES_PER_SECOND * 1e9);
+        System.out.println("| event | seconds | messages | MB | messages a second | MB a second |");
+        System.out.println("|---|---:|---:|---:|---:|---:|");
         measure("forms", 60, world::isWhole);
     }
 
@@ -55,9 +71,16 @@ final class LargeCluster {
         return String.format(Locale.ROOT, "%016x%016x%08x", random.nextLong(), random.nextLong(), random.nextInt());
     }
 
-    /** Returns the size of the topology that each node reads after a change. */
+    /** Returns the size of the whole topology. */
     int topologyBytes() {
         return Objects.requireNonNull(world.coordination.newest(Paths.TOPOLOGY)).value().length;
+    }
+
+    /** Returns the number of patches that the coordination service keeps. */
+    long patches() {
+        return IntStream.rangeClosed(0, (int) world.invariants.topology().epoch())
+                .filter(version -> world.coordination.newest(Paths.patch(version)) != null)
+                .count();
     }
 
     /** Returns the number of slot ranges that clients get. */
@@ -84,6 +107,7 @@ final class LargeCluster {
                 (world.events.now() - began) / 1e9,
                 world.traffic.messages() - messages,
                 world.traffic.bytes() - bytes));
+        System.out.println(lines.getLast().row());
     }
 
     void rest() {
@@ -130,24 +154,5 @@ final class LargeCluster {
                 3_600,
                 () -> world.invariants.topology().shards().size() == wanted
                         && world.invariants.topology().isBalanced());
-    }
-
-    /** Returns a table of nodes, shards and events in Markdown. */
-    String table() {
-        StringBuilder text =
-                new StringBuilder("| event | seconds | messages | MB | messages a second | MB a second |\n");
-        text.append("|---|---:|---:|---:|---:|---:|\n");
-        for (Line line : lines) {
-            text.append(String.format(
-                    Locale.ROOT,
-                    "| %s | %.1f | %,d | %,.1f | %,.0f | %,.1f |%n",
-                    line.event,
-                    line.seconds,
-                    line.messages,
-                    line.bytes / 1e6,
-                    line.messages / line.seconds,
-                    line.bytes / 1e6 / line.seconds));
-        }
-        return text.toString();
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.topology.simulation;
 
 import dev.torc.topology.Node;
+import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Question;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
@@ -22,10 +23,10 @@ final class SimulatedNode extends SimulatedProcess {
         this.id = id;
         this.replication = new Replication(this, journal, loadNanos);
         this.transfers = new Transfers(this);
-        Node self = new Node(id, wallMillis(), host, 6379, 0, "", "");
+        Node self = new Node(id, wallMillis(), host, 6379, 0, "", world.hostname);
         this.local = new LocalNode(
                 self,
-                coordination,
+                world.isOldVersion.test(id) ? coordination : new PatchingCoordination(coordination, world.reads::apply),
                 replication,
                 transfers,
                 this,
@@ -33,7 +34,7 @@ final class SimulatedNode extends SimulatedProcess {
                 world.acks,
                 topology -> view = topology,
                 text -> world.trace(id, text));
-        local.readTopologiesBy(world::read);
+        local.readTopologiesBy(world.reads::decode);
         local.start();
         startTicking(local::tick);
     }

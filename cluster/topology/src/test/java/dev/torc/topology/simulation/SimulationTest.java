@@ -1,5 +1,7 @@
 package dev.torc.topology.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.torc.topology.simulation.Chaos.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +38,16 @@ class SimulationTest {
                 total.moves(),
                 total.acknowledged(),
                 total.lost());
+    }
+
+    @Test
+    void aSeedPlaysTheSameLifeEachTime() {
+        for (long seed = 1; seed <= 8; seed++) {
+            List<String> first = new ArrayList<>();
+            List<String> second = new ArrayList<>();
+            assertThat(Chaos.run(seed, second)).isEqualTo(Chaos.run(seed, first));
+            assertThat(second).as("seed %d", seed).isNotEmpty().isEqualTo(first);
+        }
     }
 
     private static Result run(long seed) {

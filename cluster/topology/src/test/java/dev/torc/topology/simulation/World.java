@@ -1,10 +1,12 @@
 package dev.torc.topology.simulation;
 
+import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.EventQueue;
 import dev.torc.topology.ModelCoordination;
 import dev.torc.topology.Node;
+import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
@@ -28,6 +30,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated cluster with its clients. Faults are methods. */
@@ -49,6 +52,7 @@ final class World {
     final Traffic traffic = new Traffic();
 
     final Invariants invariants;
+    final SharedReads reads = new SharedReads();
 
     private final Map<String, SimulatedNode> nodes = new TreeMap<>();
     private final Map<String, Journal> disks = new TreeMap<>();
@@ -58,6 +62,12 @@ final class World {
 
     /** How long a source takes to copy one slot, without the time of messages. */
     long slotCopyNanos;
+
+    /** The hostname of the nodes that start from now on. A long one makes a small cluster's topology large. */
+    String hostname = "";
+
+    /** Chooses the nodes that start as an older version, which neither reads nor writes patches. */
+    Predicate<String> isOldVersion = id -> false;
 
     /** @param trace gets a line for each decision and fault, or null */
     World(long seed, int shards, int replicas, int acks, @Nullable List<String> trace) {
@@ -105,18 +115,6 @@ final class World {
     private @Nullable Crash crash;
 
     private final boolean isTraced;
-
-    private byte[] lastRead = new byte[0];
-    private Topology lastTopology = Topology.EMPTY;
-
-    /** Decodes a topology once for all nodes. They all get the same array from the coordination service. */
-    Topology read(byte[] value) {
-        if (value != lastRead) {
-            lastTopology = TopologyFormat.decode(value);
-            lastRead = value;
-        }
-        return lastTopology;
-    }
 
     void trace(String who, String what) {
         if (isTraced) {
@@ -333,9 +331,11 @@ final class World {
             growth.shards().forEach(shard -> changes.add(shard.grant()));
             Topology next = growth.topology().after(TopologyFormat.decode(found.value()));
             changes.add(new Change.Put(Paths.TOPOLOGY, TopologyFormat.encode(next), found.version()));
-            coordination
-                    .connect(Runnable::run)
-                    .commit(changes, outcome -> trace("world", "operator: " + what + ": " + outcome));
+            Coordination operator = new PatchingCoordination(coordination.connect(Runnable::run));
+            operator.read(
+                    Paths.TOPOLOGY,
+                    (read, same) ->
+                            operator.commit(changes, outcome -> trace("world", "operator: " + what + ": " + outcome)));
         } catch (IllegalArgumentException e) {
             trace("world", "operator: " + what + " is refused: " + e.getMessage());
         }
