@@ -60,8 +60,17 @@ public final class RedisServer implements AutoCloseable {
      * Skips the test without one.
      */
     public static RedisServer startNewer(Path directory, String... arguments) {
-        String program = System.getenv("TORC_NEWER_REDIS");
-        Assumptions.assumeTrue(program != null, "TORC_NEWER_REDIS names no redis-server");
+        return startNamedBy("TORC_NEWER_REDIS", directory, arguments);
+    }
+
+    /** Starts the Valkey 9 that the environment variable {@code TORC_VALKEY} leads to. Skips the test without one. */
+    public static RedisServer startValkey(Path directory, String... arguments) {
+        return startNamedBy("TORC_VALKEY", directory, arguments);
+    }
+
+    private static RedisServer startNamedBy(String variable, Path directory, String... arguments) {
+        String program = System.getenv(variable);
+        Assumptions.assumeTrue(program != null, variable + " names no server");
         return startProgram(Objects.requireNonNull(program), directory, arguments);
     }
 
