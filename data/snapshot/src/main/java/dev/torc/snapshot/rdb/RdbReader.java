@@ -502,7 +502,9 @@ public final class RdbReader {
             first = unsignedByte();
         }
         if (!starved) {
-            if (payloadVersion <= Rdb.VERSION && !Rdb.isValue(first)) {
+            // Torc writes hashes whose fields expire under its one version, although Redis 7.0 lacks them.
+            boolean isOwn = first == Rdb.TYPE_HASH_EXPIRING || first == Rdb.TYPE_HASH_EXPIRING_LISTPACK;
+            if (payloadVersion <= Rdb.VERSION && !Rdb.isValue(first) && !isOwn) {
                 throw RdbFormatException.expected("value type", first, "0 to 5, 9 to 19", 0);
             }
             valueType(first);
