@@ -3,6 +3,7 @@ package dev.torc.sync;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * A command that changes something.
@@ -18,6 +19,20 @@ record Command(int database, List<byte[]> words, List<DatabaseKey> keys) {
     /** Returns a word in upper case. */
     static String word(List<byte[]> words, int index) {
         return new String(words.get(index), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns whether an expiry time counts from the moment of the command. Redis before 7 sends such commands. */
+    boolean hasRelativeExpiry() {
+        return switch (name()) {
+            case "EXPIRE", "PEXPIRE", "SETEX", "PSETEX" -> true;
+            case "SET" -> hasOption(3, "EX") || hasOption(3, "PX");
+            case "RESTORE" -> !word(words, 2).equals("0") && !hasOption(4, "ABSTTL");
+            default -> false;
+        };
+    }
+
+    private boolean hasOption(int first, String option) {
+        return IntStream.range(first, words.size()).anyMatch(i -> word(words, i).equals(option));
     }
 
     String name() {

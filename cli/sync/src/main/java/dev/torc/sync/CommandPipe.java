@@ -5,25 +5,39 @@ import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Sends commands to one node without waiting for each answer, and reports the commands that failed there. */
+/**
+ * Sends commands to one node without waiting for each answer, and reports the commands that failed there.
+ *
+ * <p>The target runs a command later than the source did, so its key may have expired in between. HSET then begins a
+ * new hash without an error, and a following PEXPIREAT would keep that fragment alive. So a PTTL goes ahead of each
+ * PEXPIREAT, and counts as failed if the key has no expiry time.
+ */
 final class CommandPipe implements AutoCloseable {
     private static final int SENT_MAX = 500;
     private static final long BYTES_MAX = 512 << 10;
 
     /** The source sends these commands only if they changed something. If one returns 0, the target lacks the key. */
     private static final Set<String> NEVER_ZERO =
-            Set.of("PEXPIREAT", "EXPIREAT", "PEXPIRE", "EXPIRE", "PERSIST", "RENAMENX", "MOVE");
+            Set.of("PEXPIREAT", "EXPIREAT", "PEXPIRE", "EXPIRE", "PERSIST", "RENAMENX", "MOVE", "COPY");
+
+    /** These commands answer with a negative number for a field that the target lacks. */
+    private static final Set<String> ON_FIELDS = Set.of("HPEXPIREAT", "HPERSIST");
 
     private final NodeClient client;
     private final Consumer<Command> failed;
 
     /** Commands without an answer yet. Each list is a single command or a transaction. */
     private final Deque<List<Command>> sent = new ArrayDeque<>();
+
+    /** Keys of the commands that have failed since the last drain. Later commands may have spread their values. */
+    private final Set<DatabaseKey> wrong = new HashSet<>();
 
     private long bytes;
     private int database;
@@ -38,8 +52,11 @@ final class CommandPipe implements AutoCloseable {
         if (command.database() != database) {
             add(List.of(select(command.database())));
         }
-        makeRoom();
+        if (needsProbe(command)) {
+            add(List.of(probe(command)));
+        }
         add(List.of(command));
+        drainIfFull();
     }
 
     void sendTransaction(List<Command> commands) throws IOException {
@@ -48,12 +65,26 @@ final class CommandPipe implements AutoCloseable {
             if (command.database() != database) {
                 all.add(select(command.database()));
             }
+            if (needsProbe(command)) {
+                all.add(probe(command));
+            }
             all.add(command);
         }
-        makeRoom();
         client.send(Target.ascii("MULTI"));
         add(all);
         client.send(Target.ascii("EXEC"));
+        drainIfFull();
+    }
+
+    private static boolean needsProbe(Command command) {
+        return command.name().equals("PEXPIREAT");
+    }
+
+    private static Command probe(Command command) {
+        return new Command(
+                command.database(),
+                List.of(Target.ascii("PTTL"), command.words().get(1)),
+                command.keys());
     }
 
     private Command select(int wanted) {
@@ -61,7 +92,7 @@ final class CommandPipe implements AutoCloseable {
         return new Command(wanted, List.of(Target.ascii("SELECT"), Target.ascii(Integer.toString(wanted))), List.of());
     }
 
-    private void makeRoom() throws IOException {
+    private void drainIfFull() throws IOException {
         if (sent.size() >= SENT_MAX || bytes >= BYTES_MAX) {
             drain();
         }
@@ -88,6 +119,7 @@ final class CommandPipe implements AutoCloseable {
             }
             sent.removeFirst();
         }
+        wrong.clear();
         bytes = 0;
     }
 
@@ -97,7 +129,7 @@ final class CommandPipe implements AutoCloseable {
         }
         RespValue answer = client.receive();
         if (answer.isError()) {
-            commands.forEach(failed);
+            commands.forEach(this::fail);
             return;
         }
         for (int i = 0; i < commands.size(); i++) {
@@ -109,10 +141,26 @@ final class CommandPipe implements AutoCloseable {
         if (answer.isError() && command.name().equals("SELECT")) {
             throw new IOException(client.address() + ": database " + command.database() + ": " + answer.text());
         }
-        if (answer.isError()
-                || NEVER_ZERO.contains(command.name()) && answer.text().equals("0")) {
-            failed.accept(command);
+        if (answer.isError() || showsLoss(command.name(), answer) || !Collections.disjoint(wrong, command.keys())) {
+            fail(command);
         }
+    }
+
+    /** Returns whether an answer shows that the target may have lacked a key or field which the source had. */
+    private static boolean showsLoss(String command, RespValue answer) throws IOException {
+        if (ON_FIELDS.contains(command)) {
+            for (RespValue field : answer.items()) {
+                if (field.integer() < 0) {
+                    return true;
+                }
+            }
+        }
+        return command.equals("PTTL") ? answer.integer() < 0 : NEVER_ZERO.contains(command) && answer.integer() == 0;
+    }
+
+    private void fail(Command command) {
+        wrong.addAll(command.keys());
+        failed.accept(command);
     }
 
     /** Reports all commands without an answer as failed, and closes the connection. */

@@ -6,16 +6,12 @@ import dev.torc.nodes.Owners;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -110,19 +106,9 @@ final class Comparison implements AutoCloseable {
         for (Node node : fromSide.owners().primaries()) {
             try (NodeClient client = fromSide.access().connect(node)) {
                 for (int database : client.databases().keySet()) {
-                    client.select(database);
-                    Set<DatabaseKey> some = new LinkedHashSet<>();
-                    for (int i = 0; i < count; i++) {
-                        client.send(Target.ascii("RANDOMKEY"));
-                    }
-                    for (int i = 0; i < count; i++) {
-                        byte[] name = client.answer().bytes();
-                        if (name != null && filter.has(DatabaseKey.of(database, name))) {
-                            some.add(DatabaseKey.of(database, name));
-                        }
-                    }
+                    List<DatabaseKey> some = KeyScan.sample(client, database, filter, count);
                     keys += some.size();
-                    compare(List.copyOf(some), differences);
+                    compare(some, differences);
                 }
             }
         }
@@ -134,7 +120,7 @@ final class Comparison implements AutoCloseable {
         scan(fromSide, true, differences);
         scan(toSide, false, differences);
         for (int i = 0; i < AGAIN && !differences.isEmpty(); i++) {
-            pause();
+            Pace.pause(PAUSE_MS);
             Map<Integer, List<DatabaseKey>> byDatabase = new TreeMap<>();
             differences
                     .keySet()
@@ -192,15 +178,6 @@ final class Comparison implements AutoCloseable {
                     more++;
                 }
             }
-        }
-    }
-
-    private static void pause() throws IOException {
-        try {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
         }
     }
 

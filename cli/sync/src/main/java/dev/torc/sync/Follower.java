@@ -62,27 +62,25 @@ final class Follower {
     private long emptied;
     private final long unsureUntil;
 
-    /**
-     * @param stale keys to fetch; the target adds keys whose commands have failed
-     * @param targetKeys keys of the target that come from this source
-     * @param unsureUntil offset until which the target may already have commands
-     */
-    Follower(
-            NodeClient source,
-            Target target,
-            Set<DatabaseKey> stale,
-            SourceSync.Job job,
-            TargetKeys targetKeys,
-            long unsureUntil)
-            throws IOException {
+    /** @param unsureUntil offset until which the target may already have commands */
+    Follower(NodeClient source, Copy copy, long unsureUntil) throws IOException {
         this.unsureUntil = unsureUntil;
         this.table = new CommandTable(source);
-        this.source = new KeyFetch(source, table);
-        this.target = target;
-        this.stale = stale;
+        this.source = new KeyFetch(source, table, copy, true);
+        this.target = copy.target();
+        this.stale = copy.stale();
+        this.job = copy.job();
         this.filter = job.filter();
-        this.job = job;
-        this.targetKeys = targetKeys;
+        this.targetKeys = copy.targetKeys();
+    }
+
+    /**
+     * Ends this follower. Keys that are ahead become stale, because the next follower would replay commands that their
+     * values already contain.
+     */
+    void end() {
+        forgetBefore(applied);
+        stale.addAll(ahead.keySet());
     }
 
     /** Starts at a position of the source. */
@@ -150,7 +148,7 @@ final class Follower {
         if (transaction == null && (name.equals("EXEC") || !changesNothing(name, words))) {
             position = new Position(position.history(), end, database);
         }
-        forgetBefore(end);
+        forgetBefore(applied);
         if (stale.size() >= STALE_MAX) {
             settle();
         }
@@ -238,7 +236,7 @@ final class Follower {
     }
 
     private boolean canReplay(Command command, long end) {
-        if (catchesUp || end <= unsureUntil || !target.canRun(command)) {
+        if (catchesUp || end <= unsureUntil || !target.canRun(command) || command.hasRelativeExpiry()) {
             return false;
         }
         for (DatabaseKey key : command.keys()) {

@@ -28,14 +28,32 @@ final class KeyFetch {
         void take(DatabaseKey key, byte @Nullable [] payload, long expireAtMs, long offset) throws IOException;
     }
 
+    /**
+     * The replies of the transaction that has read one key.
+     *
+     * @param value the replies to the commands that read the value
+     */
+    private record Replies(List<RespValue> value, long expireAtMs, long offset) {}
+
     private final NodeClient source;
+    private final Copy copy;
+    private final boolean needsOffsets;
     private final boolean tellsExpiry;
+    private final boolean fieldsExpire;
+    private final boolean dumps;
     private int atOnce = 10;
     private int database;
 
-    KeyFetch(NodeClient source, CommandTable commands) {
+    /** @param needsOffsets false makes all offsets 0; servers that forbid PSYNC often forbid ROLE, too */
+    KeyFetch(NodeClient source, CommandTable commands, Copy copy, boolean needsOffsets) throws IOException {
         this.source = source;
+        this.copy = copy;
+        this.needsOffsets = needsOffsets;
         this.tellsExpiry = commands.has("PEXPIRETIME");
+        this.fieldsExpire = commands.has("HPEXPIRETIME");
+        source.send(DUMP, Target.ascii("torc-sync-probe"));
+        RespValue probe = source.receive();
+        this.dumps = !probe.isError() || !probe.text().matches("(?s)(ERR|NOPERM) .*");
     }
 
     /** @param keys should be sorted by database */
@@ -54,51 +72,102 @@ final class KeyFetch {
                 source.select(some.getFirst().database());
                 database = some.getFirst().database();
             }
-            for (DatabaseKey key : some) {
-                ask(key.bytes());
-            }
-            long largest = 1;
-            for (DatabaseKey key : some) {
-                largest = Math.max(largest, take(key, taker));
-            }
+            long largest = dumps ? dump(some, taker) : readByType(some, taker);
             // Larger values may follow. So the number of requests in flight grows only slowly.
             atOnce = Math.clamp(BYTES_ON_THE_WAY / largest, 1, Math.min(KEYS_MAX, 2 * atOnce));
         }
     }
 
-    private void ask(byte[] key) throws IOException {
+    /** Returns the bytes of the largest value, at least 1. */
+    private long dump(List<DatabaseKey> keys, Taker taker) throws IOException {
+        for (DatabaseKey key : keys) {
+            ask(key, List.<byte[][]>of(new byte[][] {DUMP, key.bytes()}));
+        }
+        long largest = 1;
+        for (DatabaseKey key : keys) {
+            Replies replies = receive();
+            requireSuccess(replies.value);
+            largest = Math.max(largest, pass(key, replies.value.getFirst().bytes(), replies, taker));
+        }
+        return largest;
+    }
+
+    /** Returns the bytes of the largest value, at least 1. A key that changes during the read becomes stale again. */
+    private long readByType(List<DatabaseKey> keys, Taker taker) throws IOException {
+        List<TypedRead> reads = TypedRead.prepare(source, keys, fieldsExpire);
+        for (TypedRead read : reads) {
+            ask(read.key(), read.commands());
+        }
+        long largest = 1;
+        for (TypedRead read : reads) {
+            DatabaseKey key = read.key();
+            Replies replies = receive();
+            if (!read.hasSameType(replies.value)) {
+                copy.stale().add(key);
+            } else if (read.needsDump()) {
+                copy.target().unsupported().add(key.database(), key.bytes(), read.type() + ", which only DUMP reads");
+            } else {
+                requireSuccess(replies.value);
+                Runnable incomplete = fieldsExpire ? () -> copy.stale().add(key) : () -> {};
+                largest = Math.max(largest, pass(key, read.payload(replies.value, incomplete), replies, taker));
+            }
+        }
+        return largest;
+    }
+
+    private long pass(DatabaseKey key, byte @Nullable [] payload, Replies replies, Taker taker) throws IOException {
+        taker.take(key, payload, replies.expireAtMs, replies.offset);
+        long bytes = key.name().length() + (payload == null ? 0L : payload.length);
+        copy.pace(bytes);
+        return bytes;
+    }
+
+    private void ask(DatabaseKey key, List<byte[][]> reads) throws IOException {
         source.send(MULTI);
-        source.send(DUMP, key);
-        source.send(tellsExpiry ? PEXPIRETIME : PTTL, key);
-        source.send(TIME);
-        source.send(ROLE);
+        source.send(tellsExpiry ? PEXPIRETIME : PTTL, key.bytes());
+        if (!tellsExpiry) {
+            source.send(TIME);
+        }
+        for (byte[][] read : reads) {
+            source.send(read);
+        }
+        if (needsOffsets) {
+            source.send(ROLE); // comes last, since a read may expire something and so move the offset
+        }
         source.send(EXEC);
     }
 
-    private long take(DatabaseKey key, Taker taker) throws IOException {
-        for (int i = 0; i < 5; i++) {
-            source.answer(); // OK and QUEUED
+    private Replies receive() throws IOException {
+        RespValue answer = source.answer();
+        while (!answer.type().hasItems() && !answer.isNull()) { // OK and QUEUED
+            answer = source.answer();
         }
-        RespValue answers = source.answer();
-        for (RespValue answer : answers.items()) {
+        List<RespValue> items = answer.items();
+        int first = tellsExpiry ? 1 : 2;
+        requireSuccess(items.subList(0, first));
+        long expiry = answer.item(0).integer();
+        if (expiry >= 0 && !tellsExpiry) {
+            RespValue time = answer.item(1);
+            expiry += time.item(0).integer() * 1_000 + time.item(1).integer() / 1_000;
+        }
+        List<RespValue> value = items.subList(first, items.size() - (needsOffsets ? 1 : 0));
+        return new Replies(value, Math.max(0, expiry), needsOffsets ? offset(items.getLast()) : 0);
+    }
+
+    private void requireSuccess(List<RespValue> answers) throws IOException {
+        for (RespValue answer : answers) {
             if (answer.isError()) {
                 throw new IOException(source.address() + ": " + answer.text());
             }
         }
-        byte[] payload = answers.item(0).bytes();
-        long expiry = answers.item(1).integer();
-        if (expiry >= 0 && !tellsExpiry) {
-            RespValue time = answers.item(2);
-            expiry += time.item(0).integer() * 1_000 + time.item(1).integer() / 1_000;
-        }
-        taker.take(key, payload, Math.max(0, expiry), offset(answers.item(3)));
-        return payload == null ? 0 : payload.length;
     }
 
     /** Returns the offset in an answer to ROLE. A replica has it at another index than a primary. */
-    static long offset(RespValue role) throws IOException {
-        return role.item(0).text().equals("master")
-                ? role.item(1).integer()
-                : role.item(4).integer();
+    private long offset(RespValue role) throws IOException {
+        long offset = role.item(role.item(0).text().equals("master") ? 1 : 4).integer();
+        if (offset < 0) {
+            throw new IOException(source.address() + ": this replica has lost its primary");
+        }
+        return offset;
     }
 }

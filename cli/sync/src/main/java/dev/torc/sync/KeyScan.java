@@ -4,7 +4,9 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Iterates over the names of a server's keys. */
 final class KeyScan {
@@ -19,6 +21,23 @@ final class KeyScan {
     }
 
     private KeyScan() {}
+
+    /** Selects a database, and returns those of some random keys that a filter selects. */
+    static List<DatabaseKey> sample(NodeClient server, int database, Filter filter, int count) throws IOException {
+        server.select(database);
+        for (int i = 0; i < count; i++) {
+            server.send(Target.ascii("RANDOMKEY"));
+        }
+        Set<DatabaseKey> keys = new HashSet<>();
+        for (int i = 0; i < count; i++) {
+            RespValue answer = server.receive();
+            byte[] name = answer.isError() ? null : answer.bytes(); // a server may forbid RANDOMKEY
+            if (name != null) {
+                keys.add(DatabaseKey.of(database, name));
+            }
+        }
+        return keys.stream().filter(filter::has).toList();
+    }
 
     /**
      * Passes on all keys that a filter selects. The taker may use the connection, too, but only in the same database.

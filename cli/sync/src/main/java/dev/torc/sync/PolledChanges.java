@@ -29,11 +29,13 @@ final class PolledChanges {
      */
     private static final long ROUND_WITH_EVENTS_MS = 60_000;
 
-    /** Maximum number of keys whose last state is remembered. Other keys are written in each round. */
-    private static final int KNOWN_MAX = 5_000_000;
+    /**
+     * Maximum number of keys whose last state is remembered, in about a quarter of the heap. Other keys are written in
+     * each round.
+     */
+    private static final long KNOWN_MAX = Runtime.getRuntime().maxMemory() / 1_000;
 
-    private static final int CHECKSUM_BYTES = 8;
-
+    private final Source server;
     private final NodeClient source;
     private final NodeClient scanned;
     private final NodeClient subscriber;
@@ -47,6 +49,10 @@ final class PolledChanges {
     private final Consumer<Position> reached;
     private final Set<Integer> databases = new TreeSet<>();
     private final Map<DatabaseKey, Long> known = new HashMap<>();
+    private boolean hasCopied;
+
+    /** Torc's position since which changed keys are yet to be fetched. Null if the source cannot name these keys. */
+    private @Nullable String position;
 
     /**
      * @param source connection for questions and values
@@ -55,27 +61,24 @@ final class PolledChanges {
      * @param reached gets each position up to which the target has everything
      */
     PolledChanges(
+            Source server,
             NodeClient source,
             NodeClient scanned,
             NodeClient subscriber,
-            Target target,
-            Set<DatabaseKey> stale,
-            SourceSync.Job job,
-            TargetKeys targetKeys,
-            Progress progress,
-            int index,
+            Copy copy,
             Consumer<Position> reached)
             throws IOException {
+        this.server = server;
         this.source = source;
         this.scanned = scanned;
         this.subscriber = subscriber;
-        this.fetch = new KeyFetch(source, new CommandTable(source));
-        this.target = target;
-        this.stale = stale;
-        this.job = job;
-        this.targetKeys = targetKeys;
-        this.progress = progress;
-        this.index = index;
+        this.fetch = new KeyFetch(source, new CommandTable(source), copy, false);
+        this.target = copy.target();
+        this.stale = copy.stale();
+        this.job = copy.job();
+        this.targetKeys = copy.targetKeys();
+        this.progress = copy.progress();
+        this.index = copy.index();
         this.reached = reached;
     }
 
@@ -87,7 +90,8 @@ final class PolledChanges {
     void run(Position since) throws IOException {
         if (since.history().contains("-") && position() != null) { // replication ids of other servers have no dash
             databases.addAll(targetKeys.databases());
-            if (follow(since.history())) {
+            position = since.history();
+            if (followPositions()) {
                 return;
             }
         }
@@ -98,17 +102,19 @@ final class PolledChanges {
         KeyEvents events = null;
         while (!progress.isStopped()) {
             boolean isLast = progress.isEnding();
-            String position = position();
+            position = position();
             if (position == null && events == null) {
                 events = new KeyEvents(source, subscriber);
             }
+            server.awaitPrimary(source);
             copy();
+            hasCopied = true;
             if (isLast) {
                 return;
             }
             if (events != null) {
                 follow(events);
-            } else if (position != null && follow(position)) {
+            } else if (followPositions()) {
                 return;
             }
         }
@@ -128,6 +134,7 @@ final class PolledChanges {
         KeyScan.run(scanned, job.filter(), keys -> {
             progress.checkStopped();
             fetch.fetch(keys, this::take);
+            fetchMissed(); // a long copy would outlast the source's backlog otherwise
         });
         if (job.mayEmpty()) {
             targetKeys.addLeftovers(scanned, stale);
@@ -140,49 +147,61 @@ final class PolledChanges {
         long startNanos = System.nanoTime();
         long nanos = TimeUnit.MILLISECONDS.toNanos(events.areComplete() ? ROUND_WITH_EVENTS_MS : ROUND_MS);
         while (System.nanoTime() - startNanos < nanos && !progress.isStopped() && !progress.isEnding()) {
+            server.checkLink(source);
             stale.addAll(events.take());
             if (!stale.isEmpty()) {
                 settle();
             }
             progress.reached(index, Phase.FOLLOWS, 0);
-            pause(POLL_MS);
+            Pace.pause(POLL_MS);
         }
     }
 
     /**
      * Returns true when the user stops the copy. Returns false if the source no longer knows which keys have changed.
      */
-    private boolean follow(String start) throws IOException {
-        known.clear();
-        databases.addAll(scanned.databases().keySet());
-        String position = start;
+    private boolean followPositions() throws IOException {
         while (true) {
             boolean isLast = progress.isStopped() || progress.isEnding();
-            RespValue missed = source.call("CLIENT", "MISSED", position);
-            if (missed.item(1).isNull()) {
+            fetchMissed();
+            if (position == null) {
+                reached.accept(Position.NONE);
+                progress.reached(index, Phase.COPIES, 1);
                 return false;
             }
-            position = missed.item(0).text();
-            List<RespValue> names = missed.item(1).items();
-            if (!names.isEmpty()) {
-                databases.addAll(scanned.databases().keySet());
+            hasCopied = true;
+            if (stale.isEmpty()) {
+                reached.accept(new Position(position, 0, 0));
             }
-            for (RespValue name : names) {
-                byte[] bytes = name.bytes();
-                for (int database : databases) {
-                    if (bytes != null) {
-                        stale.add(DatabaseKey.of(database, bytes));
-                    }
-                }
-            }
-            settle();
-            reached.accept(new Position(position, 0, 0));
             progress.reached(index, Phase.FOLLOWS, stale.size());
             if (isLast) {
                 return true;
             }
-            pause(POLL_MS);
+            Pace.pause(POLL_MS);
         }
+    }
+
+    /** Copies the keys that have changed since the position, if there is one, and moves it on. */
+    private void fetchMissed() throws IOException {
+        if (position == null) {
+            return;
+        }
+        RespValue missed = source.call("CLIENT", "MISSED", position);
+        if (missed.item(1).isNull()) {
+            position = null;
+            return;
+        }
+        position = missed.item(0).text();
+        List<RespValue> names = missed.item(1).items();
+        if (!names.isEmpty()) {
+            databases.addAll(source.databases().keySet());
+        }
+        for (RespValue name : names) {
+            for (int database : databases) {
+                stale.add(DatabaseKey.of(database, TypedRead.bytes(name)));
+            }
+        }
+        settle();
     }
 
     private void settle() throws IOException {
@@ -190,6 +209,7 @@ final class PolledChanges {
                 new ArrayList<>(stale.stream().filter(job.filter()::has).toList());
         keys.sort((one, other) -> Integer.compare(one.database(), other.database()));
         stale.clear();
+        keys.forEach(known::remove); // a target that has failed over may have lost the remembered state
         try {
             target.refreshIfUnsure();
             fetch.fetch(keys, this::take);
@@ -208,22 +228,18 @@ final class PolledChanges {
             return;
         }
         long state = expireAtMs;
-        for (int i = payload.length - CHECKSUM_BYTES; i < payload.length; i++) {
+        for (int i = payload.length - Payload.CHECKSUM_BYTES; i < payload.length; i++) {
             state = state * 1_099_511_628_211L + payload[i];
         }
-        Long last = known.size() < KNOWN_MAX ? known.put(key, state) : known.get(key);
+        Long last = position == null && known.size() < KNOWN_MAX ? known.put(key, state) : known.replace(key, state);
         if (last == null || last != state) {
             target.restore(key, expireAtMs, payload);
             progress.copied(payload.length);
         }
     }
 
-    private static void pause(long millis) throws IOException {
-        try {
-            TimeUnit.MILLISECONDS.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StoppedException();
-        }
+    /** Returns whether the target has got a whole copy through this object. */
+    boolean hasCopied() {
+        return hasCopied;
     }
 }

@@ -7,10 +7,8 @@ import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -24,6 +22,8 @@ import java.util.TreeSet;
  */
 record Preflight(List<String> lines, long sourceKeys, long targetKeys, String problem) {
     private static final String COMMAND_STATS = "cmdstat_";
+    private static final int SAMPLE = 1_000;
+    private static final Set<String> USUAL_TYPES = Set.of("none", "string", "list", "set", "zset", "hash", "stream");
 
     /** Commands for operators. Applications work even if the target lacks them. */
     private static final Set<String> OF_OPERATORS = Set.of(
@@ -37,20 +37,22 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         Set<String> used = new TreeSet<>();
         Set<Integer> databases = new TreeSet<>();
         Set<String> modules = new TreeSet<>();
+        Set<String> types = new TreeSet<>();
         long sourceBytes = 0;
         long sourceKeys = 0;
         String version = "";
         for (Node node : sources) {
             try (NodeClient client = from.access().connect(node)) {
-                Map<String, String> info = info(client, "server", "memory", "commandstats");
-                version = version(info);
-                sourceBytes += number(info, "used_memory");
-                info.keySet().stream()
+                Info info = Info.of(client, "server", "memory", "commandstats");
+                version = info.version();
+                sourceBytes += info.number("used_memory");
+                info.fields().keySet().stream()
                         .filter(name -> name.startsWith(COMMAND_STATS))
                         .map(name -> name.substring(COMMAND_STATS.length()).replaceFirst("\\|.*", ""))
                         .forEach(name -> used.add(name.toUpperCase(Locale.ROOT)));
                 databases.addAll(client.databases().keySet());
                 modules.addAll(modules(client));
+                types.addAll(unusualTypes(client, filter));
                 sourceKeys += keys(client, filter);
             }
         }
@@ -64,11 +66,11 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         boolean hasDatabases = true;
         for (Node node : targets) {
             try (NodeClient client = to.access().connect(node)) {
-                Map<String, String> info = info(client, "server", "memory");
-                targetVersion = version(info);
-                long limit = number(info, "maxmemory");
+                Info info = Info.of(client, "server", "memory");
+                targetVersion = info.version();
+                long limit = info.number("maxmemory");
                 isLimited &= limit > 0;
-                room += limit - number(info, "used_memory");
+                room += limit - info.number("used_memory");
                 targetKeys += keys(client, new Filter(null, ""));
                 used.removeAll(new CommandTable(client).names());
                 modules.removeAll(modules(client));
@@ -94,9 +96,16 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         if (!modules.isEmpty()) {
             lines.add("The target lacks modules of the source: " + String.join(", ", modules));
         }
+        if (!types.isEmpty() && !targetVersion.equals(version)) {
+            lines.add("The source has types that the target may lack: " + String.join(", ", types));
+        }
         if (isLimited && room < sourceBytes && filter.isAll()) {
             lines.add("The target has room for " + Quantity.written(Math.max(0, room))
                     + " up to its maxmemory: keys may be evicted or refused");
+        }
+        if (targetVersion.matches("redis [0-4]\\..*")) { // its RESTORE takes no absolute expiry time
+            return new Preflight(
+                    lines, sourceKeys, targetKeys, "the target is " + targetVersion + " (expected: 5.0 or later)");
         }
         return new Preflight(
                 lines,
@@ -150,31 +159,19 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         return names;
     }
 
-    private static String version(Map<String, String> info) {
-        for (String name : List.of("torc", "valkey", "redis")) {
-            String version = info.get(name + "_version");
-            if (version != null) {
-                return name + " " + version;
+    /** Returns the types of some random keys that are not among Redis's six. */
+    private static Set<String> unusualTypes(NodeClient client, Filter filter) throws IOException {
+        Set<String> types = new TreeSet<>();
+        for (int database : client.databases().keySet()) {
+            List<DatabaseKey> keys = KeyScan.sample(client, database, filter, SAMPLE);
+            for (DatabaseKey key : keys) {
+                client.send(Target.ascii("TYPE"), key.bytes());
+            }
+            for (int i = 0; i < keys.size(); i++) {
+                types.add(client.answer().text());
             }
         }
-        return "version unknown";
-    }
-
-    private static Map<String, String> info(NodeClient client, String... sections) throws IOException {
-        Map<String, String> info = new HashMap<>();
-        for (String section : sections) { // before Redis 7, INFO takes only one section
-            client.call("INFO", section).text().lines().forEach(line -> {
-                int colon = line.indexOf(':');
-                if (colon > 0) {
-                    info.put(line.substring(0, colon), line.substring(colon + 1).strip());
-                }
-            });
-        }
-        return info;
-    }
-
-    private static long number(Map<String, String> info, String name) {
-        String text = info.getOrDefault(name, "0");
-        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
+        types.removeAll(USUAL_TYPES);
+        return types;
     }
 }

@@ -27,6 +27,7 @@ final class Progress {
     private final AtomicLong keys = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong commands = new AtomicLong();
+    private final AtomicLong commandBytes = new AtomicLong();
     private final Phase[] phases;
     private final long[] behindBytes;
     private final long[] currentAtNanos;
@@ -58,6 +59,7 @@ final class Progress {
 
     void followed(long size) {
         commands.incrementAndGet();
+        commandBytes.addAndGet(size);
         bytes.addAndGet(size);
     }
 
@@ -86,6 +88,12 @@ final class Progress {
             sum += behind;
         }
         return sum;
+    }
+
+    /** Estimates how many commands the target has yet to get, from the average size of those so far. */
+    long behindCommands() {
+        long size = commandBytes.get() / Math.max(1, commands.get());
+        return size == 0 ? 0 : Math.ceilDiv(behindBytes(), size);
     }
 
     /** Returns the number of keys in all sources, or 0 if unknown. */
@@ -164,7 +172,7 @@ final class Progress {
         double left = secondsLeft();
         return String.format(
                 Locale.ROOT,
-                "%s  %,d keys copied%s, %,d commands followed, %s (%s/s), lag %.1f s (%s)",
+                "%s  %,d keys copied%s, %,d commands followed, %s (%s/s), lag %.1f s (%,d commands, %s)",
                 phase().label().replace('_', ' '),
                 keys.get(),
                 left < 0 ? "" : String.format(Locale.ROOT, " of %,d, %.0f s left", expectedKeys, left),
@@ -172,6 +180,7 @@ final class Progress {
                 Quantity.written(bytes.get()),
                 Quantity.written((long) rate()),
                 behindSeconds(),
+                behindCommands(),
                 Quantity.written(behindBytes()));
     }
 
@@ -184,6 +193,7 @@ final class Progress {
                 .put("bytes_per_second", rate())
                 .put("expected_keys", expectedKeys)
                 .put("lag_seconds", behindSeconds())
+                .put("lag_commands", behindCommands())
                 .put("lag_bytes", behindBytes());
     }
 }

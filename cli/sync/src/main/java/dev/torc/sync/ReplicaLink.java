@@ -69,6 +69,9 @@ final class ReplicaLink implements AutoCloseable {
     private String ask(Position since) throws IOException {
         try {
             client.call("REPLCONF", "capa", "eof", "capa", "psync2");
+            // Valkey sends hashes whose fields expire only to replicas of this version. Redis answers with an error.
+            client.send(ascii("REPLCONF"), ascii("version"), ascii("9.0.0"));
+            client.receive();
             boolean isNew = since.equals(Position.NONE);
             client.send(
                     ascii("PSYNC"),

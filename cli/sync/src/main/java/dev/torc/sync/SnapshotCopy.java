@@ -9,37 +9,32 @@ import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.Scratch;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Writes the keys of a source's snapshot to the target. */
 final class SnapshotCopy implements RdbWalk.Visitor {
-    private final Target target;
-    private final Filter filter;
-    private final Progress progress;
-    private final long maxRate;
+    private static final byte[] STREAM_DATABASE = Target.ascii("repl-stream-db");
+
+    private final Copy copy;
     private final Scratch names;
     private final Scratch texts;
-    private final long startNanos = System.nanoTime();
-    private long bytes;
+    private int streamDatabase;
 
-    private SnapshotCopy(Target target, Filter filter, Progress progress, long maxRate, Scratch names, Scratch texts) {
-        this.target = target;
-        this.filter = filter;
-        this.progress = progress;
-        this.maxRate = maxRate;
+    private SnapshotCopy(Copy copy, Scratch names, Scratch texts) {
+        this.copy = copy;
         this.names = names;
         this.texts = texts;
     }
 
-    /** @param maxRate limit in bytes per second, or 0 for none */
-    static void run(InputStream snapshot, Target target, Filter filter, Progress progress, long maxRate)
-            throws IOException {
+    /** Returns the database of the commands after the snapshot. A replica passes them on without a first SELECT. */
+    static int run(InputStream snapshot, Copy copy) throws IOException {
         byte[] buffer = new byte[1 << 16];
         try (PageHeap pages = new PageHeap(PageHeap.RANGE);
                 Scratch names = new Scratch(pages);
                 Scratch texts = new Scratch(pages)) {
+            SnapshotCopy visitor = new SnapshotCopy(copy, names, texts);
             new RdbWalk(pages, Integer.MAX_VALUE)
                     .run(
                             (address, room) -> {
@@ -49,8 +44,9 @@ final class SnapshotCopy implements RdbWalk.Visitor {
                                 }
                                 return count;
                             },
-                            new SnapshotCopy(target, filter, progress, maxRate, names, texts));
-            target.finishValues();
+                            visitor);
+            copy.target().finishValues();
+            return visitor.streamDatabase;
         } catch (RdbFormatException e) {
             throw new IOException("the source's snapshot: " + e.getMessage(), e);
         }
@@ -60,12 +56,12 @@ final class SnapshotCopy implements RdbWalk.Visitor {
     public void entry(RdbReader reader) throws IOException {
         byte[] name = Memory.toArray(names.bytesOf(reader.key()), reader.key().length());
         DatabaseKey key = DatabaseKey.of(reader.db(), name);
-        if (filter.has(key)) {
+        copy.progress().checkStopped();
+        if (copy.job().filter().has(key)) {
             byte[] payload = DumpPayload.ofEntry(reader);
-            target.restore(key, Math.max(0, reader.expireAtMs()), payload);
-            bytes += name.length + payload.length;
-            progress.copied(name.length + payload.length);
-            pace();
+            copy.target().restore(key, Math.max(0, reader.expireAtMs()), payload);
+            copy.progress().copied(name.length + payload.length);
+            copy.pace(name.length + payload.length);
         }
     }
 
@@ -74,19 +70,14 @@ final class SnapshotCopy implements RdbWalk.Visitor {
         byte[] library =
                 Memory.toArray(texts.bytesOf(reader.value()), reader.value().length());
         List<byte[]> words = List.of(Target.ascii("FUNCTION"), Target.ascii("LOAD"), Target.ascii("REPLACE"), library);
-        target.runEverywhere(new Command(0, words, List.of()));
+        copy.target().runEverywhere(new Command(0, words, List.of()));
     }
 
-    private void pace() throws IOException {
-        progress.checkStopped();
-        if (maxRate > 0) {
-            long due = (long) (bytes * 1e9 / maxRate) - (System.nanoTime() - startNanos);
-            try {
-                TimeUnit.NANOSECONDS.sleep(due);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted");
-            }
+    @Override
+    public void aux(RdbReader reader) {
+        if (Arrays.equals(reader.key().toArray(), STREAM_DATABASE)) {
+            streamDatabase =
+                    Math.max(0, Integer.parseInt(new String(reader.value().toArray(), StandardCharsets.US_ASCII)));
         }
     }
 }

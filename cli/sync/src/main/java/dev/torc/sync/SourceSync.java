@@ -18,12 +18,16 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Copies one server and follows it as its replica until the user stops it. Opens a new link if one breaks. */
 final class SourceSync {
     private static final String COPIES_AGAIN = " cannot go on where it was: everything is copied again";
     private static final long LOOK_MS = 50;
     private static final long RETRY_MS = 1_000;
+
+    /** Each snapshot costs the source a fork, so the copy ends when so many in a row have failed. */
+    private static final int SNAPSHOTS_MAX = 5;
 
     /** If more bytes of commands are waiting, only the names of changed keys are kept. */
     private static final long BEHIND_BYTES = 32 << 20;
@@ -38,17 +42,25 @@ final class SourceSync {
      *
      * @param mayEmpty whether all of the target's keys come from the source
      * @param isAlone whether the source is a single server
-     * @param maxRate limit for the first copy in bytes per second, or 0 for none
+     * @param mayReadReplica whether a replica may be read instead of its primary
      * @param directory folder for data that the source sends faster than the target takes it
      * @param spoolMax maximum number of bytes in that folder
      */
-    record Job(Filter filter, boolean mayEmpty, boolean isAlone, long maxRate, Path directory, long spoolMax) {}
+    record Job(
+            Filter filter,
+            boolean mayEmpty,
+            boolean isAlone,
+            boolean mayReadReplica,
+            Pace pace,
+            Path directory,
+            long spoolMax) {}
 
     private final Job job;
     private final NodeAccess from;
     private final AskedOwners sources;
     private final int slot;
-    private Node source;
+    private Node primary;
+    private @Nullable Node lastRead;
     private final NodeAccess to;
     private final AskedOwners targets;
     private final Progress progress;
@@ -61,7 +73,9 @@ final class SourceSync {
     private long settledNanos = System.nanoTime();
     private final boolean goesOn;
     private boolean hasCopied;
+    private boolean isTargetEmpty;
     private boolean isComplete;
+    private int unfinishedSnapshots;
     private long emptied;
     private String lastProblem = "";
 
@@ -90,7 +104,7 @@ final class SourceSync {
         this.from = from;
         this.sources = sources;
         this.slot = slot;
-        this.source = sources.now().primary(slot);
+        this.primary = sources.now().primary(slot);
         this.to = to;
         this.targets = targets;
         this.position = since;
@@ -100,40 +114,31 @@ final class SourceSync {
         this.index = index;
         this.targetKeys = new TargetKeys(to, targets, job.filter(), slots);
         this.messages = messages;
+        targets.now();
+        this.isTargetEmpty = targetKeys.databases().isEmpty();
     }
 
     /** Runs until the user stops it. Then the target has everything that the source had at that time. */
     void run() throws IOException {
         Set<DatabaseKey> stale = new LinkedHashSet<>();
         try (Target target = new Target(to, targets, command -> stale.addAll(command.keys()))) {
+            Copy copy = new Copy(job, target, targetKeys, stale, progress, index);
             while (!progress.isStopped() && !isComplete) {
-                try (NodeClient client = from.connect(source);
-                        ReplicaLink link = new ReplicaLink(from, source, position, job.directory(), job.spoolMax())) {
-                    emptied = 0;
-                    if (link.isFull()) {
-                        copy(link, client, target, stale);
-                    } else if (!position.isExact()) {
-                        requireSameHistory(link.start());
-                        unsureUntil = KeyFetch.offset(client.call("ROLE"));
-                    }
-                    Follower follower = new Follower(client, target, stale, job, targetKeys, unsureUntil);
-                    follower.startAt(link.start(), true);
-                    position = link.start();
-                    hasCopied = true;
-                    lastProblem = "";
-                    follow(link, follower, client);
-                } catch (PsyncRefusedException e) {
-                    poll(target, stale);
+                try {
+                    read(chooseSource(), copy);
                 } catch (CopyAgainException e) {
                     position = Position.NONE;
                 } catch (IOException e) {
                     if (!mayPass(e)) {
                         throw e;
                     }
+                    if (unfinishedSnapshots >= SNAPSHOTS_MAX) {
+                        throw new IOException(SNAPSHOTS_MAX + " snapshots in a row have failed: " + e.getMessage(), e);
+                    }
                     tellOnce(e.getMessage() + ". Trying again");
                     progress.reached(index, Phase.RECONNECTS, 1);
-                    pause();
-                    findSource();
+                    Pace.pause(RETRY_MS);
+                    findPrimary();
                 }
             }
             target.drain();
@@ -143,6 +148,45 @@ final class SourceSync {
             if (target.unsupported().count() > 0) {
                 messages.accept("the target cannot store these values: " + target.unsupported());
             }
+        }
+    }
+
+    private Source chooseSource() throws IOException {
+        Source source =
+                job.mayReadReplica() ? Source.preferReplica(from, primary, position) : Source.primary(from, primary);
+        Node node = source.node();
+        if (source.isReplica() && !node.equals(lastRead)) {
+            messages.accept("reading from the replica " + node.host() + ":" + Math.max(node.port(), node.tlsPort())
+                    + " (--from-primary reads from its primary)");
+        }
+        lastRead = node;
+        return source;
+    }
+
+    private void read(Source source, Copy copy) throws IOException {
+        try (NodeClient client = source.connect();
+                ReplicaLink link = new ReplicaLink(from, source.node(), position, job.directory(), job.spoolMax())) {
+            emptied = 0;
+            Position start = link.start();
+            if (link.isFull()) {
+                start = copySnapshot(link, client, copy);
+            } else if (!position.isExact()) {
+                requireSameHistory(start);
+                unsureUntil = source.primaryOffset();
+            }
+            position = start;
+            hasCopied = true;
+            isTargetEmpty = false;
+            Follower follower = new Follower(client, copy, unsureUntil);
+            follower.startAt(start, true);
+            lastProblem = "";
+            try {
+                follow(source, link, follower, client);
+            } finally {
+                follower.end();
+            }
+        } catch (PsyncRefusedException e) {
+            poll(source, copy);
         }
     }
 
@@ -164,32 +208,19 @@ final class SourceSync {
         return reached;
     }
 
-    private void poll(Target target, Set<DatabaseKey> stale) throws IOException {
-        boolean isFirst = !hasCopied;
-        hasCopied = true;
-        try (NodeClient client = from.connect(source);
-                NodeClient scanned = from.connect(source);
-                NodeClient subscriber = from.connect(source, Integer.MAX_VALUE)) {
-            new PolledChanges(
-                            client,
-                            scanned,
-                            subscriber,
-                            target,
-                            stale,
-                            job,
-                            targetKeys,
-                            progress,
-                            index,
-                            upTo -> polled(client, upTo))
-                    .run(position);
-            isComplete = progress.isEnding();
-        } catch (IOException e) {
-            if (isFirst || !mayPass(e)) {
-                throw e;
+    private void poll(Source source, Copy copy) throws IOException {
+        isTargetEmpty = false;
+        try (NodeClient client = source.connect();
+                NodeClient scanned = source.connect();
+                NodeClient subscriber = from.connect(source.node(), Integer.MAX_VALUE)) {
+            PolledChanges changes =
+                    new PolledChanges(source, client, scanned, subscriber, copy, upTo -> polled(client, upTo));
+            try {
+                changes.run(position);
+            } finally {
+                hasCopied |= changes.hasCopied();
             }
-            tellOnce(e.getMessage() + ". Trying again");
-            progress.reached(index, Phase.RECONNECTS, 1);
-            pause();
+            isComplete = progress.isEnding();
         }
     }
 
@@ -201,10 +232,10 @@ final class SourceSync {
         reached = upTo;
     }
 
-    /** Finds the source again, because another server may be the primary after a failover. */
-    private void findSource() {
+    /** Finds the primary again, because it may be another server after a failover. */
+    private void findPrimary() {
         try {
-            source = sources.now().primary(slot);
+            primary = sources.now().primary(slot);
         } catch (IOException e) {
             tellOnce(e.getMessage() + ". Trying again");
         }
@@ -228,7 +259,8 @@ final class SourceSync {
         }
     }
 
-    private void copy(ReplicaLink link, NodeClient client, Target target, Set<DatabaseKey> stale) throws IOException {
+    /** Returns the position at which the commands after the snapshot start. */
+    private Position copySnapshot(ReplicaLink link, NodeClient client, Copy copy) throws IOException {
         if (hasCopied || goesOn) {
             messages.accept(client.address() + COPIES_AGAIN);
         }
@@ -240,13 +272,18 @@ final class SourceSync {
         reached = Position.NONE;
         unsureUntil = 0;
         progress.reached(index, Phase.COPIES, 1);
-        SnapshotCopy.run(link.snapshot(), target, job.filter(), progress, job.maxRate());
-        if (job.mayEmpty()) {
-            targetKeys.addLeftovers(client, stale);
+        boolean mayHaveLeftovers = job.mayEmpty() && !isTargetEmpty;
+        isTargetEmpty = false;
+        unfinishedSnapshots++;
+        int database = SnapshotCopy.run(link.snapshot(), copy);
+        unfinishedSnapshots = 0;
+        if (mayHaveLeftovers) {
+            targetKeys.addLeftovers(client, copy.stale());
         }
+        return new Position(link.start().history(), link.start().offset(), database);
     }
 
-    private void follow(ReplicaLink link, Follower follower, NodeClient client) throws IOException {
+    private void follow(Source source, ReplicaLink link, Follower follower, NodeClient client) throws IOException {
         RespClient commands = new RespClient(link.commands(), OutputStream.nullOutputStream(), link.commands());
         int sinceLook = 0;
         long end = Long.MAX_VALUE;
@@ -255,13 +292,14 @@ final class SourceSync {
                 settle(follower);
                 report(link, follower);
                 if (progress.isEnding() && end == Long.MAX_VALUE) {
-                    end = KeyFetch.offset(client.call("ROLE"));
+                    end = source.primaryOffset();
                 }
                 if (follower.read() >= end && follower.isSettled()) {
                     isComplete = true;
                     return;
                 }
                 if (!link.commands().awaitBytes(LOOK_MS)) {
+                    source.checkLink(client);
                     continue;
                 }
             }
@@ -271,7 +309,7 @@ final class SourceSync {
             for (RespValue word : command.items()) {
                 byte[] bytes = word.bytes();
                 if (bytes == null) {
-                    throw new IOException(source.host() + ": a command without a word");
+                    throw new IOException(client.address() + ": a command without a word");
                 }
                 words.add(bytes);
                 length += header(bytes.length) + bytes.length + 2;
@@ -324,14 +362,5 @@ final class SourceSync {
     /** Returns the number of bytes in a line like {@code $12}. */
     private static int header(int number) {
         return 3 + Integer.toString(number).length();
-    }
-
-    private static void pause() throws IOException {
-        try {
-            TimeUnit.MILLISECONDS.sleep(RETRY_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StoppedException();
-        }
     }
 }

@@ -4,6 +4,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Switches applications over to the target. When the target has caught up, the source's writers are paused. The copy
@@ -19,6 +20,7 @@ final class Switch {
     private final Progress progress;
     private long pausedNanos;
     private boolean isPaused;
+    private @Nullable IOException failure;
 
     /** @param seconds how long writers are paused */
     Switch(Sides.Side from, Sides.Side to, Filter filter, int seconds, Progress progress) {
@@ -29,16 +31,36 @@ final class Switch {
         this.progress = progress;
     }
 
-    /** Pauses the writers if the target has caught up. */
-    void look() throws IOException {
+    /** Pauses the writers if the target has caught up. Stops the copy if that fails. */
+    void look() {
         if (isPaused || progress.phase() != Progress.Phase.FOLLOWS || progress.behindSeconds() > 0.1) {
             return;
         }
         isPaused = true;
+        try {
+            pause();
+        } catch (IOException e) {
+            failure = e;
+            progress.stop();
+        }
+    }
+
+    /** @throws IOException if the writers could not be paused */
+    void checkPause() throws IOException {
+        if (failure != null) {
+            throw new IOException("no switch: " + failure.getMessage(), failure);
+        }
+    }
+
+    private void pause() throws IOException {
         from.owners().now(); // there may have been a failover
         pausedNanos = System.nanoTime();
         for (Node node : from.owners().primaries()) {
             try (NodeClient client = from.access().connect(node)) {
+                if (Info.of(client, "replication").text("role").equals("slave")) {
+                    throw new IOException(client.address()
+                            + " is a replica (expected: --from names the primary, whose writers are paused)");
+                }
                 client.call("CLIENT", "PAUSE", Long.toString(seconds * 1_000L), "WRITE");
             }
         }

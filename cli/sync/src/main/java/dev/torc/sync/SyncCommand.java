@@ -56,8 +56,14 @@ public final class SyncCommand implements Callable<Integer> {
     @Option(
             names = "--max-rate",
             paramLabel = "BYTES",
-            description = "to write in a second during the first copy, 50mb for example (default: no limit)")
+            description =
+                    "of values to copy in a second, from all primaries together, 50mb for example (default: no limit)")
     private String maxRate = "0";
+
+    @Option(
+            names = "--from-primary",
+            description = "read from the source's primaries (default: from a replica of each, if one is up to date)")
+    private boolean fromPrimary;
 
     @Option(
             names = "--spool",
@@ -147,7 +153,14 @@ public final class SyncCommand implements Callable<Integer> {
                         to,
                         positions,
                         pattern.isEmpty() ? found.sourceKeys() : 0,
-                        new Job(filter, !intoData, from.owners().primaries().size() == 1, rate, spool, room));
+                        new Job(
+                                filter,
+                                !intoData,
+                                from.owners().primaries().size() == 1,
+                                !fromPrimary,
+                                new Pace(rate),
+                                spool,
+                                room));
             }
             return ExitCode.OK;
         } catch (IOException e) {
@@ -168,27 +181,19 @@ public final class SyncCommand implements Callable<Integer> {
                 run.run(() -> {
                     show(line, progress);
                     if (switchSeconds > 0) {
-                        pauseWriters(change, progress);
+                        change.look();
                     }
                 });
             } finally {
                 line.end();
             }
+            change.checkPause();
             if (progress.isEnding() && !progress.isStopped()) {
                 terminal.out().println(change.now());
                 positions.end();
             }
             terminal.out().println(json ? progress.json().toString() : "Stopped: " + progress.line());
             terminal.out().flush();
-        }
-    }
-
-    private void pauseWriters(Switch change, Progress progress) {
-        try {
-            change.look();
-        } catch (IOException e) {
-            tell("no switch: " + e.getMessage());
-            progress.stop();
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.torc.sync;
 
-import dev.torc.nodes.AskedOwners;
 import dev.torc.nodes.Owners;
 import dev.torc.nodes.Work;
 import dev.torc.store.Slots;
@@ -38,8 +37,6 @@ final class SyncRun {
         this.messages = messages;
         Owners.Table owners = from.owners().now();
         for (Node source : from.owners().primaries()) {
-            AskedOwners targets = to.newOwners();
-            targets.now();
             IntPredicate slots = slot -> owners.primary(slot).equals(source);
             int slot = IntStream.range(0, Slots.COUNT).filter(slots).findFirst().orElse(0);
             String name = Integer.toString(slot);
@@ -52,7 +49,7 @@ final class SyncRun {
                             slot,
                             slots,
                             to.access(),
-                            targets,
+                            to.newOwners(),
                             positions.of(name),
                             progress,
                             syncs.size(),

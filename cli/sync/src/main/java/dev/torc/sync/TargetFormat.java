@@ -4,13 +4,10 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.nodes.NodeClient;
 import dev.torc.snapshot.rdb.CollectionReader;
-import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
-import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.CollectionBuffer;
-import dev.torc.store.PackedValue;
 import dev.torc.values.Collection;
 import dev.torc.values.EncodingLimits;
 import java.io.IOException;
@@ -31,12 +28,6 @@ record TargetFormat(boolean isTorc, boolean isValkey, int version, int typeMax) 
     /** Up to this type, Redis and Valkey use the same numbers. */
     private static final int COMMON_TYPE_MAX = 21;
 
-    private static final int VERSION_VALKEY = 80;
-    private static final int CHECKSUM_BYTES = 8;
-
-    /** Marks a value without a compact encoding. Some servers do not know the newer compact encodings. */
-    private static final int PLAIN = -1;
-
     private static final Pattern VERSION = Pattern.compile("(?m)^(redis|valkey)_version:([0-9]{1,4})\\.([0-9]{1,4})");
 
     static TargetFormat of(NodeClient server) throws IOException {
@@ -56,7 +47,7 @@ record TargetFormat(boolean isTorc, boolean isValkey, int version, int typeMax) 
         }
         boolean isTorc = info.contains("torc_version:");
         if (redis >= 704) {
-            return new TargetFormat(isTorc, false, 12, redis >= 806 ? 26 : 25);
+            return new TargetFormat(isTorc, false, 12, redis >= 808 ? 28 : redis >= 806 ? 26 : 25);
         }
         if (redis >= 700) {
             return new TargetFormat(isTorc, false, redis >= 702 ? 11 : 10, redis >= 702 ? COMMON_TYPE_MAX : 19);
@@ -72,46 +63,41 @@ record TargetFormat(boolean isTorc, boolean isValkey, int version, int typeMax) 
         int type = payload[0];
         int versionAt = payload.length - DumpPayload.FOOTER_BYTES;
         int written = payload[versionAt] & 0xFF | (payload[versionAt + 1] & 0xFF) << 8;
-        if (type > COMMON_TYPE_MAX && type <= typeMax && isValkey == written >= VERSION_VALKEY) {
+        boolean isOwnType = type > COMMON_TYPE_MAX && isValkey == written >= Payload.VERSION_VALKEY;
+        if (isOwnType && type <= typeMax && isValkey) {
             return payload;
         }
-        byte[] known = type <= typeMax && type <= COMMON_TYPE_MAX ? payload : rewritten(payload);
-        return known[0] > COMMON_TYPE_MAX ? payload : withVersion(known);
+        boolean isKnown = type <= typeMax && (type <= COMMON_TYPE_MAX || isOwnType);
+        return isKnown ? Payload.withVersion(payload, version) : rewritten(payload);
     }
 
-    private byte[] withVersion(byte[] payload) {
-        try (Arena arena = Arena.ofConfined()) {
-            long at = arena.allocate(payload.length, 8).address();
-            Memory.copy(payload, 0, at, payload.length);
-            long footer = at + payload.length - DumpPayload.FOOTER_BYTES;
-            Memory.putShort(footer, version);
-            Memory.putLong(footer + 2, Crc64.update(0, at, payload.length - CHECKSUM_BYTES));
-            return Memory.toArray(at, payload.length);
-        }
-    }
-
-    private static byte[] rewritten(byte[] payload) {
+    private byte[] rewritten(byte[] payload) {
         try (Arena arena = Arena.ofConfined();
                 PageHeap pages = new PageHeap(PageHeap.RANGE);
                 CollectionBuffer buffer = new CollectionBuffer(pages, 0, new EncodingLimits());
-                CollectionReader collections = new CollectionReader(pages, buffer);
-                PackedValue packed = new PackedValue(pages)) {
-            long at = arena.allocate(payload.length, 8).address();
-            Memory.copy(payload, 0, at, payload.length);
+                CollectionReader collections = new CollectionReader(pages, buffer)) {
             RdbReader reader = new RdbReader();
-            DumpPayload.read(reader, at, payload.length);
+            DumpPayload.read(reader, Payload.copy(payload, arena), payload.length);
             Collection collection = collections.read(reader);
             if (collection.isEmpty()) {
                 return payload;
             }
-            packed.of(collection);
-            RdbWriter writer = new RdbWriter(false);
-            long room = DumpPayload.room(writer, reader.type(), packed.address(), packed.length());
-            long to = arena.allocate(room, 8).address();
-            DumpPayload.write(writer.to(to), reader.type(), PLAIN, packed.address(), packed.length(), 0);
-            return Memory.toArray(to, (int) (writer.position() - to));
+            byte[] plain = Payload.of(reader.type(), collection, pages);
+            boolean hasFieldTimes = plain[0] > COMMON_TYPE_MAX;
+            return hasFieldTimes && isValkey ? hashForValkey(collection) : Payload.withVersion(plain, version);
         } catch (RdbFormatException e) {
             return payload;
         }
+    }
+
+    private static byte[] hashForValkey(Collection hash) {
+        Payload out = new Payload(Payload.EXPIRING_HASH_VALKEY).length(hash.count());
+        for (int i = 0; i < hash.count(); i++) {
+            long field = hash.entry(i);
+            out.string(Memory.toArray(hash.name(field), hash.nameLength(field)))
+                    .string(Memory.toArray(hash.value(field), hash.valueLength(field)))
+                    .fixed(Double.isInfinite(hash.score(field)) ? -1 : (long) hash.score(field));
+        }
+        return out.finish(Payload.VERSION_VALKEY);
     }
 }

@@ -6,8 +6,9 @@ package dev.torc.sync;
  * @param type result of TYPE, which is {@code none} for a missing key
  * @param expireAtMs Unix milliseconds, or 0 for never
  * @param digest digest that does not depend on the order or encoding in which a server stores the value
+ * @param fieldTimes digest of the times at which a hash's fields expire
  */
-record Value(String type, long expireAtMs, String digest) {
+record Value(String type, long expireAtMs, String digest, String fieldTimes) {
     /** Tolerance for expiry times. Servers before Redis 7 tell only the remaining time. */
     private static final long CLOCKS_MS = 20;
 
@@ -20,6 +21,9 @@ record Value(String type, long expireAtMs, String digest) {
         }
         if (!digest.equals(other.digest)) {
             return "another " + type;
+        }
+        if (!fieldTimes.equals(other.fieldTimes)) {
+            return "its fields expire at other times";
         }
         boolean bothEnd = expireAtMs > 0 && other.expireAtMs > 0;
         long apart = Math.abs(expireAtMs - other.expireAtMs);

@@ -18,10 +18,13 @@ final class ValueReader {
 
     private final NodeClient server;
     private final boolean tellsExpiry;
+    private final boolean fieldsExpire;
 
     ValueReader(NodeClient server) throws IOException {
         this.server = server;
-        this.tellsExpiry = new CommandTable(server).has("PEXPIRETIME");
+        CommandTable commands = new CommandTable(server);
+        this.tellsExpiry = commands.has("PEXPIRETIME");
+        this.fieldsExpire = commands.has("HPEXPIRETIME");
     }
 
     /** Returns whether expiry times come from the server itself, and are not computed from the remaining time. */
@@ -32,25 +35,44 @@ final class ValueReader {
     /** @param keys keys of one database */
     List<Value> read(List<DatabaseKey> keys) throws IOException {
         server.select(keys.getFirst().database());
+        List<TypedRead> reads = TypedRead.prepare(server, keys, fieldsExpire);
         for (DatabaseKey key : keys) {
-            server.send(Target.ascii("TYPE"), key.bytes());
             server.send(Target.ascii(tellsExpiry ? "PEXPIRETIME" : "PTTL"), key.bytes());
         }
-        List<String> types = new ArrayList<>();
         List<Long> expiries = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
-            types.add(server.answer().text());
             long expiry = server.answer().integer();
             expiries.add(expiry < 0 ? 0 : tellsExpiry ? expiry : System.currentTimeMillis() + expiry);
         }
-        for (int i = 0; i < keys.size(); i++) {
-            ask(types.get(i), keys.get(i).bytes());
+        for (TypedRead read : reads) {
+            ask(read.type(), read.key().bytes());
+            if (!read.fields().isEmpty()) {
+                server.send(read.fieldTimes());
+            }
         }
         List<Value> values = new ArrayList<>();
-        for (int i = 0; i < keys.size(); i++) {
-            values.add(new Value(types.get(i), expiries.get(i), digest(types.get(i))));
+        for (TypedRead read : reads) {
+            values.add(new Value(read.type(), expiries.get(values.size()), digest(read.type()), fieldTimes(read)));
         }
         return values;
+    }
+
+    /** Returns a digest of the times at which a hash's fields expire. It is empty if none does. */
+    private String fieldTimes(TypedRead read) throws IOException {
+        if (read.fields().isEmpty()) {
+            return "";
+        }
+        RespValue times = answer();
+        MessageDigest sum = sha256();
+        boolean anyExpires = false;
+        for (int i = 0; !times.isError() && i < times.items().size(); i++) {
+            if (times.item(i).integer() >= 0) {
+                anyExpires = true;
+                sum.update(read.fields().get(i));
+                add(times.item(i), sum);
+            }
+        }
+        return anyExpires ? HexFormat.of().formatHex(sum.digest()) : "";
     }
 
     private void ask(String type, byte[] key) throws IOException {
@@ -93,9 +115,8 @@ final class ValueReader {
         }
         for (int i = 0; i + 1 < members.items().size(); i += 2) {
             add(members.item(i), sum);
-            String score = members.item(i + 1).text().replace("inf", "Infinity");
             sum.update(ByteBuffer.allocate(Double.BYTES)
-                    .putDouble(Double.parseDouble(score))
+                    .putDouble(TypedRead.score(members.item(i + 1)))
                     .array());
         }
     }
@@ -167,7 +188,7 @@ final class ValueReader {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // every Java has SHA-1
+            throw new IllegalStateException(e); // every Java has SHA-256
         }
     }
 }

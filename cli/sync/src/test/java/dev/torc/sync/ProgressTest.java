@@ -16,6 +16,7 @@ class ProgressTest {
         progress.copied(1_000);
         progress.followed(24);
         progress.reached(0, Progress.Phase.FOLLOWS, 12);
+        assertThat(progress.json().toString()).contains("\"lag_commands\":1");
         try (AdminServer server = SyncMetrics.serve(0, progress);
                 InputStream page = URI.create("http://127.0.0.1:" + server.port() + "/metrics")
                         .toURL()

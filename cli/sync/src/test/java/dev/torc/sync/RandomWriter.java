@@ -12,10 +12,27 @@ final class RandomWriter {
 
     private final RedisServer server;
     private final Random random;
+    private boolean fieldsExpire;
 
     RandomWriter(RedisServer server, long seed) {
         this.server = server;
         this.random = new Random(seed);
+    }
+
+    /** Also lets fields of hashes expire, which needs Redis 8 or Valkey 9. */
+    RandomWriter withFieldTimes() {
+        fieldsExpire = true;
+        return this;
+    }
+
+    private List<String> onFields(String value, String soon) {
+        String field = "f" + random.nextInt(9);
+        String time = random.nextBoolean() ? soon : soon + "0000000";
+        return switch (random.nextInt(4)) {
+            case 0 -> List.of("HPERSIST", key("hash"), "FIELDS", "1", field);
+            case 1 -> List.of("HPEXPIRE", key("hash"), time, "FIELDS", "2", field, "g");
+            default -> List.of("HSETEX", key("hash"), "PX", time, "FIELDS", "1", field, value);
+        };
     }
 
     void write(int commands) {
@@ -40,6 +57,9 @@ final class RandomWriter {
     private List<List<String>> next() {
         String value = Integer.toString(random.nextInt(1_000));
         String soon = Integer.toString(1 + random.nextInt(2_000));
+        if (fieldsExpire && random.nextInt(8) == 0) {
+            return List.of(onFields(value, soon));
+        }
         List<String> command = switch (random.nextInt(34)) {
             case 0 -> List.of("SET", key("string"), value);
             case 1 -> List.of("SET", key("string"), value, "PX", soon);

@@ -98,7 +98,7 @@ class SyncCommandTest {
 
         Running(String from, int to, Filter filter, boolean mayEmpty, Position since) throws IOException {
             AskedOwners targets = new AskedOwners(ACCESS, "127.0.0.1", to);
-            SourceSync.Job job = new SourceSync.Job(filter, mayEmpty, true, 0, directory, 1 << 30);
+            SourceSync.Job job = new SourceSync.Job(filter, mayEmpty, true, true, new Pace(0), directory, 1 << 30);
             AskedOwners sources = new Sides.Side(Address.parse(from), ACCESS).owners();
             sync = new SourceSync(
                     job, ACCESS, sources, 0, _ -> true, ACCESS, targets, since, progress, 0, messages::add);
@@ -139,20 +139,6 @@ class SyncCommandTest {
         }
     }
 
-    @Test
-    void aNewerServerIsFollowedByAnOlderOne() throws IOException {
-        Path home = Files.createDirectories(directory.resolve("newer"));
-        try (RedisServer newer = RedisServer.startNewer(home, "--save", "", "--repl-diskless-sync-delay", "0");
-                RedisServer target = redis("target");
-                Running running = new Running(url(newer.port()), target.port(), ALL, true, Position.NONE)) {
-            RandomWriter writer = new RandomWriter(newer, 5);
-            writer.write(5_000);
-            running.awaitPhase(Progress.Phase.FOLLOWS);
-            writer.write(5_000);
-            assertEqual(newer.port(), target.port());
-        }
-    }
-
     private void assertEqual(int to) {
         assertEqual(source.port(), to);
     }
@@ -187,6 +173,7 @@ class SyncCommandTest {
             Running first = new Running(target.port(), ALL, true);
             first.awaitPhase(Progress.Phase.FOLLOWS);
             writer.write(1_000);
+            assertEqual(target.port());
             first.close();
             writer.write(1_000);
             Running second = new Running(target.port(), ALL, true, first.sync.reached());

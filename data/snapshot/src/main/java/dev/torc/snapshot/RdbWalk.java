@@ -19,6 +19,9 @@ public final class RdbWalk {
 
         /** Receives a library of functions. The reader's value is its text. */
         default void function(RdbReader reader) throws IOException {}
+
+        /** Receives a fact about the whole file. The reader's key is its name. */
+        default void aux(RdbReader reader) throws IOException {}
     }
 
     /**
@@ -83,7 +86,8 @@ public final class RdbWalk {
                     }
                 }
                 case FUNCTION -> visitor.function(reader);
-                case AUX, RESIZE_DB, PASSED -> {}
+                case AUX -> visitor.aux(reader);
+                case RESIZE_DB, PASSED -> {}
             }
         }
     }

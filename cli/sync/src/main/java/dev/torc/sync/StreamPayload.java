@@ -1,0 +1,105 @@
+package dev.torc.sync;
+
+import dev.torc.memory.PageHeap;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.CollectionBuffer;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+import dev.torc.values.EncodingLimits;
+import dev.torc.values.stream.Group;
+import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.util.List;
+
+/** Turns the reply to XINFO STREAM … FULL into a payload for RESTORE, with groups, consumers and pending entries. */
+final class StreamPayload {
+    private final Arena arena;
+    private final Stream stream;
+    private final Group group;
+
+    private StreamPayload(Arena arena, Stream stream) {
+        this.arena = arena;
+        this.stream = stream;
+        this.group = new Group(stream);
+    }
+
+    static byte[] of(RespValue full) throws IOException {
+        try (Arena arena = Arena.ofConfined();
+                PageHeap pages = new PageHeap(PageHeap.RANGE);
+                CollectionBuffer buffer = new CollectionBuffer(pages, 0, new EncodingLimits());
+                Stream stream = new Stream(pages)) {
+            Collection rows = buffer.begin(Record.STREAM);
+            stream.open(rows);
+            stream.create();
+            new StreamPayload(arena, stream).fill(full);
+            return Payload.of(Record.STREAM, rows, pages);
+        }
+    }
+
+    private void fill(RespValue full) throws IOException {
+        for (RespValue entry : field(full, "entries").items()) {
+            List<RespValue> words = entry.item(1).items();
+            stream.begin(words.size() / 2);
+            for (int i = 0; i + 1 < words.size(); i += 2) {
+                byte[] name = TypedRead.bytes(words.get(i));
+                byte[] value = TypedRead.bytes(words.get(i + 1));
+                stream.field(Payload.copy(name, arena), name.length, Payload.copy(value, arena), value.length);
+            }
+            stream.add(id(entry.item(0)));
+        }
+        stream.lastId(id(field(full, "last-generated-id")));
+        if (full.get("entries-added") != null) { // since Redis 7
+            stream.maxDeletedId(id(field(full, "max-deleted-entry-id")));
+            stream.entriesAdded(field(full, "entries-added").integer());
+        }
+        for (RespValue described : field(full, "groups").items()) {
+            addGroup(described);
+        }
+    }
+
+    private void addGroup(RespValue described) throws IOException {
+        byte[] name = TypedRead.bytes(field(described, "name"));
+        RespValue read = described.get("entries-read");
+        long at = Payload.copy(name, arena);
+        if (group.open(at, name.length)) {
+            throw new IOException("XINFO STREAM names a group twice");
+        }
+        group.create(
+                at,
+                name.length,
+                id(field(described, "last-delivered-id")),
+                read == null || read.isNull() ? Group.UNKNOWN : read.integer());
+        for (RespValue consumer : field(described, "consumers").items()) {
+            addConsumer(consumer);
+        }
+    }
+
+    private void addConsumer(RespValue described) throws IOException {
+        byte[] name = TypedRead.bytes(field(described, "name"));
+        long consumer = group.createConsumer(
+                Payload.copy(name, arena),
+                name.length,
+                field(described, "seen-time").integer());
+        for (RespValue pending : field(described, "pending").items()) {
+            long deliveredMs = pending.item(1).integer();
+            long deliveries = pending.item(2).integer();
+            group.put(new Pending(id(pending.item(0)), consumer, deliveredMs, deliveries), null);
+        }
+    }
+
+    private static RespValue field(RespValue map, String name) throws IOException {
+        RespValue value = map.get(name);
+        if (value == null) {
+            throw new IOException("XINFO STREAM has no field " + name);
+        }
+        return value;
+    }
+
+    private static StreamId id(RespValue value) throws IOException {
+        String[] parts = value.text().split("-", 2);
+        return new StreamId(Long.parseUnsignedLong(parts[0]), Long.parseUnsignedLong(parts[1]));
+    }
+}

@@ -1,0 +1,165 @@
+package dev.torc.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.torc.links.SocketConnector;
+import dev.torc.nodes.LocalServers;
+import dev.torc.peers.FreePort;
+import dev.torc.peers.RedisServer;
+import dev.torc.replication.ReplicationNode;
+import dev.torc.server.RunningServer;
+import dev.torc.server.ServerReplication;
+import dev.torc.server.TorcServer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.core.ConditionFactory;
+import picocli.CommandLine;
+
+/** The servers and copies of one test. Closing the lab ends all of them. */
+final class SyncLab implements AutoCloseable {
+    private static final Filter ALL = new Filter(null, "");
+
+    final List<String> messages = new CopyOnWriteArrayList<>();
+    private final Path directory;
+    private final List<TorcServer> torcs = new ArrayList<>();
+    private final List<RedisServer> servers = new ArrayList<>();
+    private final Map<Progress, CompletableFuture<Void>> copies = new HashMap<>();
+
+    SyncLab(Path directory) {
+        this.directory = directory;
+    }
+
+    /** @param product {@code redis7}, {@code redis8} or {@code valkey9} */
+    RedisServer start(String product, String... settings) throws IOException {
+        Path home = Files.createTempDirectory(directory, product);
+        List<String> all = new ArrayList<>(List.of("--save", "", "--repl-diskless-sync-delay", "0"));
+        all.addAll(List.of(settings));
+        String[] arguments = all.toArray(String[]::new);
+        servers.add(
+                switch (product) {
+                    case "redis7" -> RedisServer.start(home, arguments);
+                    case "redis8" -> RedisServer.startNewer(home, arguments);
+                    case "valkey9" -> RedisServer.startValkey(home, arguments);
+                    default -> throw new IllegalArgumentException(product);
+                });
+        return servers.getLast();
+    }
+
+    RedisServer restart(RedisServer server) throws IOException {
+        servers.add(server.restart());
+        return servers.getLast();
+    }
+
+    /** Starts a server, which may also be {@code torc}, and returns its port. */
+    int port(String product) throws IOException {
+        return product.equals("torc") ? startTorc() : start(product).port();
+    }
+
+    private int startTorc() throws IOException {
+        TorcServer.Surroundings withJournal = new TorcServer.Surroundings() {
+            @Override
+            public ServerReplication replication(TorcServer server) {
+                return new ReplicationNode(server, new SocketConnector(server));
+            }
+        };
+        int port = FreePort.find();
+        torcs.add(RunningServer.create(Files.createTempDirectory(directory, "torc"), withJournal, "port " + port));
+        torcs.getLast().start();
+        return port;
+    }
+
+    RedisServer replicaOf(RedisServer primary, String product) throws IOException {
+        RedisServer replica = start(product, "--replicaof", "127.0.0.1", Integer.toString(primary.port()));
+        awaitReplica(primary, replica);
+        return replica;
+    }
+
+    /** Waits until a replica gets its primary's commands. */
+    static void awaitReplica(RedisServer primary, RedisServer replica) {
+        soon().until(() -> replica.text("INFO", "replication").contains("master_link_status:up"));
+        primary.command("PUBLISH", "channel", "moves the offset");
+        assertThat(primary.command("WAIT", "1", "50000")).isEqualTo(1L);
+    }
+
+    static ConditionFactory soon() {
+        return await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(20));
+    }
+
+    private static Sides.Side side(int port) throws IOException {
+        Sides.Side side = new Sides.Side(Address.parse("127.0.0.1:" + port), LocalServers.ACCESS);
+        side.owners().now();
+        return side;
+    }
+
+    /** Starts a copy, and returns when it follows. */
+    void follow(int from, int to) throws IOException {
+        Sides.Side source = side(from);
+        int primaries = source.owners().primaries().size();
+        Progress progress = new Progress(primaries, 0);
+        SourceSync.Job job = new SourceSync.Job(ALL, true, primaries == 1, true, new Pace(0), directory, 1 << 30);
+        SyncRun run = new SyncRun(source, side(to), job, new Positions(null, ""), progress, messages::add);
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        copies.put(progress, end);
+        Thread.ofPlatform().start(() -> {
+            try {
+                run.run(() -> {});
+                end.complete(null);
+            } catch (StoppedException e) {
+                end.complete(null);
+            } catch (IOException | RuntimeException e) {
+                end.completeExceptionally(e);
+            }
+        });
+        soon().until(() -> end.isDone() || progress.phase() == Progress.Phase.FOLLOWS);
+        assertThat(end).isNotDone();
+    }
+
+    void awaitEqual(int from, int to) {
+        soon().untilAsserted(() -> {
+            copies.values().stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
+            try (Comparison comparison = new Comparison(side(from), side(to), ALL, _ -> {})) {
+                Comparison.Result result = comparison.run();
+                assertThat(result.keys()).isPositive();
+                assertThat(result.differences()).as("%s", messages).isEmpty();
+            }
+        });
+    }
+
+    /** Runs {@code torc sync} between two ports. Returns its exit code, a blank, and all that it has printed. */
+    static String run(int from, int to, String... first) {
+        List<String> all = new ArrayList<>(List.of(first));
+        all.addAll(List.of("--from", "127.0.0.1:" + from, "--to", "127.0.0.1:" + to));
+        return run(all.toArray(String[]::new));
+    }
+
+    static String run(String... arguments) {
+        StringWriter out = new StringWriter();
+        int code = new CommandLine(new SyncCommand())
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(out))
+                .execute(arguments);
+        return code + " " + out;
+    }
+
+    @Override
+    public void close() {
+        try {
+            copies.keySet().forEach(Progress::stop);
+            copies.values().forEach(CompletableFuture::join);
+        } finally {
+            servers.forEach(RedisServer::close);
+            torcs.forEach(TorcServer::close);
+        }
+    }
+}
