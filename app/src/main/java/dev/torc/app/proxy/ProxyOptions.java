@@ -14,6 +14,7 @@ import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.PoolPlacement;
 import dev.torc.proxy.topology.PoolServer;
+import dev.torc.proxy.topology.RegionChoice;
 import dev.torc.proxy.topology.RoutedPlacement;
 import dev.torc.proxy.topology.RoutedSource;
 import dev.torc.proxy.topology.TopologySource;
@@ -67,6 +68,20 @@ final class ProxyOptions {
             paramLabel = "LIST",
             description = "the managers of a Torc cluster, which tell of each change at once: host1:2181,host2:2181")
     private @Nullable String managers;
+
+    @Option(
+            names = "--next-region",
+            converter = ListText.class,
+            paramLabel = "LIST",
+            description = "some nodes of another region, which gets the requests while those before it are lost. "
+                    + "May come more than once")
+    private List<String> nextRegions = List.of();
+
+    @Option(
+            names = "--region-timeout",
+            paramLabel = "MS",
+            description = "a region is lost if none of its nodes answers for so long (default: ${DEFAULT-VALUE})")
+    private long regionTimeoutMs = 5_000;
 
     @Option(
             names = "--cluster-name",
@@ -382,7 +397,7 @@ final class ProxyOptions {
         List<Object> all = new ArrayList<>(Stream.of(nodes, managers, cluster, zone, hash, hashTag, poolProtocol)
                 .map(String::valueOf)
                 .toList());
-        all.addAll(List.of(pools, routes, failovers, warmUps));
+        all.addAll(List.of(pools, routes, failovers, warmUps, nextRegions, regionTimeoutMs));
         return all;
     }
 
@@ -398,8 +413,7 @@ final class ProxyOptions {
                     "--nodes, --cluster-managers or --pool (expected: one of the first two, or pools)");
         }
         boolean memcached = hasMemcachedPools();
-        Function<Consumer<Placement>, TopologySource> followed =
-                managers != null ? managersSource() : nodesSource(settings);
+        Function<Consumer<Placement>, TopologySource> followed = regionsSource(settings);
         List<String> names = new ArrayList<>();
         if (followed != null) {
             names.add("cluster");
@@ -506,17 +520,33 @@ final class ProxyOptions {
         return listener -> new WatchedManagers(settings, nodeTls, zone, listener);
     }
 
-    private @Nullable Function<Consumer<Placement>, TopologySource> nodesSource(ProxySettings settings)
+    /** Returns null if there are only pools. */
+    private @Nullable Function<Consumer<Placement>, TopologySource> regionsSource(ProxySettings settings)
             throws IOException {
-        if (nodes == null) {
+        if (regionTimeoutMs < 1_000) {
+            throw new IllegalArgumentException("--region-timeout " + regionTimeoutMs + " (expected: at least 1000)");
+        }
+        if (nodes == null && managers == null) {
+            if (!nextRegions.isEmpty()) {
+                throw new IllegalArgumentException("--next-region (expected: with --nodes or --cluster-managers)");
+            }
             return null;
         }
-        List<NodeAddress> seeds =
-                Stream.of(nodes.split(",", -1)).map(NodeAddress::parse).toList();
         TlsConfig tls = settings.nodeTls();
-        NodeLogin access = new NodeLogin(
+        NodeLogin login = new NodeLogin(
                 nodeUser, settings.clients().nodes().password(), tls == null ? null : TlsClient.sockets(tls));
-        return listener -> new AskedNodes(seeds, access, listener);
+        List<Function<Consumer<Placement>, TopologySource>> regions = new ArrayList<>();
+        regions.add(nodes == null ? managersSource() : nodesSource(nodes, login));
+        nextRegions.forEach(region -> regions.add(nodesSource(region, login)));
+        return nextRegions.isEmpty()
+                ? regions.getFirst()
+                : listener -> new RegionChoice(regions, login, regionTimeoutMs, listener);
+    }
+
+    private static Function<Consumer<Placement>, TopologySource> nodesSource(String list, NodeLogin login) {
+        List<NodeAddress> seeds =
+                Stream.of(list.split(",", -1)).map(NodeAddress::parse).toList();
+        return listener -> new AskedNodes(seeds, login, listener);
     }
 
     /**

@@ -50,6 +50,12 @@ class ProxyFileTest {
         assertThat(settings.clients().tenants().all()).extracting(Tenant::name).containsExactly("shop", "other");
     }
 
+    @Test
+    void aNextRegionNeedsAFirstOne() throws IOException {
+        ProxyOptions options = read("pool a=127.0.0.1:1\nnext-region 127.0.0.1:2\n");
+        assertThatThrownBy(() -> options.source(options.settings())).hasMessageStartingWith("--next-region (expected");
+    }
+
     /** Limits for the usual clients must not open the proxy to everybody. */
     @Test
     void theDefaultTenantKeepsThePassword() throws IOException {

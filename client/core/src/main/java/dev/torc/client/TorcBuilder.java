@@ -9,7 +9,10 @@ import java.util.List;
 
 /** The options of a connection. Not thread-safe. */
 public final class TorcBuilder {
-    final List<RedisURI> uris = new ArrayList<>();
+    /** The addresses of each region, the nearest region first. */
+    final List<List<RedisURI>> regions = new ArrayList<>();
+
+    Duration regionTimeout = Duration.ofSeconds(5);
     Duration timeout = Duration.ofSeconds(1);
     Duration connectTimeout = Duration.ofSeconds(5);
     Duration nearStaleness = Duration.ofSeconds(3);
@@ -17,8 +20,34 @@ public final class TorcBuilder {
     CallObserver observer = (cache, command, keys) -> failure -> {};
 
     TorcBuilder(List<String> uris) {
+        addRegion(uris);
+    }
+
+    private void addRegion(List<String> uris) {
         check(!uris.isEmpty(), "uris", uris, "at least one");
-        uris.forEach(uri -> this.uris.add(RedisURI.create(uri)));
+        regions.add(uris.stream().map(RedisURI::create).toList());
+    }
+
+    /**
+     * Adds a region that gets the calls while all regions before it are lost. Calls go back to an earlier region when
+     * it answers again and has caught up. Each change empties the near caches.
+     *
+     * @param uris the region's server, or some nodes of its cluster, as for {@link Torc#connect}
+     * @throws IllegalArgumentException if there is no address, or an invalid one
+     */
+    public TorcBuilder nextRegion(String... uris) {
+        addRegion(List.of(uris));
+        return this;
+    }
+
+    /**
+     * Sets after how long without an answer from any of its servers a region is lost. The default is 5 seconds. A
+     * region is back when it has answered for this long, and is less than this behind the region in use.
+     */
+    public TorcBuilder regionTimeout(Duration timeout) {
+        check(timeout.toMillis() >= 1_000, "regionTimeout", timeout, "at least a second");
+        this.regionTimeout = timeout;
+        return this;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.torc.client;
 import dev.torc.client.error.TorcException;
 import dev.torc.client.near.NearCaches;
 import dev.torc.client.node.Discovery;
+import dev.torc.client.node.Regions;
 import dev.torc.client.node.Request;
 import dev.torc.client.node.Servers;
 import dev.torc.client.value.ValueCodec;
@@ -40,10 +41,15 @@ final class TorcClient implements Torc {
     TorcClient(TorcBuilder options) {
         observer = options.observer;
         timeoutNanos = options.timeout.toNanos();
-        Discovery discovery =
-                new Discovery(options.uris, options.timeout, options.connectTimeout, options.waitingCallsMax);
-        servers = new Servers(discovery, timeoutNanos);
+        List<Discovery> all = options.regions.stream()
+                .map(uris -> new Discovery(
+                        uris, options.timeout, options.connectTimeout, options.waitingCallsMax, options.regionTimeout))
+                .toList();
+        Discovery discovery = all.get(0);
+        Regions regions = new Regions(all, options.regionTimeout);
+        servers = new Servers(regions, timeoutNanos);
         nearCaches = new NearCaches(servers, discovery, options.nearStaleness);
+        regions.watch(nearCaches::forgetAll);
         background = new ThreadPoolExecutor(
                 0, BACKGROUND_THREADS_MAX, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
                     Thread thread = new Thread(task, "torc-load");

@@ -39,6 +39,7 @@ public class TorcAutoConfiguration {
         TorcBuilder builder = Torc.builder(properties.getUris().toArray(String[]::new))
                 .timeout(properties.getTimeout())
                 .connectTimeout(properties.getConnectTimeout());
+        properties.getNextRegions().forEach(uris -> builder.nextRegion(uris.toArray(String[]::new)));
         observer.ifAvailable(builder::observer);
         return builder.connect();
     }

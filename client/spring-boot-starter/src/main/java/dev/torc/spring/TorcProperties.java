@@ -22,6 +22,9 @@ public class TorcProperties {
     /** One server, or some nodes of a cluster. */
     private List<String> uris = new ArrayList<>(List.of("redis://localhost:6379"));
 
+    /** The addresses of each region that gets the calls while all regions before it are lost. */
+    private List<List<String>> nextRegions = new ArrayList<>();
+
     /** How long a call waits for the server. */
     private Duration timeout = Duration.ofSeconds(1);
 
@@ -46,6 +49,14 @@ public class TorcProperties {
 
     public void setUris(List<String> uris) {
         this.uris = uris;
+    }
+
+    public List<List<String>> getNextRegions() {
+        return nextRegions;
+    }
+
+    public void setNextRegions(List<List<String>> nextRegions) {
+        this.nextRegions = nextRegions;
     }
 
     public Duration getTimeout() {

@@ -132,7 +132,8 @@ public final class NearCaches implements AutoCloseable {
         }
     }
 
-    void forgetAll() {
+    /** Empties all near caches. */
+    public void forgetAll() {
         caches.forEach(NearCache::forgetAll);
     }
 

@@ -43,6 +43,7 @@ public final class Discovery implements AutoCloseable {
         return thread;
     });
     private final Connector.Context context;
+    private final RegionHealth health;
     private final RedisURI template;
     private final Duration timeout;
     private final Duration connectTimeout;
@@ -69,8 +70,11 @@ public final class Discovery implements AutoCloseable {
      * @param timeout time-out of calls
      * @param connectTimeout time-out for opening a connection, including the greeting
      * @param waitingMax maximum number of requests that wait on one connection
+     * @param regionTimeout time without an answer after which these servers count as lost
      */
-    public Discovery(List<RedisURI> uris, Duration timeout, Duration connectTimeout, int waitingMax) {
+    public Discovery(
+            List<RedisURI> uris, Duration timeout, Duration connectTimeout, int waitingMax, Duration regionTimeout) {
+        health = new RegionHealth(regionTimeout.toNanos());
         ClientOptions.Builder options = ClientOptions.builder()
                 .autoReconnect(false)
                 .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
@@ -103,6 +107,10 @@ public final class Discovery implements AutoCloseable {
     /** Runs short tasks that do not wait. */
     public ScheduledExecutorService timer() {
         return timer;
+    }
+
+    RegionHealth health() {
+        return health;
     }
 
     boolean areTorc() {
@@ -183,10 +191,12 @@ public final class Discovery implements AutoCloseable {
                         }
                         heard(asked, failure);
                         if (failure != null || !learn(asked, replies)) {
+                            health.failed(System.nanoTime());
                             lookSoon();
                         }
                     });
         } catch (UnavailableException e) {
+            health.failed(System.nanoTime());
             lookSoon();
         }
     }
@@ -220,13 +230,18 @@ public final class Discovery implements AutoCloseable {
         } else {
             read = Topology.read(replies.get(1).join(), replies.get(2).join(), asked.host(), this::node);
         }
-        return read != null && accept(read);
+        if (read == null) {
+            return false;
+        }
+        accept(read);
+        health.answered(text, System.nanoTime());
+        return true;
     }
 
-    private synchronized boolean accept(Topology read) {
+    private synchronized void accept(Topology read) {
         long now = System.nanoTime();
         if (!read.replaces(topology, now - confirmedNanos)) {
-            return true;
+            return;
         }
         confirmedNanos = now;
         topology = read;
@@ -237,7 +252,11 @@ public final class Discovery implements AutoCloseable {
                 node.close();
             }
         });
-        return true;
+    }
+
+    @Override
+    public String toString() {
+        return String.join(", ", seeds);
     }
 
     @Override

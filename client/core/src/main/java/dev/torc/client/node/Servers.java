@@ -30,12 +30,12 @@ public final class Servers implements AutoCloseable {
     private static final Set<String> NOT_NOW =
             Set.of("CLUSTERDOWN", "LOADING", "MASTERDOWN", "TRYAGAIN", "READONLY", "ASK", "BUSY");
 
-    private final Discovery discovery;
+    private final Regions regions;
     private final long timeoutNanos;
     private volatile boolean closed;
 
-    public Servers(Discovery discovery, long timeoutNanos) {
-        this.discovery = discovery;
+    public Servers(Regions regions, long timeoutNanos) {
+        this.regions = regions;
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -105,13 +105,14 @@ public final class Servers implements AutoCloseable {
 
     /** Returns the primary that owns a key, or null if it is unknown or there is none. */
     public @Nullable Node primaryOf(byte[] key) {
-        Topology now = discovery.now();
+        Topology now = regions.current().now();
         Shard shard = now == null ? null : now.owner(key);
         return shard == null ? null : shard.primary();
     }
 
     /** Returns whether the servers are Torc's, which have more commands than Redis. Waits until one has answered. */
     public boolean areTorc() {
+        Discovery discovery = regions.current();
         try {
             discovery.topology(System.nanoTime() + timeoutNanos);
         } catch (UnavailableException e) {
@@ -122,12 +123,13 @@ public final class Servers implements AutoCloseable {
 
     /** Returns all known primaries. There are none before a server has answered. */
     public Collection<Node> primariesNow() {
-        Topology now = discovery.now();
+        Topology now = regions.current().now();
         return now == null ? List.of() : now.primaries();
     }
 
     private List<Node> primaries() {
-        return List.copyOf(discovery.topology(System.nanoTime() + timeoutNanos).primaries());
+        return List.copyOf(
+                regions.current().topology(System.nanoTime() + timeoutNanos).primaries());
     }
 
     /** @param to node for each request; null for the primary of its key */
@@ -138,14 +140,15 @@ public final class Servers implements AutoCloseable {
         int[] open = new int[count];
         Arrays.setAll(open, i -> i);
         for (int round = 0; open.length > 0; round++) {
-            Sent[] sent = send(requests, to, open, deadline);
+            Discovery discovery = regions.current();
+            Sent[] sent = send(discovery, requests, to, open, deadline);
             int again = 0;
             boolean pause = false;
             for (int k = 0; k < open.length; k++) {
                 int i = open[k];
                 Result result = sent[k].await(deadline);
-                Node moved = movedTo(result, sent[k].node());
-                boolean refused = moved == null && isRefused(result.failure());
+                Node moved = movedTo(discovery, result, sent[k].node());
+                boolean refused = moved == null && isRefused(discovery, result.failure());
                 if (moved != null && round < 5) {
                     to[i] = moved;
                     open[again++] = i;
@@ -163,7 +166,7 @@ public final class Servers implements AutoCloseable {
         return Arrays.asList(results);
     }
 
-    private Sent[] send(List<Request> requests, @Nullable Node[] to, int[] open, long deadline) {
+    private Sent[] send(Discovery discovery, List<Request> requests, @Nullable Node[] to, int[] open, long deadline) {
         Sent[] sent = new Sent[open.length];
         Topology topology;
         try {
@@ -174,12 +177,16 @@ public final class Servers implements AutoCloseable {
         }
         if (open.length == 1) {
             Request request = requests.get(open[0]);
-            sendTo(target(request, to[open[0]], topology), List.of(request), deadline, (k, one) -> sent[0] = one);
+            sendTo(
+                    target(discovery, request, to[open[0]], topology),
+                    List.of(request),
+                    deadline,
+                    (k, one) -> sent[0] = one);
             return sent;
         }
         Map<Node, List<Integer>> byNode = new HashMap<>();
         for (int k = 0; k < open.length; k++) {
-            Node node = target(requests.get(open[k]), to[open[k]], topology);
+            Node node = target(discovery, requests.get(open[k]), to[open[k]], topology);
             byNode.computeIfAbsent(node, n -> new ArrayList<>()).add(k);
         }
         BiConsumer<Node, List<Integer>> send = (node, places) -> sendTo(
@@ -200,7 +207,7 @@ public final class Servers implements AutoCloseable {
         return sent;
     }
 
-    private Node target(Request request, @Nullable Node fixed, Topology topology) {
+    private static Node target(Discovery discovery, Request request, @Nullable Node fixed, Topology topology) {
         if (fixed != null) {
             return fixed;
         }
@@ -244,7 +251,7 @@ public final class Servers implements AutoCloseable {
     }
 
     /** Returns the owner of a key whose request was refused with MOVED, or null if it was not. */
-    private @Nullable Node movedTo(Result result, Node by) {
+    private static @Nullable Node movedTo(Discovery discovery, Result result, Node by) {
         if (result.failure() instanceof ServerException error) {
             String[] words = String.valueOf(error.getMessage()).split(" ", -1);
             if (words.length == 3 && words[0].equals("MOVED")) {
@@ -259,7 +266,7 @@ public final class Servers implements AutoCloseable {
     }
 
     /** Returns whether a request was certainly not run and may be run later. */
-    private boolean isRefused(@Nullable TorcException failure) {
+    private static boolean isRefused(Discovery discovery, @Nullable TorcException failure) {
         if (failure instanceof UnavailableException || failure instanceof UnknownOutcomeException) {
             discovery.lookSoon();
         }
@@ -318,6 +325,6 @@ public final class Servers implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        discovery.close();
+        regions.close();
     }
 }
