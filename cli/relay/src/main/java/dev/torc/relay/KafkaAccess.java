@@ -11,6 +11,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +51,17 @@ record KafkaAccess(String brokers, Properties given) {
         return all;
     }
 
-    Admin admin() {
-        return Admin.create(with(Map.of("request.timeout.ms", 10_000, "default.api.timeout.ms", 20_000), Map.of()));
+    /** @throws IOException if the brokers' names or the given properties are wrong */
+    Admin admin() throws IOException {
+        try {
+            return Admin.create(with(Map.of("request.timeout.ms", 10_000, "default.api.timeout.ms", 20_000), Map.of()));
+        } catch (KafkaException e) {
+            StringBuilder reasons = new StringBuilder("--kafka or --kafka-config");
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                reasons.append(": ").append(cause.getMessage());
+            }
+            throw new IOException(reasons.toString(), e);
+        }
     }
 
     /** Creates a producer. What waits for a broker takes 64 MB; then whoever sends has to wait. */

@@ -9,6 +9,7 @@ import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
@@ -37,8 +38,10 @@ public final class LocalBroker implements AutoCloseable {
      * @param jars directory with the jars of {@code org.apache.kafka:kafka_2.13}
      * @param controllerPort a second port, which only the broker itself uses
      * @param directory for its data and its log; a broker before may have left its own there
+     * @param more lines of the broker's settings, which replace those of the same names
      */
-    public static LocalBroker start(Path jars, int port, int controllerPort, Path directory) throws IOException {
+    public static LocalBroker start(Path jars, int port, int controllerPort, Path directory, String... more)
+            throws IOException {
         Path data = Files.createDirectories(directory.resolve("data"));
         if (!Files.exists(data.resolve("meta.properties"))) {
             Files.write(
@@ -47,6 +50,7 @@ public final class LocalBroker implements AutoCloseable {
         }
         Path settings = directory.resolve("server.properties");
         Files.write(settings, settings(port, controllerPort, data));
+        Files.write(settings, List.of(more), StandardOpenOption.APPEND);
         Path log = directory.resolve("kafka.log");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

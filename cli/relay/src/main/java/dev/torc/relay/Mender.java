@@ -5,12 +5,16 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * Mends what regions have missed of each other, both ways. A region publishes digests of its replicated keys, slot by
  * slot. Another one that has other digests publishes all events of these slots, then its own digests, which the first
  * one answers in the same way. Two answers are enough for both to have everything.
+ *
+ * <p>A region whose own journal has a gap sends its keys ahead of its digests. So it knows without an answer when its
+ * writes are all in Kafka, which the promise about the age of values needs.
  *
  * <p>What is still to do takes one byte a slot, however much was missed. One thread, at a limited rate.
  */
@@ -27,9 +34,11 @@ final class Mender extends Worker {
     /** Slots whose digests go together. */
     private static final int TOGETHER = 64;
 
-    /** Digests of other regions that may wait: those of all slots, from some regions. */
-    private static final int WAITING_MAX = 4 * Slots.COUNT / TOGETHER;
+    /** Events with digests that may wait. Scattered differences make one event for each slot. */
+    private static final int WAITING_MAX = Slots.COUNT;
 
+    private static final int PAGES_AT_ONCE = 64;
+    private static final int OWED_AT_ONCE = 1_024;
     private static final long PATIENCE_MS = 10_000;
     private static final long RETRY_MS = 1_000;
     private static final long LOOK_MS = 100;
@@ -47,6 +56,13 @@ final class Mender extends Worker {
     private final Traffic traffic;
     private final BlockingQueue<Event.Digests> others = new ArrayBlockingQueue<>(WAITING_MAX);
     private final byte[] toDo = new byte[Slots.COUNT];
+
+    /** Slots that {@link #resend} has named, and whose keys are not in Kafka yet. Guarded by {@code toDo}. */
+    private final BitSet owed = new BitSet(Slots.COUNT);
+
+    /** Counts the calls of {@link #resend}. Guarded by {@code toDo}. */
+    private long gaps;
+
     private final SlotCalls calls;
     private boolean isFailing;
 
@@ -87,6 +103,24 @@ final class Mender extends Worker {
         }
     }
 
+    /**
+     * Sends all replicated keys of these slots, and compares them with the other regions afterwards. Returns at once.
+     */
+    void resend(int firstSlot, int lastSlot) {
+        synchronized (toDo) {
+            compare(firstSlot, lastSlot);
+            gaps++;
+            owed.set(firstSlot, lastSlot + 1);
+        }
+    }
+
+    /** Returns whether Kafka has all that {@link #resend} has asked for. */
+    boolean hasResent() {
+        synchronized (toDo) {
+            return owed.isEmpty();
+        }
+    }
+
     /** Compares another region's digests with those here, later. */
     void compare(Event.Digests digests) {
         if (!others.offer(digests)) {
@@ -101,11 +135,14 @@ final class Mender extends Worker {
     @Override
     void run() {
         try (SlotCalls _ = calls) {
+            Event.Digests digests = null; // stays over a failure, for the next attempt
             while (!isClosing()) {
                 try {
-                    Event.Digests digests = others.poll(LOOK_MS, TimeUnit.MILLISECONDS);
+                    sendOwed();
+                    digests = digests != null ? digests : others.poll(LOOK_MS, TimeUnit.MILLISECONDS);
                     if (digests != null) {
                         compareNow(digests);
+                        digests = null;
                     }
                     if (others.isEmpty()) {
                         mend();
@@ -123,6 +160,23 @@ final class Mender extends Worker {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
             LOG.debug("Closing connections failed", e);
+        }
+    }
+
+    private void sendOwed() throws IOException, InterruptedException {
+        while (!hasResent()) {
+            List<Integer> slots;
+            long gapsBefore;
+            synchronized (toDo) {
+                slots = owed.stream().limit(OWED_AT_ONCE).boxed().toList();
+                gapsBefore = gaps;
+            }
+            sendEvents(slots);
+            synchronized (toDo) {
+                if (gaps == gapsBefore) { // a newer gap may concern keys that were just read
+                    slots.forEach(owed::clear);
+                }
+            }
         }
     }
 
@@ -161,7 +215,7 @@ final class Mender extends Worker {
 
     /** Sends what is to be sent of the next slots. */
     private void mend() throws IOException, InterruptedException {
-        for (int first = 0; first < Slots.COUNT && others.isEmpty() && !isClosing(); first += TOGETHER) {
+        for (int first = 0; first < Slots.COUNT && others.isEmpty() && hasResent() && !isClosing(); first += TOGETHER) {
             byte[] now;
             synchronized (toDo) {
                 now = Arrays.copyOfRange(toDo, first, first + TOGETHER);
@@ -181,11 +235,11 @@ final class Mender extends Worker {
     }
 
     private void mend(int first, byte[] what) throws IOException, InterruptedException {
-        for (int i = 0; i < TOGETHER; i++) {
-            if ((what[i] & SEND) != 0) {
-                sendEvents(first + i);
-            }
-        }
+        sendEvents(IntStream.range(first, first + TOGETHER)
+                .filter(slot -> (what[slot - first] & SEND) != 0)
+                .boxed()
+                .toList());
+        EventSender.Batch batch = sender.new Batch();
         for (int i = 0; i < TOGETHER; ) {
             int rounds = (what[i] & ROUNDS) - 1;
             int next = i + 1;
@@ -195,39 +249,57 @@ final class Mender extends Worker {
                 next++;
             }
             if (rounds >= 0) {
-                EventSender.Batch batch = sender.new Batch();
                 batch.send(first + i, new Event.Digests(rounds, first + i, digests(first + i, next - i)));
-                batch.await();
             }
             i = next;
         }
+        batch.await();
     }
 
-    private void sendEvents(int slot) throws IOException, InterruptedException {
-        String[] cursor = {"0"};
-        do {
+    /** Sends all events of some slots, and waits until Kafka has them. */
+    private void sendEvents(List<Integer> slots) throws IOException, InterruptedException {
+        Deque<SlotCalls.Request> pages = new ArrayDeque<>();
+        slots.forEach(slot -> pages.add(page(slot, "0")));
+        EventSender.Batch batch = sender.new Batch();
+        while (!pages.isEmpty()) {
             long startNs = System.nanoTime();
+            List<SlotCalls.Request> some = new ArrayList<>();
+            while (some.size() < PAGES_AT_ONCE && !pages.isEmpty()) {
+                some.add(pages.remove());
+            }
             long[] bytes = new long[1];
-            EventSender.Batch batch = sender.new Batch();
-            SlotCalls.Request request = new SlotCalls.Request(
-                    slot, ascii("REGION"), ascii("EVENTS"), ascii(Integer.toString(slot)), ascii(cursor[0]));
-            calls.call(List.of(request), (_, reply) -> {
-                cursor[0] = checked(reply).item(0).text();
-                List<RespValue> events = reply.item(1).items();
-                for (int i = 0; i + 1 < events.size(); i += 2) {
-                    byte[] key = events.get(i).bytes();
-                    byte[] state = events.get(i + 1).bytes();
-                    if (key != null && state != null) {
-                        batch.send(slot, new Event.Key(key, state));
-                        traffic.told();
-                        bytes[0] += key.length + state.length;
-                    }
+            calls.call(some, (index, reply) -> {
+                int slot = some.get(index).slot();
+                String cursor = checked(reply).item(0).text();
+                if (!cursor.equals("0")) {
+                    pages.add(page(slot, cursor));
                 }
+                bytes[0] += send(slot, reply.item(1).items(), batch);
             });
-            batch.await();
             long dueNs = (long) (bytes[0] * 1e9 / bytesPerSecond);
             TimeUnit.NANOSECONDS.sleep(dueNs - (System.nanoTime() - startNs));
-        } while (!cursor[0].equals("0"));
+        }
+        batch.await();
+    }
+
+    private static SlotCalls.Request page(int slot, String cursor) {
+        return new SlotCalls.Request(
+                slot, ascii("REGION"), ascii("EVENTS"), ascii(Integer.toString(slot)), ascii(cursor));
+    }
+
+    /** Sends pairs of a key and its state. Returns their bytes. */
+    private long send(int slot, List<RespValue> events, EventSender.Batch batch) throws IOException {
+        long bytes = 0;
+        for (int i = 0; i + 1 < events.size(); i += 2) {
+            byte[] key = events.get(i).bytes();
+            byte[] state = events.get(i + 1).bytes();
+            if (key != null && state != null) {
+                batch.send(slot, new Event.Key(key, state));
+                traffic.told();
+                bytes += key.length + state.length;
+            }
+        }
+        return bytes;
     }
 
     private static byte[] ascii(String text) {

@@ -97,6 +97,16 @@ public final class Relay implements AutoCloseable {
         }
     }
 
+    /** @throws IOException if a part has ended by an error, so that this relay does not do its work any more */
+    void checkWorking() throws IOException {
+        for (Worker part : List.of(shares, receiver, clock, heard, mender)) {
+            part.checkWorking();
+        }
+        for (Worker publisher : publishers.values()) {
+            publisher.checkWorking();
+        }
+    }
+
     Traffic traffic() {
         return traffic;
     }
@@ -143,6 +153,11 @@ public final class Relay implements AutoCloseable {
         }
 
         @Override
+        public boolean isMended() {
+            return mender.hasResent();
+        }
+
+        @Override
         public void missed(String shard, Node primary, boolean isNew) throws IOException, InterruptedException {
             if (!isNew) {
                 LOG.warn("Some changes of shard {} are not known any more. Other regions forget its slots", shard);
@@ -156,7 +171,7 @@ public final class Relay implements AutoCloseable {
                         mender.forgetElsewhere(first, slot - 1);
                     }
                     if (isMine) {
-                        mender.compare(first, slot - 1);
+                        mender.resend(first, slot - 1);
                     }
                     first = slot;
                 }

@@ -103,6 +103,7 @@ public final class RelayCommand implements Callable<Integer> {
             try (Relay relay =
                     new Relay(topics, home, KafkaAccess.of(kafka, kafkaConfig), partitions, Quantity.bytes(mendRate))) {
                 while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
+                    relay.checkWorking();
                     if (line.due()) {
                         line.show("Shards " + String.join(" ", relay.shards()) + ": "
                                 + relay.traffic().line());

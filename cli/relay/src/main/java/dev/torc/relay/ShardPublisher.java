@@ -47,6 +47,9 @@ final class ShardPublisher extends Worker {
          * @param isNew whether no relay has told it before, so that nobody counts on having all of it
          */
         void missed(String shard, Node primary, boolean isNew) throws IOException, InterruptedException;
+
+        /** Returns whether Kafka has everything that replaces the missed changes. */
+        boolean isMended();
     }
 
     private final String shard;
@@ -62,6 +65,12 @@ final class ShardPublisher extends Worker {
     private long savedNs = System.nanoTime() - SAVE_NS;
     private String saved;
     private boolean isFailing;
+
+    /**
+     * Whether changes before the position are still missing in Kafka. Clock and saved position then stay before the
+     * gap, so that other regions know that they are behind, and the next relay finds the gap too.
+     */
+    private boolean hasGap;
 
     /** @param position where the relay before has stopped; {@link Home#NOWHERE}: there was none */
     ShardPublisher(
@@ -130,6 +139,7 @@ final class ShardPublisher extends Worker {
         int count = 0;
         if (own.item(3).isNull() || own.item(5).integer() == 1) {
             listener.missed(shard, primary, position.equals(Home.NOWHERE));
+            hasGap = true;
         }
         if (!own.item(3).isNull()) {
             EventSender.Batch batch = sender.new Batch();
@@ -140,6 +150,10 @@ final class ShardPublisher extends Worker {
             batch.await();
         }
         position = next;
+        hasGap = hasGap && !listener.isMended();
+        if (hasGap) {
+            return count;
+        }
         if (asOfMs > 0) {
             listener.reached(shard, asOfMs);
         }
@@ -211,7 +225,7 @@ final class ShardPublisher extends Worker {
     @Override
     public void close() {
         super.close();
-        if (!position.equals(saved)) {
+        if (!hasGap && !position.equals(saved)) {
             listener.save(shard, position);
         }
     }

@@ -1,5 +1,7 @@
 package dev.torc.relay;
 
+import java.io.IOException;
+
 /** A part of the relay with a thread of its own, which works until the part is closed. */
 abstract class Worker implements AutoCloseable {
     private final Thread thread;
@@ -18,6 +20,14 @@ abstract class Worker implements AutoCloseable {
 
     final boolean isClosing() {
         return closing;
+    }
+
+    /** @throws IOException if the thread has ended although this part was not closed */
+    final void checkWorking() throws IOException {
+        if (thread.getState() == Thread.State.TERMINATED && !closing) {
+            throw new IOException(
+                    "the relay ends, because its part '" + thread.getName() + "' has failed. The log says why");
+        }
     }
 
     /** Ends what the thread is waiting for. */

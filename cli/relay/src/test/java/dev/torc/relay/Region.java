@@ -49,7 +49,11 @@ final class Region implements AutoCloseable {
     }
 
     Relay startRelay() throws IOException {
-        Relay relay = new Relay(new Topics(name), home(), new KafkaAccess(brokers, new Properties()), 4, 10 << 20);
+        return startRelay(10 << 20);
+    }
+
+    Relay startRelay(long mendRate) throws IOException {
+        Relay relay = new Relay(new Topics(name), home(), new KafkaAccess(brokers, new Properties()), 4, mendRate);
         relays.add(relay);
         return relay;
     }

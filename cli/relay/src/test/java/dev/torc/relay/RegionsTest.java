@@ -166,11 +166,20 @@ class RegionsTest {
             eu.ask("set filler " + "x".repeat(50_000));
         }
         assertThat(knowsChangesSince(eu, position)).isFalse();
+        long writtenMs = System.currentTimeMillis();
+        eu.startRelay(1); // mends one byte a second, and ends before it is done
+        awaitReply("$-1", () -> us.ask("get {gap}1"));
+        eu.ask("set r:meanwhile 1");
+        awaitReply("1", () -> us.ask("get r:meanwhile"));
+        await().during(Duration.ofSeconds(1))
+                .until(() -> us.ask("region fresh " + (System.currentTimeMillis() - writtenMs) + " eu")
+                        .startsWith("-STALE"));
+        eu.stopRelays();
         eu.startRelay();
 
-        awaitReply("$-1", () -> us.ask("get {gap}1"));
-        awaitReply("new", () -> us.ask("get r:changed"));
-        awaitReply("$-1", () -> us.ask("get r:deleted"));
+        awaitHeard(eu, us);
+        assertThat(us.ask("get r:changed")).isEqualTo("new");
+        assertThat(us.ask("get r:deleted")).isEqualTo("$-1");
         awaitReply("1", () -> eu.ask("get r:theirs"));
     }
 
