@@ -50,11 +50,11 @@ final class SlotStates {
         for (int slot = first; slot <= last; slot++) {
             long digest = 0;
             long next = SlotSet.firstHash(slot);
-            while (next != 0) {
+            do {
                 Slice slice = new Slice(call, slot, next);
                 digest += slice.digest;
                 next = slice.next;
-            }
+            } while (next != 0);
             call.reply().bulk(String.format("%016x", digest));
         }
     }

@@ -283,6 +283,12 @@ class ReplicateModeTest {
     }
 
     @Test
+    void theFirstSlotHasADigestToo() {
+        eu.run("set {06S}key v"); // the tag is of slot 0
+        assertThat(eu.run("region digest 0 0")).isNotEqualTo(us.run("region digest 0 0"));
+    }
+
+    @Test
     void invalidatedPatternsAreDeletedInAllRegions() {
         eu.run("set page:1 v");
         String late = eu.event("page:1");
