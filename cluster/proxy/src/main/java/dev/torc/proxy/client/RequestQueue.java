@@ -5,6 +5,7 @@ import dev.torc.proxy.client.ClientRequest.State;
 import dev.torc.proxy.link.Bytes;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request.Fate;
+import dev.torc.proxy.topology.OneServer;
 import dev.torc.proxy.topology.Placement;
 import java.util.ArrayList;
 import java.util.List;
@@ -478,7 +479,9 @@ final class RequestQueue {
         Placement before = placement;
         placement = loop.placement();
         // In another pool the same group means another server, which may lack the keys or speak another protocol.
-        boolean movedAway = !placement.equals(before) && !(placement.isCluster() && before.isCluster());
+        boolean hasSameGroups = placement.isCluster() && before.isCluster()
+                || placement instanceof OneServer && before instanceof OneServer;
+        boolean movedAway = !placement.equals(before) && !hasSameGroups;
         for (ClientRequest request : all) {
             if (movedAway || !wantsRepeat(request) || !request.readOnly && wasOvertaken(request)) {
                 loop.stats().notExecuted++;
