@@ -59,6 +59,9 @@ final class SlotWriter implements AutoCloseable {
         while (true) {
             partition.lock();
             try {
+                if (change.effect() == Change.Effect.EDIT) {
+                    partition.letOthersIn(); // the pieces of a large collection follow each other closely
+                }
                 if (!log.isOn() || !slots.get().contains(change.slot())) {
                     throw new CancellationException("slot " + change.slot() + " is not fetched any more");
                 }

@@ -85,6 +85,11 @@ public final class CollectionPieces implements AutoCloseable {
 
     /** Returns the next piece, or null at the end. It is valid until the next call. */
     public @Nullable Collection next() {
+        return next(PIECE);
+    }
+
+    /** Returns the next piece like {@link #next()}, with about {@code pieceBytes} bytes. */
+    @Nullable Collection next(int pieceBytes) {
         Partition of = partition;
         if (of == null || (backwards ? next <= from : next >= to)) {
             return null;
@@ -97,7 +102,7 @@ public final class CollectionPieces implements AutoCloseable {
             first = all.blockFirst();
             int end = first + all.blockCount();
             long bytes = all.blockLength();
-            while (bytes < PIECE && (backwards ? first > from : end < to)) {
+            while (bytes < pieceBytes && (backwards ? first > from : end < to)) {
                 all.entry(backwards ? first - 1 : end);
                 first = backwards ? all.blockFirst() : first;
                 end = backwards ? end : all.blockFirst() + all.blockCount();

@@ -105,8 +105,13 @@ public final class FrozenCollection implements AutoCloseable {
 
     /** Returns the next piece, or null at the end. It is valid until the next call. Locks the partition. */
     public @Nullable Collection next() {
+        return next(CollectionPieces.PIECE);
+    }
+
+    /** Returns the next piece like {@link #next()}, with about {@code pieceBytes} bytes. */
+    public @Nullable Collection next(int pieceBytes) {
         open();
-        return pieces.next();
+        return pieces.next(pieceBytes);
     }
 
     /**

@@ -81,7 +81,7 @@ abstract class PartitionLock {
      * Releases the lock for a moment if another thread has waited long. That thread sleeps, so it would rarely find the
      * lock free between two steps of a long walk.
      */
-    final void letOthersIn() {
+    public final void letOthersIn() {
         if (wanted && keeper == null) {
             wanted = false;
             unlock();

@@ -12,6 +12,9 @@ import dev.torc.values.Operations;
 
 /** A large collection that is being copied: first its key with some entries, then changes that add the others. */
 final class CollectionCopy implements AutoCloseable {
+    /** Pieces are small, because the target adds their entries one by one while it holds a lock. */
+    private static final int PIECE_BYTES = 8 << 10;
+
     /** The collection is copied as of this position of the journal. */
     private final long position;
 
@@ -63,7 +66,7 @@ final class CollectionCopy implements AutoCloseable {
      * @return false if there are no more pieces
      */
     boolean next(Change to, long name) {
-        Collection piece = entries.next();
+        Collection piece = entries.next(PIECE_BYTES);
         if (piece == null) {
             return false;
         }
