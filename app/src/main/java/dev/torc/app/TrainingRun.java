@@ -55,6 +55,16 @@ public final class TrainingRun {
     /** Number of elements of the largest collections, so that they become trees of several levels. */
     private static final int ELEMENTS = 50_000;
 
+    private static final int JOBS = 3_000;
+
+    /** A script as job queues have them. The first script of a server would otherwise wait for hundreds of classes. */
+    private static final String JOB_SCRIPT = """
+            local job = cjson.decode(ARGV[1])
+            for _, step in ipairs(job.steps) do job.cost = math.max(job.cost, tonumber(step) * 2) end
+            if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end
+            return {redis.call('xadd', KEYS[2], 'maxlen', '~', 1000, '*', 'job', 'cost:' .. job.cost), #job.steps}
+            """;
+
     private static final int EXIT_FAILED = 70;
 
     /** Name of the server's folder, below the working directory. The launcher removes it before each training. */
@@ -87,6 +97,7 @@ public final class TrainingRun {
             awaitLoaded(client);
             comeAndGo();
             fillCollections(client);
+            workOffJobs(client);
             client.call("DEBUG", "LOADAOF");
             client.call("CONFIG", "SET", "appendonly", "no");
             client.call("DEBUG", "POPULATE", String.valueOf(LOADED_KEYS), "loaded", "100");
@@ -179,6 +190,22 @@ public final class TrainingRun {
             case 12 -> command("MGET", key, key(), "absent");
             default -> command("GET", key);
         };
+    }
+
+    /** Adds jobs to a stream by a script, and takes them as a consumer group does. */
+    private static void workOffJobs(RespClient client) throws IOException {
+        String digest = client.call("SCRIPT", "LOAD", JOB_SCRIPT).text();
+        client.call("XGROUP", "CREATE", "jobs", "workers", "$", "MKSTREAM");
+        for (int i = 0; i < JOBS; i++) {
+            String id = client.call("EVALSHA", digest, "2", "lock", "jobs", "{\"cost\":1,\"steps\":[1,2]}")
+                    .items()
+                    .getFirst()
+                    .text();
+            client.call("XREADGROUP", "GROUP", "workers", "one", "COUNT", "1", "STREAMS", "jobs", ">");
+            client.call("XACK", "jobs", "workers", id);
+        }
+        client.call("FUNCTION", "LOAD", "#!lua name=jobs\nredis.register_function('f', function() return 1 end)");
+        client.call("FCALL", "f", "0");
     }
 
     private void fillCollections(RespClient client) throws IOException {
