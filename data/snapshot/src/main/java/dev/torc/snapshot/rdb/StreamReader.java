@@ -124,7 +124,7 @@ final class StreamReader implements AutoCloseable {
         long name = scratch.bytesOf(string);
         require(!group.open(name, string.length()));
         StreamId last = id(from);
-        long read = from.code() == Rdb.TYPE_STREAM ? Group.UNKNOWN : from.number();
+        long read = from.code() == Rdb.TYPE_STREAM ? stream.entriesUpTo(last) : from.number();
         group.create(name, string.length(), last, read);
         long pending = from.length();
         for (long left = pending; left > 0; left--) {

@@ -220,6 +220,26 @@ public final class Stream implements AutoCloseable {
         writeFacts();
     }
 
+    /** Returns how many entries were ever added up to an id, or {@link Group#UNKNOWN}. */
+    public long entriesUpTo(StreamId id) {
+        long added = entriesAdded();
+        if (added == 0) {
+            return 0;
+        }
+        int length = length();
+        int toLast = id.compareTo(lastId());
+        if (toLast == 0 || length == 0 && toLast < 0) {
+            return added;
+        }
+        StreamId first = firstId();
+        StreamId deleted = maxDeletedId();
+        if (toLast > 0 || !deleted.equals(StreamId.MIN) && deleted.compareTo(first) >= 0) {
+            return Group.UNKNOWN;
+        }
+        int toFirst = id.compareTo(first);
+        return toFirst < 0 ? added - length : toFirst == 0 ? added - length + 1 : Group.UNKNOWN;
+    }
+
     public void entriesAdded(long count) {
         facts().removed = count - length();
         writeFacts();

@@ -21,32 +21,12 @@ final class Progress {
                 && stream.firstId().compareTo(deleted) <= 0;
     }
 
-    /** Returns how many entries were ever added up to an id, or {@link Group#UNKNOWN}. */
-    static long entriesUpTo(Stream stream, StreamId id) {
-        long added = stream.entriesAdded();
-        if (added == 0) {
-            return 0;
-        }
-        int length = stream.length();
-        int toLast = id.compareTo(stream.lastId());
-        if (toLast == 0 || length == 0 && toLast < 0) {
-            return added;
-        }
-        StreamId first = stream.firstId();
-        StreamId deleted = stream.maxDeletedId();
-        if (toLast > 0 || !deleted.equals(StreamId.MIN) && deleted.compareTo(first) >= 0) {
-            return Group.UNKNOWN;
-        }
-        int toFirst = id.compareTo(first);
-        return toFirst < 0 ? added - length : toFirst == 0 ? added - length + 1 : Group.UNKNOWN;
-    }
-
     /** Returns a group's number of entries read after it has got one more. */
     static long withNext(Stream stream, long entriesRead, StreamId id) {
         if (entriesRead != Group.UNKNOWN && !hasHoleBehind(stream, id)) {
             return entriesRead + 1;
         }
-        return stream.entriesAdded() > 0 ? entriesUpTo(stream, id) : entriesRead;
+        return stream.entriesAdded() > 0 ? stream.entriesUpTo(id) : entriesRead;
     }
 
     /** Returns how many entries the open group has not got yet, if that is known. */
@@ -57,7 +37,7 @@ final class Progress {
         }
         long read = group.entriesRead();
         if (read == Group.UNKNOWN || hasHoleBehind(stream, group.lastDelivered())) {
-            read = entriesUpTo(stream, group.lastDelivered());
+            read = stream.entriesUpTo(group.lastDelivered());
         }
         return read == Group.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(added - read);
     }
