@@ -1,5 +1,11 @@
 package dev.torc.replay;
 
+import dev.torc.replay.prediction.Prediction;
+import dev.torc.replay.prediction.PredictionOptions;
+import dev.torc.replay.workload.TraceRequest;
+import dev.torc.terminal.ProgressLine;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.torc.load.wire.Endpoint;
 import dev.torc.load.wire.EndpointOptions;
 import dev.torc.replay.workload.Workload;
@@ -23,6 +29,7 @@ import picocli.CommandLine.Option;
             "  torc replay --port 7000                            a million requests, made from a seed",
             "  torc replay --keys 1000000 -n 10000000 --seed 7    more of them, for ten times as many keys",
             "  zstd -dc P6.lis.zst | torc replay -                a recorded trace",
+            "  torc replay --ssd 200gb --maxmemory 8gb TRACE      what an SSD would bring; no server is asked",
             "bench/traces/README.md in Torc's sources says where to get traces.",
             "",
             "Each request of a key sees what the key's last request left, in the order of the workload. Within a batch,",
@@ -44,6 +51,9 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Mixin
     private EndpointOptions target = new EndpointOptions();
+
+@Mixin
+private PredictionOptions model = new PredictionOptions();
 
     @Option(
             names = {"-P", "--batch", "--pipeline"},
@@ -93,7 +103,7 @@ public final class ReplayCommand implements Callable<Integer> {
         try {
             ReplayPlan plan = plan();
             try (Workload workload = source.open()) {
-                return play(plan, workload);
+                return model.isWanted() ? predict(plan, workload) : play(plan, workload);
             }
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
@@ -118,6 +128,28 @@ public final class ReplayCommand implements Callable<Integer> {
         }
         return 0;
     }
+
+private int predict(ReplayPlan plan, Workload workload) throws IOException {
+AtomicBoolean stopped = new AtomicBoolean();
+ProgressLine progress = terminal.progress();
+try (Prediction prediction = model.open(plan.ratePerSecond());
+Interruption _ = new Interruption(() -> stopped.set(true))) {
+try {
+for (long played = 0; played < plan.limit() && !stopped.get(); played++) {
+TraceRequest request = workload.next();
+if (request == null) { break; }
+prediction.play(plan.adapted(request));
+if (progress.due()) {
+double fraction = Math.max(workload.fraction(), (double) played / plan.limit());
+progress.show(String.format(Locale.ROOT, "predict %s  %,d requests", ProgressLine.bar(fraction), played));
+}
+}
+} finally { progress.end(); }
+terminal.out().println(json ? prediction.json(workload.name()) : prediction.text(workload.name()));
+terminal.out().flush();
+}
+return 0;
+}
 
     private ReplayPlan plan() {
         long requests = limit != null ? limit : source.generated() ? GENERATED_REQUESTS : Long.MAX_VALUE;

@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import java.util.concurrent.atomic.LongAdder;
 import dev.torc.memory.Memory;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.tier.ValueLog;
@@ -35,6 +36,7 @@ public final class SsdTier {
     private final LongSupplier nowMs;
     private final LongSupplier random;
     private final ConcurrentLinkedQueue<ReadBuffer> buffers = new ConcurrentLinkedQueue<>();
+    private final LongAdder blockingReads = new LongAdder();
 
     private volatile int lengthMin = LENGTH_MIN;
 
@@ -88,6 +90,9 @@ public final class SsdTier {
         }
         return sum;
     }
+
+    /** Returns the number of calls of {@link #fetchNow}. */
+public long blockingReads() { return blockingReads.sum(); }
 
     // ---- reading
 
@@ -181,6 +186,7 @@ public final class SsdTier {
      * @return the key's new record, or 0 if the value is lost
      */
     public long fetchNow(Partition partition, int db, Key key, long record) {
+blockingReads.increment();
         Index index = partition.databases().indexForWriting(db);
         long slot = index.locateRecord(key.hash(), record);
         ReadBuffer buffer = take();

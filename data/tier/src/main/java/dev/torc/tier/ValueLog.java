@@ -35,7 +35,17 @@ public final class ValueLog implements AutoCloseable {
     static final long PAUSE_MS = 10_000;
 
     /** Number of segments that a drive must have room for. */
-    public static final int SEGMENTS_MIN = 12;
+    private static final int SEGMENTS_MIN = 12;
+
+    /** Number of segments that a drive has if it is neither very small nor very large. */
+    private static final int SEGMENTS = 128;
+
+    private static final int SEGMENT_BYTES_MIN = 256 << 10;
+    private static final int SEGMENT_BYTES_MAX = 16 << 20;
+    private static final int WRITES_PER_SEGMENT = 8;
+
+    /** Size of the smallest drive for {@link #on}. */
+    public static final int BYTES_MIN = SEGMENTS_MIN * SEGMENT_BYTES_MIN;
 
     /** Number of the newest segments that are in memory. */
     private static final int IN_MEMORY = 4;
@@ -108,6 +118,17 @@ public final class ValueLog implements AutoCloseable {
         this.written = head;
         this.tail = head;
     }
+
+/** Returns a log with segments that suit the drive's size. */
+public static ValueLog on(Drive drive, LongSupplier nowMs) {
+int writeBytes = writeBytes(drive.bytes());
+return new ValueLog(drive, writeBytes * WRITES_PER_SEGMENT, writeBytes, nowMs);
+}
+
+/** Returns the length of each write of a log {@link #on} a drive of this size: a power of two. */
+public static int writeBytes(long driveBytes) {
+return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, SEGMENT_BYTES_MAX) / WRITES_PER_SEGMENT;
+}
 
     /** Returns the maximum length of a value. */
     public int valueMax() {

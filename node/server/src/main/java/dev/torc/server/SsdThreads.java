@@ -23,13 +23,6 @@ final class SsdThreads implements AutoCloseable {
     /** Number of reads under way at once. An SSD is fastest with several. */
     private static final int READERS = 16;
 
-    private static final int SEGMENT_MIN = 256 << 10;
-    private static final int SEGMENT_MAX = 16 << 20;
-
-    /** Number of segments that a drive has if it is neither very small nor very large. */
-    private static final int SEGMENTS = 128;
-
-    private static final int WRITES_PER_SEGMENT = 8;
     private static final long IDLE_MS = 100;
     private static final long END_MS = 10_000;
 
@@ -44,19 +37,13 @@ final class SsdThreads implements AutoCloseable {
         this.drive = drive;
         this.log = log;
         this.readers = Executors.newFixedThreadPool(READERS, threads("torc-ssd-read"));
-        int segment = segmentBytes(drive.bytes());
-        ValueLog values = new ValueLog(drive, segment, segment / WRITES_PER_SEGMENT, state::wallMs);
+ValueLog values = ValueLog.on(drive, state::wallMs);
         this.tier = new SsdTier(state.keyspace(), values, readers, state::wallMs, state.random());
         this.writer = threads("torc-ssd-write").newThread(this::write);
     }
 
     private static ThreadFactory threads(String name) {
         return Thread.ofPlatform().daemon().name(name).factory();
-    }
-
-    /** Returns the size of the log's segments: a power of two. */
-    static int segmentBytes(long driveBytes) {
-        return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_MIN, SEGMENT_MAX);
     }
 
     /**
@@ -72,9 +59,8 @@ final class SsdThreads implements AutoCloseable {
             return null;
         }
         long bytes = settings.ssdSize.longValue() / Drive.BLOCK * Drive.BLOCK;
-        long least = (long) ValueLog.SEGMENTS_MIN * SEGMENT_MIN;
-        if (bytes < least) {
-            throw new IOException("ssd-size " + settings.ssdSize.longValue() + " (expected: at least " + least
+        if (bytes < ValueLog.BYTES_MIN) {
+            throw new IOException("ssd-size " + settings.ssdSize.longValue() + " (expected: at least " + ValueLog.BYTES_MIN
                     + " bytes, such as 200gb, for the values in ssd-dir)");
         }
         FileDrive drive = FileDrive.open(FileNames.path(directory), bytes);

@@ -34,6 +34,7 @@ public final class InfoCommand {
             new Section("latencystats", false, CommandSections::latencyStats),
             new Section("cluster", true, RestingSections::cluster),
             new Section("regions", true, RegionsSection::regions),
+            new Section("ssd", true, SsdSection::ssd),
             new Section("keyspace", true, KeyspaceSection::keyspace),
             new Section("objectives", true, Objectives::section));
 
