@@ -18,6 +18,7 @@ import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
+import dev.torc.store.SsdTier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
@@ -293,6 +294,10 @@ final class SlotFetch implements Runnable {
     }
 
     private void makeRoom(long bytes) throws IOException {
+        SsdTier ssd = keyspace.ssd();
+        if (ssd != null) {
+            ssd.awaitRoom(); // a busy SSD would refuse values, and they would be evicted
+        }
         if (keyspace.memory().maxmemory() != 0
                 && !keyspace.memory().makeRoom(bytes, server.wallMs(), server.random())) {
             isFull = true;

@@ -41,7 +41,8 @@ public final class AwayStrings implements AutoCloseable {
         if (tier.drop(place)) {
             return 0;
         }
-        throw new IllegalStateException("a value on the SSD cannot be read");
+        throw new IllegalStateException(
+                "a value on the SSD cannot be read (if this is a replica: check the drive, and restart it)");
     }
 
     @Override

@@ -13,9 +13,6 @@ import dev.torc.tier.ValueLog;
  * <p>Guarded by the partition's lock.
  */
 final class AwayValues {
-    /** Part of the memory limit that records may take whose values are away, in per cent. */
-    private static final int SHARE_PERCENT = 60;
-
     private final Keyspace keyspace;
     private final Partition partition;
     private final Heap heap;
@@ -50,10 +47,9 @@ final class AwayValues {
         recordBytes += sign * heap.capacity(record);
     }
 
-    /** Returns whether so many values are away that their keys are evicted before more values leave. */
-    boolean isFull() {
-        long limit = keyspace.memory().maxmemory() / keyspace.partitions();
-        return limit != 0 && recordBytes > limit / 100 * SHARE_PERCENT;
+    /** Returns whether a key must not be deleted now, for example on a replica or while its slot arrives. */
+    boolean mustStay(long record) {
+        return !keyspace.mayDelete() || !keyspace.mayDelete(record);
     }
 
     /** Notes that a record is given up. */
@@ -64,7 +60,7 @@ final class AwayValues {
     }
 
     /**
-     * Moves the value of an entry to the SSD, if it is a string that is worth it and the SSD admits it.
+     * Moves a string that the SSD {@link SsdTier#takes} there, if it is admitted.
      *
      * @param isProven whether the entry was used since it came
      * @return whether the value is away
@@ -73,16 +69,13 @@ final class AwayValues {
         long record = Index.record(Memory.getLong(slot));
         long layout = Record.layout(record);
         int length = Record.valueLength(layout);
-        if (Record.type(record) != Record.STRING || length < tier.lengthMin() || Record.isAway(record)) {
-            return false;
-        }
         ValueLog log = tier.log();
         boolean isThere = Record.isOnSsd(record) && !log.isOver(Record.ssdPosition(record));
         long position = ValueLog.NONE;
         if (isThere) {
             position = Record.ssdPosition(record);
-        } else if (isProven || log.isFilling() || !keyspace.mayDelete()) {
-            position = log.append(hash, Record.valueAddress(record, layout), length);
+        } else if (isProven || mustStay(record) || log.isFilling() || tier.isMostlyDead()) {
+            position = log.append(hash, Record.valueAddress(record, layout), length, mustStay(record));
         }
         if (position == ValueLog.NONE) {
             return false;
@@ -149,7 +142,9 @@ final class AwayValues {
         long[] found = new long[1];
         index.scanBucket(hash, slot -> {
             long record = Index.record(Memory.getLong(slot));
-            if (Record.isAway(record) && Record.ssdPosition(record) == position) {
+            if (Record.isAway(record)
+                    && Record.ssdPosition(record) == position
+                    && keyspace.hasher().hashOf(record) == hash) {
                 found[0] = slot;
             }
         });
@@ -157,15 +152,18 @@ final class AwayValues {
     }
 
     /**
-     * Decides about an entry whose value is about to be overwritten on the SSD. If the value was read since it was
-     * written, or must not be deleted, it is written again. Otherwise the key is evicted.
+     * Decides about an entry whose value is about to be overwritten on the SSD. The value is written again if it must
+     * not be deleted, was read since it was written, or the SSD has much room. Otherwise the key is evicted.
      *
      * @return false if the value must stay where it is
      */
     boolean overwriting(SsdTier tier, int db, long slot, long hash, long value, int length) {
         long record = Index.record(Memory.getLong(slot));
         boolean mayEvict = keyspace.memory().mayEvict(record);
-        if (!mayEvict || Record.wasReadSince(record)) {
+        if (!keyspace.mayDelete() && tier.isCrowded()) {
+            return false; // writing everything again would wear the drive and gain no room
+        }
+        if (!mayEvict || Record.wasReadSince(record) || tier.isMostlyDead()) {
             long position = tier.log().keep(hash, value, length, !mayEvict);
             if (position != ValueLog.NONE) {
                 Record.moveOnSsd(record, position);

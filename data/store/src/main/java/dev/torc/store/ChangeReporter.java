@@ -166,6 +166,7 @@ final class ChangeReporter {
     /** Reports that a command wrote bytes into a string. */
     void setRange(int db, Key key, int offset, long bytes, int length) {
         count(db, key);
+        stats.partialWrites++;
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
             Change c = describe(Effect.SET_RANGE, Cause.COMMAND, db, key.hash(), key.address(), key.length());

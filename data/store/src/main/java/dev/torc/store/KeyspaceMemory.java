@@ -238,15 +238,18 @@ public final class KeyspaceMemory {
         }
         long freed = 0;
         int barren = 0;
+        boolean someMayLeave = keyspace.ssd() != null;
         for (int i = 0; isShortOf(bytes) && (i < entriesMin || freed < owed); i++) {
             if (barren > 2 * partitions.length || !evictionPolicy.evicts()) {
                 nothingToMoveUntilMs = nowMs + REST_MS;
                 return !keyspace.mayDelete() && mayExceed(bytes);
             }
+            someMayLeave &= barren <= partitions.length;
+            boolean onlyLeaving = !keyspace.mayDelete() || someMayLeave && !isStayingShareFull();
             Partition partition = weightedByBytes(random.getAsLong(), barren);
             partition.lock();
             try {
-                long bytesOfOne = partition.victims().evictOne(nowMs);
+                long bytesOfOne = partition.victims().evictOne(nowMs, onlyLeaving);
                 partition.memory().publishNow();
                 freed += bytesOfOne;
                 barren = bytesOfOne == 0 ? barren + 1 : 0;
@@ -255,6 +258,15 @@ public final class KeyspaceMemory {
             }
         }
         return true;
+    }
+
+    /** Whether the data that cannot leave for the SSD has filled its share of the memory. */
+    private boolean isStayingShareFull() {
+        long bytes = 0;
+        for (Partition partition : partitions) {
+            bytes += partition.victims().staying().bytes();
+        }
+        return bytes > maxmemory * SsdTier.STAYING_SHARE;
     }
 
     /** Whether so many more bytes may be stored although nothing can be deleted now. */

@@ -13,6 +13,9 @@ public final class PartitionStats {
     /** Number of changes by commands. Emptying a database counts each of its keys. Never reset. */
     long changes;
 
+    /** Number of writes to a part of a string. Never reset. */
+    long partialWrites;
+
     final long[] volatileKeys;
 
     /** @param databases number of databases that entries are evicted from; one more is hidden */

@@ -1,16 +1,18 @@
 package dev.torc.store;
 
-import java.util.concurrent.atomic.LongAdder;
 import dev.torc.memory.Memory;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.tier.ValueLog;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /**
  * The SSD below a keyspace's memory. When eviction chooses a string, its value may move there ({@link AwayValues}). The
@@ -30,6 +32,18 @@ public final class SsdTier {
     /** Default of {@link #lengthMin}. A shorter string would free little more than its record needs. */
     public static final int LENGTH_MIN = 512;
 
+    /** Part of the memory limit for data that cannot leave. Until it is full, none of that data is evicted. */
+    static final double STAYING_SHARE = 0.75;
+
+    /** While live values take less than this part of the SSD, it also admits and keeps values that nobody has read. */
+    private static final double MOSTLY_DEAD = 0.5;
+
+    /** If live values take more than this part of the SSD, writing them again gains too little room. */
+    private static final double CROWDED = 0.9;
+
+    /** Number of pending reads from which on no value is read ahead. */
+    private static final int PREFETCHES_MAX = 1_024;
+
     private final Keyspace keyspace;
     private final ValueLog log;
     private final Executor readers;
@@ -37,6 +51,24 @@ public final class SsdTier {
     private final LongSupplier random;
     private final ConcurrentLinkedQueue<ReadBuffer> buffers = new ConcurrentLinkedQueue<>();
     private final LongAdder blockingReads = new LongAdder();
+
+    /** Pending reads. All clients that need a value wait for the same one. */
+    private final Map<Place, CompletableFuture<Place>> fetches = new ConcurrentHashMap<>();
+
+    private final ValueLog.Owner owner = new ValueLog.Owner() {
+        @Override
+        public boolean leaving(long position, long hash, long value, int length) {
+            return overwriting(position, hash, value, length);
+        }
+
+        @Override
+        public boolean mayDrop() {
+            return keyspace.mayDelete();
+        }
+    };
+
+    /** The result of {@link #partialWrites} when the last snapshot began. */
+    private volatile long partialWritesAtHold;
 
     private volatile int lengthMin = LENGTH_MIN;
 
@@ -54,8 +86,21 @@ public final class SsdTier {
         lengthMin = bytes;
     }
 
-    int lengthMin() {
-        return lengthMin;
+    /** Returns whether a record has a string in memory whose length suits the SSD. */
+    boolean takes(long record) {
+        int length = Record.valueLength(Record.layout(record));
+        return Record.type(record) == Record.STRING
+                && length >= lengthMin
+                && length <= log.valueMax()
+                && !Record.isAway(record);
+    }
+
+    boolean isMostlyDead() {
+        return valueBytes() < log.capacityBytes() * MOSTLY_DEAD;
+    }
+
+    boolean isCrowded() {
+        return ValueLog.bytesOf(keys(), valueBytes()) > log.capacityBytes() * CROWDED;
     }
 
     public ValueLog log() {
@@ -66,33 +111,35 @@ public final class SsdTier {
 
     /** Returns the number of keys whose value is on the SSD only. */
     public long keys() {
-        long sum = 0;
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            sum += keyspace.partition(i).away().keys();
-        }
-        return sum;
+        return sum(partition -> partition.away().keys());
     }
 
     /** Returns the length of all values that are on the SSD only. */
     public long valueBytes() {
-        long sum = 0;
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            sum += keyspace.partition(i).away().valueBytes();
-        }
-        return sum;
+        return sum(partition -> partition.away().valueBytes());
     }
 
     /** Returns the memory of the records whose value is on the SSD only. */
     public long recordBytes() {
+        return sum(partition -> partition.away().recordBytes());
+    }
+
+    private long partialWrites() {
+        return sum(partition -> partition.stats().partialWrites);
+    }
+
+    private long sum(ToLongFunction<Partition> figure) {
         long sum = 0;
         for (int i = 0; i < keyspace.partitions(); i++) {
-            sum += keyspace.partition(i).away().recordBytes();
+            sum += figure.applyAsLong(keyspace.partition(i));
         }
         return sum;
     }
 
     /** Returns the number of calls of {@link #fetchNow}. */
-public long blockingReads() { return blockingReads.sum(); }
+    public long blockingReads() {
+        return blockingReads.sum();
+    }
 
     // ---- reading
 
@@ -110,9 +157,9 @@ public long blockingReads() { return blockingReads.sum(); }
     }
 
     /**
-     * Deletes a key whose value was found to be lost.
+     * Deletes a key whose value a snapshot could not read.
      *
-     * @return false if the key has changed meanwhile, or must not be deleted now
+     * @return whether the snapshot may leave the key out. It must not if the journal may change a part of that value
      */
     public boolean drop(Place lost) {
         Partition partition = keyspace.partitionOf(lost.hash);
@@ -121,7 +168,7 @@ public long blockingReads() { return blockingReads.sum(); }
             Index index = partition.index(partition.inner(lost.db));
             long slot = index == null ? 0 : partition.away().find(index, lost.hash, lost.position);
             if (index == null || slot == 0) {
-                return false;
+                return keyspace.mayDelete() && partialWrites() == partialWritesAtHold;
             }
             settle(partition, partition.inner(lost.db), index, slot, lost.hash, 0);
             return keyspace.mayDelete();
@@ -133,16 +180,29 @@ public long blockingReads() { return blockingReads.sum(); }
     /**
      * Brings a value back to memory on another thread. If it cannot be read, the key is missing afterwards.
      *
-     * @param whenDone called on the other thread, without locks
+     * @param whenDone called on any thread
      */
     public void fetch(Place from, Runnable whenDone) {
-        readers.execute(() -> {
-            try {
-                fetch(from);
-            } finally {
-                whenDone.run();
-            }
-        });
+        CompletableFuture<Place> own = new CompletableFuture<>();
+        CompletableFuture<Place> pending = fetches.putIfAbsent(from, own);
+        var _ = (pending == null ? own : pending).thenRun(whenDone);
+        if (pending == null) {
+            readers.execute(() -> {
+                try {
+                    fetch(from);
+                } finally {
+                    fetches.remove(from);
+                    own.complete(from);
+                }
+            });
+        }
+    }
+
+    /** Begins to bring back a value that nobody waits for yet, unless the SSD is busy. */
+    public void prefetch(Place from) {
+        if (fetches.size() < PREFETCHES_MAX && !fetches.containsKey(from)) {
+            fetch(from, () -> {});
+        }
     }
 
     private void fetch(Place from) {
@@ -186,7 +246,7 @@ public long blockingReads() { return blockingReads.sum(); }
      * @return the key's new record, or 0 if the value is lost
      */
     public long fetchNow(Partition partition, int db, Key key, long record) {
-blockingReads.increment();
+        blockingReads.increment();
         Index index = partition.databases().indexForWriting(db);
         long slot = index.locateRecord(key.hash(), record);
         ReadBuffer buffer = take();
@@ -267,6 +327,14 @@ blockingReads.increment();
         buffers.add(buffer);
     }
 
+    /**
+     * Makes an entry count as missing, even if a later read of its value would succeed. The caller holds the
+     * partition's lock.
+     */
+    public static void lose(long record) {
+        Record.lose(record);
+    }
+
     /** Returns whether a record's value was lost, so that its entry counts as missing. */
     boolean isLost(long record) {
         return Record.isAway(record) && log.isOver(Record.ssdPosition(record));
@@ -280,19 +348,30 @@ blockingReads.increment();
      */
     void moveSurplus() {
         KeyspaceMemory memory = keyspace.memory();
-        try {
-            while (memory.isShortOf(0) && !keyspace.mayDelete() && log.awaitRoom(WAIT_MS)) {
-                if (!memory.evictSome(MOVED_TOGETHER, nowMs.getAsLong(), random)) {
-                    return;
-                }
+        while (memory.isShortOf(0) && !keyspace.mayDelete() && awaitRoom()) {
+            if (!memory.evictSome(MOVED_TOGETHER, nowMs.getAsLong(), random)) {
+                return;
             }
+        }
+    }
+
+    /**
+     * Lets a slow SSD catch up. For threads that bring data in bulk; no lock may be held.
+     *
+     * @return whether the SSD is ready for more values
+     */
+    public boolean awaitRoom() {
+        try {
+            return log.awaitRoom(WAIT_MS);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // what is too much stays in memory for now
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
     /** Keeps all values where they are until {@link #release}, so that a snapshot can read them at leisure. */
     public void hold() {
+        partialWritesAtHold = partialWrites();
         log.hold();
     }
 
@@ -305,7 +384,7 @@ blockingReads.increment();
      * Does a piece of the SSD's work. One thread calls this again and again. Returns whether there is more to do now.
      */
     public boolean work() {
-        return log.work(this::overwriting);
+        return log.work(owner);
     }
 
     private boolean overwriting(long position, long hash, long value, int length) {

@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.store.Change.Cause;
+import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.eviction.Evictor;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +21,14 @@ final class VictimSearch {
     private final Heap heap;
     private final Evictor evictor;
     private final PartitionStats stats;
+    private final StayingShare staying;
     private @Nullable SsdTier tier;
 
-    /** Whether this round looks for entries whose value is away. The others can leave instead of being evicted. */
-    private boolean wantsAway;
+    /** Whether this round looks for strings that may leave for the SSD, or for all other entries. */
+    private boolean wantsLeaving;
+
+    /** Slot of an entry whose value the SSD has lost, if this round has seen one. */
+    private long lost;
 
     VictimSearch(Keyspace keyspace, Partition partition, Databases databases, Heap heap) {
         this.keyspace = keyspace;
@@ -33,25 +38,34 @@ final class VictimSearch {
         this.heap = heap;
         this.evictor = partition.evictor();
         this.stats = partition.stats();
+        this.staying = new StayingShare(partition);
+    }
+
+    StayingShare staying() {
+        return staying;
     }
 
     /**
      * Evicts one entry according to the current policy, or moves its value to the SSD.
      *
+     * @param onlyLeaving with an SSD: whether entries that cannot move there are spared. Otherwise they go first
      * @return number of bytes freed, or 0 if this partition has no candidate
      */
-    long evictOne(long nowMs) {
+    long evictOne(long nowMs, boolean onlyLeaving) {
         if (evictor.policy().volatileOnly() && stats.hasNoVolatileKeys()) {
             return 0; // otherwise a command without memory would search all segments in vain
         }
         tier = keyspace.ssd();
-        wantsAway = partition.away().isFull();
-        int db = search(nowMs);
-        if (tier != null && evictor.victim() == 0) {
-            wantsAway = !wantsAway;
-            db = search(nowMs);
+        wantsLeaving = onlyLeaving;
+        int db = search(nowMs, onlyLeaving);
+        if (tier != null) {
+            staying.publish();
+            if (victim() == 0 && !onlyLeaving) {
+                wantsLeaving = true;
+                db = search(nowMs, false);
+            }
         }
-        long slot = evictor.victim();
+        long slot = victim();
         if (slot == 0) {
             return 0;
         }
@@ -62,14 +76,16 @@ final class VictimSearch {
         long usedBefore = memory.chunkBytes();
         long bytes = heap.capacity(record);
         boolean leaves = tier != null
-                && !wantsAway
+                && wantsLeaving
+                && lost == 0
                 && partition
                         .away()
                         .leave(tier, databases.indexForWriting(db), slot, hash, evictor.isProven(Index.state(value)));
-        if (!leaves && !keyspace.mayDelete()) {
+        if (!leaves && partition.away().mustStay(record)) {
             return 0;
         }
-        if (!wantsAway) {
+        // TinyLFU remembers only keys that are gone. If such a key returns, its value is admitted to the SSD.
+        if (lost == 0 && !(leaves && evictor.policy() == EvictionPolicy.ALLKEYS_TINYLFU)) {
             evictor.onEvict(hash, Index.state(value), bytes);
         }
         if (!leaves) {
@@ -82,12 +98,16 @@ final class VictimSearch {
         return usedBefore - memory.chunkBytes();
     }
 
+    private long victim() {
+        return lost != 0 ? lost : evictor.victim();
+    }
+
     /** Runs one round of the evictor. Returns the database of its victim, or -1 if there is none. */
-    private int search(long nowMs) {
-        long away = partition.away().keys();
-        evictor.begin(nowMs, wantsAway ? away : databases.size() - away, away > 0);
+    private int search(long nowMs, boolean onlyLeaving) {
+        lost = 0;
+        evictor.begin(nowMs, databases.size(), tier != null);
         int victimDb = -1;
-        while (evictor.wantsMore()) {
+        while (lost == 0 && evictor.wantsMore()) {
             long hash = evictor.nextHash();
             int named = evictor.nextDb();
             int db = named < 0 ? databases.sample(hash) : named;
@@ -96,13 +116,15 @@ final class VictimSearch {
             }
             Index index = databases.index(db);
             if (index != null && db != keyspace.hidden()) { // null if the database was emptied meanwhile
-                long before = evictor.victim();
+                long before = victim();
                 offerBucket(index, hash);
-                victimDb = evictor.victim() == before ? victimDb : db;
+                victimDb = victim() == before ? victimDb : db;
             }
         }
         // If all keys with an expiry time were spared, each command would search all segments in vain.
-        if (evictor.victim() == 0
+        // The same holds if none of them may leave for the SSD.
+        if (victim() == 0
+                && (tier == null || !onlyLeaving)
                 && evictor.policy().volatileOnly()
                 && !keyspace.memory().sparesSome()) {
             victimDb = offerSegmentWithExpiry(evictor.nextHash());
@@ -123,7 +145,7 @@ final class VictimSearch {
         for (int i = 0; i < Segment.SLOTS; i++) {
             long slot = bucket + 8L * i;
             long value = Memory.getLong(slot);
-            if (value != 0 && mayEvict(Index.record(value))) {
+            if (value != 0 && isCandidate(slot, Index.record(value))) {
                 long record = Index.record(value);
                 long known = Segment.prefix(segment) | (value >>> Segment.TAG_SHIFT) << (48 - depth);
                 long expireAtMs =
@@ -137,10 +159,18 @@ final class VictimSearch {
         }
     }
 
-    private boolean mayEvict(long record) {
-        return keyspace.mayDelete(record)
-                && !keyspace.memory().isSpared(record)
-                && (tier == null || Record.isAway(record) == wantsAway);
+    private boolean isCandidate(long slot, long record) {
+        if (tier == null) {
+            return keyspace.mayDelete(record) && !keyspace.memory().isSpared(record);
+        }
+        boolean isAllowed =
+                !keyspace.memory().isSpared(record) && (!evictor.policy().volatileOnly() || Record.hasExpiry(record));
+        boolean mayLeave = isAllowed && tier.takes(record);
+        staying.sample(record, mayLeave);
+        if (tier.isLost(record) && !partition.away().mustStay(record)) {
+            lost = slot;
+        }
+        return wantsLeaving ? mayLeave : isAllowed && !mayLeave && keyspace.mayDelete(record);
     }
 
     /**
@@ -161,7 +191,7 @@ final class VictimSearch {
                     for (int b = 0; b < Segment.buckets(segment); b++) {
                         offerBucket(segment, Segment.bucket(segment, b));
                     }
-                    if (evictor.victim() != 0) {
+                    if (victim() != 0) {
                         return db;
                     }
                 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.tier.MemoryDrive;
 import dev.torc.tier.MemoryDrive.Fault;
+import dev.torc.tier.TierStats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AwayValuesTest {
@@ -19,6 +21,7 @@ class AwayValuesTest {
     private static final int SEGMENT = 64 << 10;
 
     private final StoreFixture store = new StoreFixture(11);
+    private final SplittableRandom chance = new SplittableRandom(14);
     private final MemoryDrive drive = new MemoryDrive(64 * SEGMENT, new SplittableRandom(12));
     private final SsdTier tier = store.addSsd(drive, SEGMENT, () -> NOW);
 
@@ -134,6 +137,94 @@ class AwayValuesTest {
         store.keyspace.hold(Keyspace.Hold.REPLICA, false);
         assertThat(store.get(0, key, NOW)).isNull();
         assertThat(store.keyspace.size(0)).isEqualTo(999);
+    }
+
+    /** Gives the keyspace an eighth of the SSD's size as memory. */
+    private void limit(EvictionPolicy policy) {
+        store.keyspace.memory().evictionPolicy(policy, 5, 10, 1, NOW);
+        store.keyspace.memory().maxmemory(drive.bytes() / 8);
+    }
+
+    /** Stores a value as a command does. */
+    private void set(int i, byte[] value) {
+        assertThat(store.keyspace.memory().makeRoom(value.length, NOW, chance::nextLong))
+                .isTrue();
+        store.set(0, name(i), value, NOW + 1_000_000, NOW);
+        while (tier.work()) {}
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "NOEVICTION", mode = EnumSource.Mode.EXCLUDE)
+    void evictsNoShortValueWhileLongOnesCanLeave(EvictionPolicy policy) {
+        limit(policy);
+        for (int i = 0; i < 2_000; i++) {
+            set(i, new byte[i % 2 == 0 ? 50 : 3_000]);
+        }
+        assertThat(store.keyspace.size(0)).isEqualTo(2_000);
+    }
+
+    @Test
+    void evictsNoKeyOfAPartitionWhoseValuesAreAllAway() {
+        limit(EvictionPolicy.ALLKEYS_LRU);
+        for (int i = 0; i < 200; i++) {
+            set(i, new byte[15_000]);
+        }
+        assertThat(store.keyspace.size(0)).isEqualTo(200);
+    }
+
+    @Test
+    void evictsShortValuesThatOutgrowTheirShare() {
+        limit(EvictionPolicy.ALLKEYS_TINYLFU);
+        for (int i = 0; i < 20_000; i++) {
+            set(i, new byte[i % 10 == 0 ? 1_000 : 50]);
+        }
+        assertThat(store.keyspace.memory().usedBytesNow()).isLessThan(drive.bytes() / 8 + 4_096);
+        assertThat(store.get(0, name(19_990), NOW)).isNotNull();
+        store.keyspace.check();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ALLKEYS_LRU", "ALLKEYS_TINYLFU"})
+    void keepsUnreadValuesWhileTheSsdHasMostlyDeadOnes(EvictionPolicy policy) {
+        limit(policy);
+        int lasting = 300;
+        int passing = 1_000;
+        for (int i = 0; i < 15_000; i++) {
+            set(i, value(i));
+            if (i >= lasting + passing) {
+                store.delete(0, name(i - passing));
+            }
+        }
+        assertThat(store.keyspace.size(0)).isEqualTo(lasting + passing);
+        assertThat(store.get(0, name(0), NOW)).isEqualTo(value(0));
+        TierStats stats = tier.log().stats();
+        assertThat(stats.writtenBytes()).isBetween(2 * drive.bytes(), stats.storedBytes() * 13 / 10);
+    }
+
+    @Test
+    void snapshotLeavesOutALostValueUnlessAPartOfItMayHaveChanged() {
+        fill(1_000);
+        SsdTier.Place gone = new SsdTier.Place(0, store.key(name(0)).hash(), 8, 1_000);
+        tier.hold();
+        assertThat(tier.drop(gone)).isTrue();
+        store.locked(name(-1), (p, k) -> p.strings().setRange(0, k, 0, 5, store.put(value(0)), 1, NOW));
+        assertThat(tier.drop(gone)).isFalse();
+    }
+
+    @Test
+    void clientsShareAReadAndFewValuesAreReadAhead() {
+        List<Runnable> reads = new ArrayList<>();
+        List<String> done = new ArrayList<>();
+        SsdTier slow = new SsdTier(store.keyspace, tier.log(), reads::add, () -> NOW, chance::nextLong);
+        slow.fetch(new SsdTier.Place(0, 1, 8, 1_000), () -> done.add("first"));
+        slow.fetch(new SsdTier.Place(0, 1, 8, 1_000), () -> done.add("second"));
+        assertThat(reads).hasSize(1);
+        reads.removeFirst().run();
+        assertThat(done).containsExactlyInAnyOrder("first", "second");
+        for (int i = 0; i < 5_000; i++) {
+            slow.prefetch(new SsdTier.Place(0, i, 8, 1_000));
+        }
+        assertThat(reads).hasSize(1_024);
     }
 
     @ParameterizedTest

@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 
 /**
  * A file with reserved space on an SSD. Reads and writes bypass the system's page cache where the file system allows
@@ -78,8 +80,10 @@ public final class FileDrive implements Drive {
             throw new NotDirectoryException("'" + directory + "' (expected: an existing directory on an SSD)");
         }
         Path path = directory.resolve(NAME);
-        FileChannel file =
-                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        FileChannel file = FileChannel.open(
+                path,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
             lock(file, path);
             long dropped = file.size();

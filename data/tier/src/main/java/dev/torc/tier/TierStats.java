@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 public final class TierStats {
     // Written under the log's lock.
     long storedBytes;
-    long keptBytes;
     long writtenBytes;
     long refusedBusy;
     long refusedBudget;
@@ -32,11 +31,6 @@ public final class TierStats {
     /** Bytes of values that were appended for the first time. */
     public long storedBytes() {
         return storedBytes;
-    }
-
-    /** Bytes of values that were appended again before their segment was overwritten. */
-    public long keptBytes() {
-        return keptBytes;
     }
 
     /** Bytes that the drive has written. */

@@ -56,8 +56,14 @@ public final class ValueLog implements AutoCloseable {
     /** A value takes at most this part of a segment, so that little is lost at the segment's end. */
     private static final int VALUES_PER_SEGMENT = 4;
 
-    /** At most this part of a segment is appended again when it is given up. It bounds the bytes written. */
+    /** For this many new bytes, one byte may be appended again. It bounds the bytes written. */
     private static final int KEPT_PART = 5;
+
+    /** This part of the drive stays free for times in which nothing may be dropped. */
+    private static final int RESERVE_PART = 8;
+
+    /** Time after which a segment is offered again that could not be given up, in milliseconds. */
+    private static final long RETRY_MS = 1_000;
 
     /** Decides about the values of a segment that is about to be overwritten. */
     @FunctionalInterface
@@ -70,6 +76,11 @@ public final class ValueLog implements AutoCloseable {
          * @return false to stop: the segment stays, and its values are offered again later
          */
         boolean leaving(long position, long hash, long value, int length);
+
+        /** Returns false while the owner needs all of its values. The log then uses up its reserve first. */
+        default boolean mayDrop() {
+            return true;
+        }
     }
 
     private final Drive drive;
@@ -89,7 +100,12 @@ public final class ValueLog implements AutoCloseable {
     private long written;
     private volatile long tail;
 
+    /** Bytes that may be appended again. New values earn them, for at most one lap of the drive. */
+    private long creditBytes;
+
+    /** Bytes that were appended again since the last new value came. */
     private long keptBytes;
+
     private int holds;
     private long pausedUntilMs;
     private long stuckUntilMs;
@@ -119,16 +135,22 @@ public final class ValueLog implements AutoCloseable {
         this.tail = head;
     }
 
-/** Returns a log with segments that suit the drive's size. */
-public static ValueLog on(Drive drive, LongSupplier nowMs) {
-int writeBytes = writeBytes(drive.bytes());
-return new ValueLog(drive, writeBytes * WRITES_PER_SEGMENT, writeBytes, nowMs);
-}
+    /** Returns a log with segments that suit the drive's size. */
+    public static ValueLog on(Drive drive, LongSupplier nowMs) {
+        int writeBytes = writeBytes(drive.bytes());
+        return new ValueLog(drive, writeBytes * WRITES_PER_SEGMENT, writeBytes, nowMs);
+    }
 
-/** Returns the length of each write of a log {@link #on} a drive of this size: a power of two. */
-public static int writeBytes(long driveBytes) {
-return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, SEGMENT_BYTES_MAX) / WRITES_PER_SEGMENT;
-}
+    /** Returns the length of each write of a log {@link #on} a drive of this size: a power of two. */
+    public static int writeBytes(long driveBytes) {
+        return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, SEGMENT_BYTES_MAX)
+                / WRITES_PER_SEGMENT;
+    }
+
+    /** Returns about how much of a drive so many values of this total length take. */
+    public static long bytesOf(long values, long length) {
+        return values * Entry.size(1) + length;
+    }
 
     /** Returns the maximum length of a value. */
     public int valueMax() {
@@ -156,7 +178,11 @@ return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, 
 
     /** Returns whether new values still find room without an old segment being given up. */
     public synchronized boolean isFilling() {
-        return head - tail < capacity - (FREE + 1L) * segmentBytes;
+        return head - tail < capacity - reserveBytes() - segmentBytes;
+    }
+
+    private long reserveBytes() {
+        return Math.max((long) FREE * segmentBytes, capacity / RESERVE_PART);
     }
 
     /** Returns whether a position is so old that its value has been overwritten, or soon will be. */
@@ -169,9 +195,10 @@ return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, 
     /**
      * Adds a value.
      *
+     * @param must whether the value cannot be dropped instead, so that the write budget does not refuse it
      * @return its position, a multiple of 8; {@link #NONE} if it is not admitted
      */
-    public long append(long hash, long value, int length) {
+    public long append(long hash, long value, int length, boolean must) {
         if (length > valueMax()) {
             return NONE;
         }
@@ -183,11 +210,13 @@ return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, 
                 stats.refusedBusy++;
                 return NONE;
             }
-            if (!budget.take(size, nowMs.getAsLong())) {
+            if (!budget.take(size, nowMs.getAsLong()) && !must) {
                 stats.refusedBudget++;
                 return NONE;
             }
-            stats.storedBytes += size;
+            stats.storedBytes += length;
+            creditBytes = Math.min(creditBytes + size / KEPT_PART, capacity / KEPT_PART);
+            keptBytes = 0;
             return put(position, hash, value, length, sum);
         }
     }
@@ -204,7 +233,7 @@ return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, 
         synchronized (this) {
             int size = Entry.size(length);
             long position = place(size);
-            if (!must && keptBytes + size > segmentBytes / KEPT_PART
+            if (!must && size > creditBytes
                     || position + size > tail + capacity
                     || position + size > memoryEnd()
                     || isPaused()
@@ -212,7 +241,7 @@ return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, 
                 return NONE;
             }
             keptBytes += size;
-            stats.keptBytes += size;
+            creditBytes = Math.max(0, creditBytes - size);
             return put(position, hash, value, length, sum);
         }
     }
@@ -365,14 +394,11 @@ return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, 
     }
 
     private boolean giveUpOldest(Owner owner) {
+        long wanted = owner.mayDrop() ? reserveBytes() : (long) FREE * segmentBytes;
         synchronized (this) {
-            if (closed
-                    || holds > 0
-                    || nowMs.getAsLong() < stuckUntilMs
-                    || tail + capacity - head >= (long) FREE * segmentBytes) {
+            if (closed || holds > 0 || nowMs.getAsLong() < stuckUntilMs || tail + capacity - head >= wanted) {
                 return false;
             }
-            keptBytes = 0;
         }
         boolean isFree = true;
         try {
@@ -384,15 +410,21 @@ return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, 
         synchronized (this) {
             isFree &= holds == 0;
             tail += isFree ? segmentBytes : 0;
-            if (!isFree || keptBytes > segmentBytes - segmentBytes / KEPT_PART) {
-                stuckUntilMs = nowMs.getAsLong() + PAUSE_MS; // almost all values are needed: this gains no room
+            if (!isFree) {
+                stuckUntilMs = nowMs.getAsLong() + RETRY_MS;
+            } else if (keptBytes > capacity) {
+                stuckUntilMs = nowMs.getAsLong() + PAUSE_MS; // a whole lap has gained no room
             }
         }
         return true;
     }
 
     private boolean offer(Owner owner) {
-        for (int at = 0; Entry.isValid(oldest + at, segmentBytes - at, tail + at); ) {
+        for (int at = 0; at < segmentBytes; ) {
+            if (!Entry.isValid(oldest + at, segmentBytes - at, tail + at)) {
+                at += Long.BYTES; // whole entries may follow a damaged one
+                continue;
+            }
             int length = Entry.length(oldest + at);
             int size = Entry.size(length);
             if (isHeld()) {
@@ -410,14 +442,14 @@ return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS), SEGMENT_BYTES_MIN, 
     }
 
     /**
-     * Waits until there is memory for another value. For threads that load data.
+     * Waits until at most one segment is still to be written. For threads that load data.
      *
      * @return false if the time is over before, or the log accepts no values now
      */
     public synchronized boolean awaitRoom(long timeoutMs) throws InterruptedException {
         long end = nowMs.getAsLong() + timeoutMs;
         long left = timeoutMs;
-        while (left > 0 && !isPaused() && lacksMemory(Entry.size(valueMax()))) {
+        while (left > 0 && !isPaused() && head - written > segmentBytes) {
             wait(left);
             left = end - nowMs.getAsLong();
         }

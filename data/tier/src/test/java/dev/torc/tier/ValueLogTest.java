@@ -43,7 +43,7 @@ class ValueLogTest {
         Value value = new Value(random.nextLong(), new byte[length]);
         random.nextBytes(value.bytes);
         Memory.copy(value.bytes, 0, scratch, length);
-        long position = log.append(value.hash, scratch, length);
+        long position = log.append(value.hash, scratch, length, false);
         if (position != ValueLog.NONE) {
             assertThat(appended.put(position, value)).isNull();
         }
@@ -125,6 +125,20 @@ class ValueLogTest {
     }
 
     @Test
+    void offersTheValuesBehindALostWrite() {
+        drive.fault = Fault.LOST;
+        fill(8 << 10);
+        drive.fault = Fault.NONE;
+        long behind = append(1000);
+        List<Long> offered = new ArrayList<>();
+        while (!log.isOver(behind)) {
+            append(1000);
+            log.work((position, hash, value, length) -> offered.add(position));
+        }
+        assertThat(offered).startsWith(behind);
+    }
+
+    @Test
     void admitsNothingRatherThanWait() {
         int admitted = 0;
         while (append(1000) != ValueLog.NONE) {
@@ -165,6 +179,9 @@ class ValueLogTest {
         nowMs += 23 * 3_600_000L;
         assertThat(append(1000)).isEqualTo(ValueLog.NONE);
         assertThat(log.stats().refusedBudget()).isOne();
+        assertThat(log.append(1, scratch, 1000, true))
+                .as("a value that cannot be dropped")
+                .isNotEqualTo(ValueLog.NONE);
         nowMs += 2 * 3_600_000L;
         assertThat(append(1000)).isNotEqualTo(ValueLog.NONE);
     }

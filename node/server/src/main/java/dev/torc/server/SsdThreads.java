@@ -37,7 +37,7 @@ final class SsdThreads implements AutoCloseable {
         this.drive = drive;
         this.log = log;
         this.readers = Executors.newFixedThreadPool(READERS, threads("torc-ssd-read"));
-ValueLog values = ValueLog.on(drive, state::wallMs);
+        ValueLog values = ValueLog.on(drive, state::wallMs);
         this.tier = new SsdTier(state.keyspace(), values, readers, state::wallMs, state.random());
         this.writer = threads("torc-ssd-write").newThread(this::write);
     }
@@ -56,12 +56,15 @@ ValueLog values = ValueLog.on(drive, state::wallMs);
         MemorySettings settings = state.settings().memory;
         String directory = settings.ssdDirectory.value();
         if (directory.isEmpty()) {
+            if (settings.ssdSize.longValue() != 0) {
+                log.warn("ssd-size has no effect (expected: ssd-dir with it)");
+            }
             return null;
         }
         long bytes = settings.ssdSize.longValue() / Drive.BLOCK * Drive.BLOCK;
         if (bytes < ValueLog.BYTES_MIN) {
-            throw new IOException("ssd-size " + settings.ssdSize.longValue() + " (expected: at least " + ValueLog.BYTES_MIN
-                    + " bytes, such as 200gb, for the values in ssd-dir)");
+            throw new IOException("ssd-size " + settings.ssdSize.longValue() + " (expected: at least "
+                    + ValueLog.BYTES_MIN + " bytes, such as 200gb, for the values in ssd-dir)");
         }
         FileDrive drive = FileDrive.open(FileNames.path(directory), bytes);
         SsdThreads threads = new SsdThreads(state, drive, log);
@@ -72,7 +75,7 @@ ValueLog values = ValueLog.on(drive, state::wallMs);
     private void begin(ServerState state, String directory) {
         if (drive.droppedBytes() > 0) {
             log.info(
-                    "{}: dropped the values of the last run. They come back as clients and the journal bring them",
+                    "{}: dropped the values of the last run. A snapshot, the journal or a primary brings them back",
                     directory);
         }
         log.info(
@@ -85,7 +88,8 @@ ValueLog values = ValueLog.on(drive, state::wallMs);
         EvictionPolicy policy = EvictionPolicy.byConfigName(settings.maxMemoryPolicy.choice());
         if (settings.maxMemory.longValue() == 0 || policy == null || !policy.evicts()) {
             log.warn(
-                    "Nothing goes to ssd-dir without eviction (expected: maxmemory, and a maxmemory-policy that evicts)");
+                    "Nothing goes to ssd-dir without eviction (expected: maxmemory, and a maxmemory-policy that evicts,"
+                            + " such as allkeys-tinylfu)");
         }
         apply(settings);
         Setting.Listener changed = () -> {

@@ -134,7 +134,7 @@ public final class RangeSource implements AutoCloseable {
                             new CollectionCopy(partition, db, hash, record, position.getAsLong(), keyspace.pages()));
                     return;
                 }
-                if (!value.of(partition, record).isLost()) {
+                if (read(partition, record)) {
                     add(to, change.ofRecord(db, hash, record, value));
                 }
             });
@@ -162,6 +162,18 @@ public final class RangeSource implements AutoCloseable {
             partition.unlock();
         }
         return places;
+    }
+
+    /**
+     * Points {@link #value} at a record's value. Returns false if the SSD has lost it. The key is then missing here
+     * too, so that no later change builds on a value that the target lacks.
+     */
+    private boolean read(Partition partition, long record) {
+        if (value.of(partition, record).isLost()) {
+            SsdTier.lose(record);
+            return false;
+        }
+        return true;
     }
 
     private void addNotes(Buffer to) {
@@ -223,9 +235,15 @@ public final class RangeSource implements AutoCloseable {
                 lookEverywhere();
             } else {
                 long record = partition.findDeadOrAlive(keyspace.inner(partial.db), key);
-                if (record != 0 && !value.of(partition, record).isLost()) {
+                if (record != 0 && read(partition, record)) {
                     change.ofRecord(partial.db, key.hash(), record, value);
                     piece(to, partial);
+                } else if (record != 0) {
+                    // The SSD has lost the value, and the target has only a part of it.
+                    write(
+                            to,
+                            change.begin(Change.Effect.DELETE, Change.Cause.EVICTED, partial.db, key.slot())
+                                    .key(key.address(), key.length()));
                 }
             }
             return position.getAsLong();

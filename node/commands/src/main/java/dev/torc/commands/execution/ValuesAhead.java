@@ -92,7 +92,7 @@ final class ValuesAhead {
     void fetchEarly(SsdTier tier, CommandSpec spec, int db) {
         clear();
         add(spec, db);
-        places.forEach(place -> tier.fetch(place, () -> {}));
+        places.forEach(tier::prefetch);
     }
 
     /**

@@ -150,20 +150,21 @@ final class InfoMetrics {
             counter("total_writes_processed", "total_writes_processed", "Writes to sockets"));
 
     /** Fields that Redis lacks. Their metrics begin with {@code torc_}. */
-    private static final List<Field> OWN_FIELDS = List.of(gauge("ssd_size_bytes", "ssd_size_bytes", "Space for values on the SSD"),
-gauge("ssd_keys", "ssd_keys", "Keys whose value is on the SSD only"),
-gauge("ssd_value_bytes", "ssd_value_bytes", "Bytes of values that are on the SSD only"),
-gauge("ssd_key_memory_bytes", "ssd_key_memory_bytes", "Memory of keys whose value is on the SSD only"),
-gauge("ssd_waiting_clients", "ssd_waiting_clients", "Clients that wait for the SSD"),
-counter("ssd_reads", "ssd_reads_total", "Values read from the SSD"),
-counter("ssd_read_bytes", "ssd_read_bytes_total", "Bytes of values read from the SSD"),
-counter("ssd_blocking_reads", "ssd_blocking_reads_total", "Reads that held a lock while they waited"),
-counter("ssd_stored_bytes", "ssd_stored_bytes_total", "Bytes of values admitted to the SSD"),
-counter("ssd_written_bytes", "ssd_written_bytes_total", "Bytes written to the drive"),
-counter("ssd_refused_busy", "ssd_refused_busy_total", "Values refused by a slow, full or failing SSD"),
-counter("ssd_refused_budget", "ssd_refused_budget_total", "Values refused for ssd-daily-writes"),
-counter("ssd_damaged_values", "ssd_damaged_values_total", "Values that failed their checksum"),
-counter("ssd_errors", "ssd_errors_total", "Reads and writes that the drive refused"));
+    private static final List<Field> OWN_FIELDS = List.of(
+            gauge("ssd_size_bytes", "ssd_size_bytes", "Space for values on the SSD"),
+            gauge("ssd_keys", "ssd_keys", "Keys whose value is on the SSD only"),
+            gauge("ssd_value_bytes", "ssd_value_bytes", "Bytes of values that are on the SSD only"),
+            gauge("ssd_key_memory_bytes", "ssd_key_memory_bytes", "Memory of keys whose value is on the SSD only"),
+            gauge("ssd_waiting_clients", "ssd_waiting_clients", "Clients that wait for the SSD"),
+            counter("ssd_reads", "ssd_reads_total", "Values read from the SSD"),
+            counter("ssd_read_bytes", "ssd_read_bytes_total", "Bytes of values read from the SSD"),
+            counter("ssd_blocking_reads", "ssd_blocking_reads_total", "Reads that held a lock while they waited"),
+            counter("ssd_stored_bytes", "ssd_stored_bytes_total", "Bytes of values admitted to the SSD"),
+            counter("ssd_written_bytes", "ssd_written_bytes_total", "Bytes written to the drive"),
+            counter("ssd_refused_busy", "ssd_refused_busy_total", "Values refused by a slow, full or failing SSD"),
+            counter("ssd_refused_budget", "ssd_refused_budget_total", "Values refused for ssd-daily-writes"),
+            counter("ssd_damaged_values", "ssd_damaged_values_total", "Values that failed their checksum"),
+            counter("ssd_errors", "ssd_errors_total", "Reads and writes that the drive refused"));
 
     private InfoMetrics() {}
 
@@ -176,12 +177,12 @@ counter("ssd_errors", "ssd_errors_total", "Reads and writes that the drive refus
     }
 
     static void write(InfoText info, Exposition out) {
-write("redis_", FIELDS, info, out);
-write("torc_", OWN_FIELDS, info, out);
-}
+        write("redis_", FIELDS, info, out);
+        write("torc_", OWN_FIELDS, info, out);
+    }
 
-private static void write(String prefix, List<Field> fields, InfoText info, Exposition out) {
-for (Field field : fields) {
+    private static void write(String prefix, List<Field> fields, InfoText info, Exposition out) {
+        for (Field field : fields) {
             Number value = info.number(field.info);
             if (value != null) {
                 String name = prefix + field.name;
