@@ -24,17 +24,28 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
     enum Resource {
         MEMORY,
         PROCESSOR,
-        NETWORK
+        NETWORK,
+        SSD_SPACE,
+        SSD_READS;
+
+        /** Returns the resources that a machine has. */
+        static List<Resource> of(Machine machine) {
+            return machine.ssd().isOn() ? List.of(values()) : List.of(MEMORY, PROCESSOR, NETWORK);
+        }
+
+        String title() {
+            return name().toLowerCase(Locale.ROOT).replace("ssd_", "SSD ");
+        }
     }
 
     /**
      * @param primaries on each machine; 0 for the least number with which the cluster survives the loss of a machine
      */
     static ClusterPlan of(Demand demand, Machine machine, Costs costs, int primaries) {
-        Needs needs = Needs.of(demand, costs);
+        Needs needs = Needs.of(demand, costs, machine.ssd());
         int most = 1 + demand.replicas(); // copies of a key must be on different machines
         int each = primaries;
-        for (Resource resource : Resource.values()) {
+        for (Resource resource : Resource.of(machine)) {
             most = (int)
                     Math.clamp(Math.ceil(machines(resource, needs, machine, costs, demand, each)), most, MACHINES_MAX);
         }
@@ -46,7 +57,7 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
                 demand,
                 machine,
                 costs,
-                Needs.of(demand, costs),
+                Needs.of(demand, costs, machine.ssd()),
                 machines,
                 primaries > 0 ? primaries : fewest(demand, machine));
     }
@@ -68,11 +79,16 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
         int nodes = (primaries > 0 ? primaries : fewest(demand, machine)) * (1 + demand.replicas());
         return switch (resource) {
             case MEMORY -> {
-                double usable = machine.memoryBytes() * Machine.MEMORY_USED - nodes * costs.processBytes();
+                double usable = machine.memoryBytes() * Machine.MEMORY_USED
+                        - nodes * machine.ssd().processBytes(costs);
                 yield usable <= 0 ? MACHINES_MAX : needs.memoryBytes() / usable;
             }
             case PROCESSOR -> needs.cores() / (machine.cores() * (1 - machine.headroom()));
             case NETWORK -> needs.bitsPerSecond() / (machine.bitsPerSecond() * (1 - machine.headroom()));
+            case SSD_SPACE -> machine.ssd().neededBytes(demand) / machine.ssd().bytes();
+            case SSD_READS ->
+                machine.ssd().neededReadsPerSecond(demand)
+                        / (machine.ssd().readsPerSecond() * (1 - machine.headroom()));
         };
     }
 
@@ -83,7 +99,7 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
 
     /** Returns the resource that runs out first. */
     Resource limit() {
-        return List.of(Resource.values()).stream()
+        return Resource.of(machine).stream()
                 .max(Comparator.comparingDouble(this::machinesFor))
                 .orElseThrow();
     }
@@ -103,7 +119,14 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
 
     /** Returns the memory for each node's data in bytes. */
     double maxMemory() {
-        return (machine.memoryBytes() * Machine.MEMORY_USED - nodesEach() * costs.processBytes()) / nodesEach();
+        return (machine.memoryBytes() * Machine.MEMORY_USED
+                        - nodesEach() * machine.ssd().processBytes(costs))
+                / nodesEach();
+    }
+
+    /** Returns the part of a machine's SSD that each node has, in bytes. */
+    double ssdSize() {
+        return machine.ssd().bytes() / nodesEach();
     }
 
     /** Returns the load of a machine that took over a lost machine's primary. 1 is its limit. */
@@ -138,7 +161,7 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
                     "%d machines are too few: they serve %.0f %% of this. The limit is the %s.",
                     machines,
                     100 * reserve(),
-                    limit().name().toLowerCase(Locale.ROOT)));
+                    limit().title()));
         }
         if (shards() > SHARDS_MAX) {
             warnings.add(String.format(
@@ -149,6 +172,15 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
         }
         if (maxMemory() > NODE_BYTES_MAX) {
             warnings.add("A node keeps 512 GB at most. Use more primaries on each machine.");
+        }
+        double driveWrites = machine.ssd().isOn()
+                ? machine.ssd().dailyBytes(demand) / machines / machine.ssd().bytes()
+                : 0;
+        if (driveWrites > 1) {
+            warnings.add(String.format(
+                    Locale.ROOT,
+                    "Each SSD is overwritten up to %,.1f times a day. If it is made for less, set ssd-daily-writes.",
+                    driveWrites));
         }
         return warnings;
     }

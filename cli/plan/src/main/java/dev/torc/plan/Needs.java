@@ -19,15 +19,16 @@ record Needs(double cores, double memoryBytes, double bitsPerSecond) {
     /** Bytes of a change in the journal beside key and value. */
     private static final int CHANGE_BYTES = 40;
 
-    static Needs of(Demand demand, Costs costs) {
+    static Needs of(Demand demand, Costs costs, Tiering ssd) {
         double operations = demand.reads() + demand.writes();
         double copies = demand.writes() * demand.replicas();
         double micros =
                 operations * (costs.packet() / demand.pipeline() + costs.kilobyte() * demand.valueBytes() / 1_000)
                         + demand.reads() * costs.read()
+                        + ssd.neededReadsPerSecond(demand) * Tiering.READ_MICROS
                         + demand.writes() * costs.write()
                         + copies * (costs.send() + costs.apply());
-        double entry = demand.keyBytes() + demand.valueBytes() + costs.entryBytes();
+        double entry = ssd.entryBytes(demand, costs);
 
         double packets = operations / demand.pipeline();
         double value = onTheWire(demand.valueBytes());

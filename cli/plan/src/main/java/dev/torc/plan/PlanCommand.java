@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  torc plan --reads 200k --writes 20k --keys 50m --value-size 500",
             "  torc plan --reads 5m --writes 500k --data 10tb --value-size 1kb --replicas 2 --memory 512gb",
+            "  torc plan --data 10tb --value-size 4kb --ssd 2tb    most values on local SSDs",
             "  torc plan --machines 4 --reads 90k --writes 10k     how much of such a load four machines serve at most",
             "",
             "The costs of an operation were measured on one kind of machine with nothing but GET and SET. Yours may be",
@@ -106,6 +107,32 @@ public final class PlanCommand implements Callable<Integer> {
                     + " (default: ${DEFAULT-VALUE})")
     private int headroom = 40;
 
+    @Option(
+            names = "--ssd",
+            paramLabel = "SIZE",
+            converter = Quantity.Bytes.class,
+            description = "of each machine, for values that find no room in memory (default: none)")
+    private double ssd;
+
+    @Option(
+            names = "--ssd-iops",
+            paramLabel = "N",
+            converter = Quantity.Count.class,
+            description = "reads a second that each machine's SSD serves (default: 100k)")
+    private double ssdIops = 100_000;
+
+    @Option(
+            names = "--ssd-values",
+            paramLabel = "PERCENT",
+            description = "of the values that lie on the SSD only (default: ${DEFAULT-VALUE})")
+    private int ssdValues = 90;
+
+    @Option(
+            names = "--ssd-reads",
+            paramLabel = "PERCENT",
+            description = "of the reads that need the SSD; torc replay --ssd predicts it (default: 20)")
+    private double ssdReads = 20;
+
     @Option(names = "--machines", paramLabel = "N", description = "compute what so many machines serve")
     private int machines;
 
@@ -139,7 +166,7 @@ public final class PlanCommand implements Callable<Integer> {
         double count = data > 0 ? data / (keyBytes + valueBytes) : keys;
         check("--keys", count, 1, 1e15);
         Demand demand = new Demand(reads, writes, count, (int) keyBytes, (int) valueBytes, replicas, pipeline);
-        Machine machine = new Machine(cores, memory, network, headroom / 100.0);
+        Machine machine = new Machine(cores, memory, network, headroom / 100.0, tiering());
         Costs costs = Costs.measured();
         ClusterPlan plan = machines > 0
                 ? ClusterPlan.of(demand, machine, costs, primaries, machines)
@@ -151,6 +178,20 @@ public final class PlanCommand implements Callable<Integer> {
         }
         terminal.out().flush();
         return ExitCode.OK;
+    }
+
+    private Tiering tiering() {
+        if (ssd == 0) {
+            return Tiering.NONE;
+        }
+        if (ssd < 1L << 30 || ssd > 1L << 50) {
+            throw terminal.wrongOption("--ssd is " + bytes(ssd) + " (expected: 1gb to 1pb)");
+        }
+        check("--value-size with --ssd", valueBytes, Tiering.VALUE_BYTES_MIN, Tiering.VALUE_BYTES_MAX);
+        check("--ssd-iops", ssdIops, 1, 1e9);
+        check("--ssd-values", ssdValues, 1, 100);
+        check("--ssd-reads", ssdReads, 0, 100);
+        return new Tiering(ssd, ssdIops, ssdValues / 100.0, ssdReads / 100);
     }
 
     private void check(String option, double value, double min, double max) {
@@ -179,7 +220,8 @@ public final class PlanCommand implements Callable<Integer> {
                 plan.machines(),
                 plan.machines() == 1 ? "machine" : "machines",
                 machine.cores(),
-                bytes(machine.memoryBytes()),
+                bytes(machine.memoryBytes())
+                        + (machine.ssd().isOn() ? ", " + bytes(machine.ssd().bytes()) + " of SSD" : ""),
                 bits(machine.bitsPerSecond()));
         out.printf(
                 Locale.ROOT,
@@ -187,11 +229,12 @@ public final class PlanCommand implements Callable<Integer> {
                 plan.shards(),
                 plan.primaries(),
                 plan.nodesEach() - plan.primaries(),
-                bytes(Math.max(0, plan.maxMemory())));
+                bytes(Math.max(0, plan.maxMemory()))
+                        + (machine.ssd().isOn() ? " and ssd-size " + bytes(plan.ssdSize()) : ""));
         TextTable table = TextTable.ofWords().row("", "in all", "on each", "machines for it", "");
-        for (Resource resource : Resource.values()) {
+        for (Resource resource : Resource.of(plan.machine())) {
             table.row(
-                    resource.name().toLowerCase(Locale.ROOT),
+                    resource.title(),
                     amount(plan, resource, 1),
                     amount(plan, resource, plan.machines()),
                     String.format(Locale.ROOT, "%,.1f", plan.machinesFor(resource)),
@@ -217,6 +260,10 @@ public final class PlanCommand implements Callable<Integer> {
             case MEMORY -> bytes(needs.memoryBytes() / machines);
             case PROCESSOR -> String.format(Locale.ROOT, "%,.1f cores", needs.cores() / machines);
             case NETWORK -> bits(needs.bitsPerSecond() / machines) + "/s";
+            case SSD_SPACE -> bytes(plan.machine().ssd().neededBytes(plan.demand()) / machines);
+            case SSD_READS ->
+                String.format(
+                        Locale.ROOT, "%,.0f/s", plan.machine().ssd().neededReadsPerSecond(plan.demand()) / machines);
         };
     }
 
@@ -235,12 +282,13 @@ public final class PlanCommand implements Callable<Integer> {
         data.put("primariesOnEachMachine", plan.primaries());
         data.put("nodesOnEachMachine", plan.nodesEach());
         data.put("maxmemoryBytes", Math.round(Math.max(0, plan.maxMemory())));
+        data.put("ssdSizeBytes", Math.round(plan.ssdSize()));
         data.put("limit", plan.limit().name());
         data.put("memoryBytes", Math.round(plan.needs().memoryBytes()));
         data.put("busyCores", plan.needs().cores());
         data.put("networkBitsPerSecond", Math.round(plan.needs().bitsPerSecond()));
         Map<String, Object> each = new LinkedHashMap<>();
-        for (Resource resource : Resource.values()) {
+        for (Resource resource : Resource.of(plan.machine())) {
             each.put(resource.name(), plan.machinesFor(resource));
         }
         data.put("machinesFor", each);

@@ -72,8 +72,24 @@ class ClusterPlanTest {
     void saysWhatMachinesServe() {
         ClusterPlan plan = ClusterPlan.of(demand(90, 10, 1_000, 1), MACHINE, COSTS, 0, 4);
         Demand most = plan.demand().times(plan.reserve());
-        assertThat(Needs.of(most, COSTS).cores()).isCloseTo(4 * 5, within(0.01));
+        assertThat(Needs.of(most, COSTS, Tiering.NONE).cores()).isCloseTo(4 * 5, within(0.01));
         assertThat(most.reads() / most.writes()).isCloseTo(9, within(1e-9));
+    }
+
+    @Test
+    void ssdsSaveMachinesUntilTheirSpaceOrReadsAreTheLimit() {
+        Machine machine = new Machine(10, 100 * GB, 10e9, 0.5, new Tiering(500 * GB, 10_000, 0.9, 0.5));
+        ClusterPlan plan = ClusterPlan.of(demand(0, 1_000, 1 << 30, 2), machine, COSTS, 0);
+        assertThat(plan.needs().memoryBytes() / GB).isCloseTo(3 * (24 + 12 + 100), within(0.01));
+        assertThat(plan.limit()).isEqualTo(Resource.SSD_SPACE);
+        assertThat(plan.machines()).isEqualTo(9);
+        assertThat(plan.warnings()).isEmpty();
+
+        ClusterPlan busy = ClusterPlan.of(demand(200_000, 100_000, 1 << 30, 2), machine, COSTS, 0);
+        assertThat(busy.limit()).isEqualTo(Resource.SSD_READS);
+        assertThat(busy.machines()).isEqualTo(20);
+        assertThat(busy.warnings()).singleElement().asString().contains("3.0 times a day");
+        assertThat(run("--value-size", "4kb", "--ssd", "2tb")).contains("ssd-size 512 GB", "SSD space");
     }
 
     @Test

@@ -1,18 +1,18 @@
 package dev.torc.replay;
 
+import dev.torc.load.wire.Endpoint;
+import dev.torc.load.wire.EndpointOptions;
 import dev.torc.replay.prediction.Prediction;
 import dev.torc.replay.prediction.PredictionOptions;
 import dev.torc.replay.workload.TraceRequest;
-import dev.torc.terminal.ProgressLine;
-import java.util.Locale;
-import java.util.concurrent.atomic.AtomicBoolean;
-import dev.torc.load.wire.Endpoint;
-import dev.torc.load.wire.EndpointOptions;
 import dev.torc.replay.workload.Workload;
 import dev.torc.terminal.Interruption;
+import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Terminal;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,8 +52,8 @@ public final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private EndpointOptions target = new EndpointOptions();
 
-@Mixin
-private PredictionOptions model = new PredictionOptions();
+    @Mixin
+    private PredictionOptions model = new PredictionOptions();
 
     @Option(
             names = {"-P", "--batch", "--pipeline"},
@@ -129,27 +129,32 @@ private PredictionOptions model = new PredictionOptions();
         return 0;
     }
 
-private int predict(ReplayPlan plan, Workload workload) throws IOException {
-AtomicBoolean stopped = new AtomicBoolean();
-ProgressLine progress = terminal.progress();
-try (Prediction prediction = model.open(plan.ratePerSecond());
-Interruption _ = new Interruption(() -> stopped.set(true))) {
-try {
-for (long played = 0; played < plan.limit() && !stopped.get(); played++) {
-TraceRequest request = workload.next();
-if (request == null) { break; }
-prediction.play(plan.adapted(request));
-if (progress.due()) {
-double fraction = Math.max(workload.fraction(), (double) played / plan.limit());
-progress.show(String.format(Locale.ROOT, "predict %s  %,d requests", ProgressLine.bar(fraction), played));
-}
-}
-} finally { progress.end(); }
-terminal.out().println(json ? prediction.json(workload.name()) : prediction.text(workload.name()));
-terminal.out().flush();
-}
-return 0;
-}
+    private int predict(ReplayPlan plan, Workload workload) throws IOException {
+        AtomicBoolean stopped = new AtomicBoolean();
+        ProgressLine progress = terminal.progress();
+        try (Prediction prediction = model.open(plan.ratePerSecond());
+                Interruption _ = new Interruption(() -> stopped.set(true))) {
+            try {
+                for (long played = 0; played < plan.limit() && !stopped.get(); played++) {
+                    TraceRequest request = workload.next();
+                    if (request == null) {
+                        break;
+                    }
+                    prediction.play(plan.adapted(request));
+                    if (progress.due()) {
+                        double fraction = Math.max(workload.fraction(), (double) played / plan.limit());
+                        progress.show(String.format(
+                                Locale.ROOT, "predict %s  %,d requests", ProgressLine.bar(fraction), played));
+                    }
+                }
+            } finally {
+                progress.end();
+            }
+            terminal.out().println(json ? prediction.json(workload.name()) : prediction.text(workload.name()));
+            terminal.out().flush();
+        }
+        return 0;
+    }
 
     private ReplayPlan plan() {
         long requests = limit != null ? limit : source.generated() ? GENERATED_REQUESTS : Long.MAX_VALUE;

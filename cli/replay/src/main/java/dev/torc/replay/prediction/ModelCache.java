@@ -93,7 +93,8 @@ final class ModelCache implements AutoCloseable {
 
     private void set(Partition partition, TraceRequest request) {
         int size = request.size();
-        if (size < keyspace.memory().maxmemory() && keyspace.memory().makeRoom((long) key.length() + size, nowMs, random)) {
+        if (size < keyspace.memory().maxmemory()
+                && keyspace.memory().makeRoom((long) key.length() + size, nowMs, random)) {
             zeros = atLeast(zeros, size);
             long expireAtMs = request.ttlSeconds() == 0 ? Record.NEVER : nowMs + 1_000 * request.ttlSeconds();
             partition.set(0, key, Record.STRING, 0, zeros.address(), size, expireAtMs, nowMs);

@@ -9,6 +9,7 @@ package dev.torc.replay.prediction;
  */
 record Outcome(long misses, long missedBytes, long ssdHits, long keys, long writtenBytes) {
     Outcome times(long factor) {
-        return new Outcome(misses * factor, missedBytes * factor, ssdHits * factor, keys * factor, writtenBytes * factor);
+        return new Outcome(
+                misses * factor, missedBytes * factor, ssdHits * factor, keys * factor, writtenBytes * factor);
     }
 }

@@ -65,7 +65,12 @@ public final class Prediction implements AutoCloseable {
         StringBuilder out = new StringBuilder(String.format(
                 Locale.ROOT,
                 "prediction: %s, %,d requests at %,.0f/s, maxmemory %s, %s%n%n%s",
-                workload, played, ratePerSecond, Quantity.written((double) memoryBytes), policy.configName(), table));
+                workload,
+                played,
+                ratePerSecond,
+                Quantity.written((double) memoryBytes),
+                policy.configName(),
+                table));
         if (scale > 1) {
             out.append(String.format(Locale.ROOT, "%nEstimated from one key in %,d.", scale));
         }

@@ -44,11 +44,12 @@ public final class PredictionOptions {
      */
     public Prediction open(double ratePerSecond) {
         if (ssd == null) {
-            throw new IllegalArgumentException((memory != null ? "--maxmemory" : "--maxmemory-policy") + " (expected: --ssd with it)");
+            throw new IllegalArgumentException(
+                    (memory != null ? "--maxmemory" : "--maxmemory-policy") + " (expected: --ssd with it)");
         }
         if (ssd < ValueLog.BYTES_MIN) {
-            throw new IllegalArgumentException(
-                    "--ssd " + Quantity.written(ssd) + " (expected: at least " + Quantity.written(ValueLog.BYTES_MIN) + ")");
+            throw new IllegalArgumentException("--ssd " + Quantity.written(ssd) + " (expected: at least "
+                    + Quantity.written(ValueLog.BYTES_MIN) + ")");
         }
         double memoryBytes = memory == null ? ssd / 10 : memory;
         if (memoryBytes < ssd / SSD_PER_MEMORY_MAX) {

@@ -39,7 +39,9 @@ final class SparseDrive implements Drive {
         }
         int write = (int) (offset / writeBytes);
         offsets[write] = found.build().toArray();
-        words[write] = Arrays.stream(offsets[write]).mapToLong(at -> Memory.getLong(address + at)).toArray();
+        words[write] = Arrays.stream(offsets[write])
+                .mapToLong(at -> Memory.getLong(address + at))
+                .toArray();
     }
 
     @Override
