@@ -27,8 +27,29 @@ import org.junit.jupiter.api.io.TempDir;
 class SsdScriptsTest {
     private static final String WANTED = System.getProperty("torc.differential.scripts", ".*");
 
-    private static final List<String> FILES =
-            List.of("strings", "counters", "newer-strings", "lcs", "keys", "bitmaps", "dump", "sort", "transactions");
+    private static final List<String> FILES = List.of(
+            "strings",
+            "counters",
+            "newer-strings",
+            "lcs",
+            "keys",
+            "bitmaps",
+            "dump",
+            "sort",
+            "transactions",
+            "expiry",
+            "scan",
+            "object",
+            "hyperloglog",
+            "scripts",
+            "functions",
+            "collections",
+            "hashes",
+            "lists",
+            "sets",
+            "sorted-sets",
+            "geo",
+            "tracking");
 
     /** What the test's server does otherwise, because it has a tiny memory and must not evict. */
     private static final Pattern OTHERWISE = Pattern.compile("maxmemory|REPLICAOF|PFCOUNT", Pattern.CASE_INSENSITIVE);

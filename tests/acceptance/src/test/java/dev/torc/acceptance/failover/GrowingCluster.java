@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -29,7 +30,7 @@ final class GrowingCluster implements AutoCloseable {
     private static final String HOST = TestCluster.HOST;
 
     private final Path home;
-    private final List<String> settings;
+    private final IntFunction<List<String>> settings;
     private final int managerPort = FreePort.find();
     private final TorcJvm manager;
     private final List<TorcJvm> nodes = new ArrayList<>();
@@ -38,8 +39,13 @@ final class GrowingCluster implements AutoCloseable {
 
     /** @param settings of each node, as options */
     GrowingCluster(Path home, int shards, int spares, String... settings) throws IOException {
+        this(home, shards, spares, node -> List.of(settings));
+    }
+
+    /** @param settings returns the options of the node with a number */
+    GrowingCluster(Path home, int shards, int spares, IntFunction<List<String>> settings) throws IOException {
         this.home = home;
-        this.settings = List.of(settings);
+        this.settings = settings;
         Logging.setLevel("nothing");
         String managers = HOST + ":" + managerPort + ":" + FreePort.find() + ":" + FreePort.find();
         manager = new TorcJvm(
@@ -95,7 +101,7 @@ final class GrowingCluster implements AutoCloseable {
                 "always",
                 "--cluster-managers",
                 HOST + ":" + managerPort));
-        arguments.addAll(settings);
+        arguments.addAll(settings.apply(node));
         return arguments;
     }
 
