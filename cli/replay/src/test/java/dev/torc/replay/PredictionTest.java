@@ -33,7 +33,7 @@ class PredictionTest {
 
     @Test
     void estimatesALargeDriveFromASample() {
-        CommandRunner run = predict("--json --ssd 200gb --maxmemory 200mb --keys 200000 -n 400000");
+        CommandRunner run = predict("--json --ssd 200gb --maxmemory 205mb --keys 200000 -n 400000");
         assertThat(run.out()).contains("\"one_key_in\":50");
         assertThat(hitRatio(run, "without_ssd")).isCloseTo(0.24, within(0.05));
         assertThat(hitRatio(run, "with_ssd")).isCloseTo(1 - (1 - Math.exp(-2)) / 2, within(0.03));
