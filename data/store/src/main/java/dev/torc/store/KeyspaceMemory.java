@@ -225,7 +225,7 @@ public final class KeyspaceMemory {
             return false;
         }
         long before = used.get();
-        return evict(0, 0, entries, nowMs, random) && isShortOf(0) && used.get() < before;
+        return evict(0, 0, entries, nowMs, random) && isShortOf(0) && (keyspace.mayDelete() || used.get() < before);
     }
 
     /**
