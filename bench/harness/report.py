@@ -43,6 +43,11 @@ def say(text):
     print(f"{time.strftime('%H:%M:%S')} {text}", file=sys.stderr, flush=True)
 
 
+def percentile(values, percent):
+    """The value that so many per cent of the values do not exceed."""
+    return sorted(values)[min(len(values) - 1, int(len(values) * percent / 100))]
+
+
 def table(heads, rows):
     """A Markdown table, its columns aligned: the first to the left, the others to the right."""
     cells = [[str(cell) for cell in row] for row in [heads, *rows]]

@@ -52,7 +52,7 @@ class Turns:
     """Traces a server's event loops for so many seconds, from now on."""
 
     def __init__(self, server, seconds, cores="1"):
-        self.loops = _loops(server.process.pid)
+        self.loops = loop_threads(server.process.pid)
         self.file = tempfile.NamedTemporaryFile(prefix="bench-turns-", suffix=".perf")
         words = ["perf", "record", "-q", "-a", "-o", self.file.name]
         own = "||".join(f"common_pid=={loop}" for loop in self.loops)
@@ -74,7 +74,7 @@ class Turns:
         return away(self.loops, text.splitlines())
 
 
-def _loops(pid):
+def loop_threads(pid):
     """The threads that wait for requests: those named so, or the process's first."""
     threads = Path(f"/proc/{pid}/task").iterdir()
     named = [int(t.name) for t in threads if (t / "comm").read_text().startswith("torc-loop")]
@@ -120,3 +120,8 @@ def _residual(lengths, allowance_s):
         if total - count * following >= allowance_s:
             return max(0.0, (total - allowance_s) / count)
     return 0.0
+
+
+def loop_cpu_ms(threads):
+    """Processor time of these threads so far, as of their last sleep or the scheduler's last tick."""
+    return sum(int(Path(f"/proc/{thread}/schedstat").read_text().split()[0]) for thread in threads) / 1e6

@@ -10,14 +10,15 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 
 /**
  * The training run for the start-up cache. Starts the real server in this process, as {@code torc server} does, and
- * lets it do a server's work: answer, write its journal and read it, save during requests, load. The JVM records the
- * loaded classes, the hot methods and their branches. At the end of the process it writes them to the file that
+ * lets it do a server's work: answer, evict, write its journal and read it, save during requests, load. The JVM records
+ * the loaded classes, the hot methods and their branches. At the end of the process it writes them to the file that
  * {@code -XX:AOTCacheOutput} names. A server with this cache compiles its hot code earlier and only once.
  *
  * <p>Exits with 0 only if the server answered everything and stopped. Otherwise the cache would record a failure.
@@ -44,6 +45,11 @@ public final class TrainingRun {
 
     /** Number of keys to save and load. It gets all of that code compiled; four times as many gain nothing. */
     private static final int LOADED_KEYS = 50_000;
+
+    /** Number of keys that are stored under each eviction policy in a round. Less than half of them fit. */
+    private static final int EVICTED_KEYS = 4_000;
+
+    private static final int EVICTION_ROUNDS = 3;
 
     private static final int LOADS = 2;
 
@@ -95,6 +101,7 @@ public final class TrainingRun {
     private void visit() {
         try (RespClient client = connect()) {
             awaitLoaded(client);
+            evict(client);
             comeAndGo();
             fillCollections(client);
             workOffJobs(client);
@@ -128,6 +135,29 @@ public final class TrainingRun {
                 converse(client);
             }
         }
+    }
+
+    /**
+     * Stores more than fits, under each family of policies. This comes first, because the JVM notes branches only until
+     * it has compiled a method. A server's first eviction would otherwise discard the compiled code of all requests.
+     */
+    private void evict(RespClient client) throws IOException {
+        client.call("CONFIG", "SET", "maxmemory", "512kb");
+        for (int round = 0; round < EVICTION_ROUNDS; round++) {
+            for (String policy : List.of("allkeys-lru", "allkeys-lfu", "allkeys-tinylfu")) {
+                client.call("CONFIG", "SET", "maxmemory-policy", policy);
+                for (int sent = 0; sent < EVICTED_KEYS; ) {
+                    int pipeline = PIPELINES[random.nextInt(PIPELINES.length)];
+                    for (int i = 0; i < pipeline; i++) {
+                        client.send("SET", key(), value());
+                        client.send(request());
+                    }
+                    receive(client, 2 * pipeline);
+                    sent += pipeline;
+                }
+            }
+        }
+        client.call("CONFIG", "SET", "maxmemory", "1gb");
     }
 
     /** Connects, and retries until the server listens. The time limit ends the wait. */

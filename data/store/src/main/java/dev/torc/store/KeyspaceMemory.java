@@ -24,8 +24,14 @@ public final class KeyspaceMemory {
      */
     private static final int EVICTIONS_EXTRA = 1_000;
 
+    /** Partitions have not added at most this part of the limit to the total, one in so many bytes. */
+    private static final long UNPUBLISHED_SHARE = 400;
+
     /** A command that brings more than this fraction of the limit, 2^-12, reserves its room. */
     private static final int RESERVED_SHIFT = 12;
+
+    /** Part of the limit from which on eviction is prepared. */
+    private static final double NEARLY_FULL = 0.9;
 
     /** Time after which values are looked for again that may leave for the SSD, in milliseconds. */
     private static final long REST_MS = 50;
@@ -109,7 +115,9 @@ public final class KeyspaceMemory {
 
     /** Changes the limit, 0 for none. What is over it goes with the next calls of {@link #makeRoom}. */
     public void maxmemory(long bytes) {
-        publishStep = bytes == 0 ? PUBLISH_STEP_MAX : Math.min(PUBLISH_STEP_MAX, bytes / (400L * partitions.length));
+        publishStep = bytes == 0
+                ? PUBLISH_STEP_MAX
+                : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * partitions.length));
         maxmemory = bytes;
         for (Partition partition : partitions) {
             partition.lock();
@@ -179,6 +187,23 @@ public final class KeyspaceMemory {
 
     // ---- eviction
 
+    /**
+     * Lets the policy build its tables for a locked partition when memory is nearly full. Otherwise the first eviction
+     * would build those of all partitions, and then have to make room for them.
+     *
+     * @return whether tables were built
+     */
+    public boolean prepareEviction(Partition partition) {
+        double full = (double) used.get() / Math.max(1, maxmemory);
+        if (full < NEARLY_FULL
+                || full >= 1
+                || !partition.evictor().prepare((long) (partition.databases().size() / full))) {
+            return false;
+        }
+        partition.memory().publishNow();
+        return true;
+    }
+
     /** Whether this many more bytes of data would go over the limit. */
     public boolean isShortOf(long bytes) {
         long limit = maxmemory;
@@ -193,7 +218,17 @@ public final class KeyspaceMemory {
      * @return whether there is room, or will be soon: false is out of memory
      */
     public boolean makeRoom(long bytes, long nowMs, LongSupplier random) {
-        return evict(bytes, bytes, EVICTIONS_EXTRA, nowMs, random);
+        return !isShortOf(bytes) || evict(bytes, bytes, extraEvictions(), nowMs, random);
+    }
+
+    /**
+     * Returns how many entries a command evicts at least while memory is short. The total jumps whenever a partition
+     * adds its step. That excess is left to {@link #evictSome}, or one command would pay for thousands.
+     */
+    private int extraEvictions() {
+        long limit = maxmemory;
+        boolean isJump = used.get() - limit < limit / UNPUBLISHED_SHARE;
+        return isJump ? 1 : EVICTIONS_EXTRA;
     }
 
     /** Whether a command that is about to bring so many bytes has to {@link #reserveRoom reserve} them. */
@@ -207,7 +242,7 @@ public final class KeyspaceMemory {
      */
     public boolean reserveRoom(long bytes, long nowMs, LongSupplier random) {
         reserved.addAndGet(bytes);
-        return evict(0, bytes, EVICTIONS_EXTRA, nowMs, random);
+        return evict(0, bytes, extraEvictions(), nowMs, random);
     }
 
     /** The bytes are stored, or will not be. */

@@ -47,6 +47,31 @@ class MaxmemoryTest {
     }
 
     @Test
+    void noCommandEvictsForOthersNotEvenTheFirst() {
+        SplittableRandom random = new SplittableRandom(1);
+        long limit = 16 << 20;
+        try (StoreFixture store = new StoreFixture(1)) {
+            Keyspace keyspace = store.keyspace;
+            evictAllkeys(keyspace, limit);
+            long mostEvicted = 0;
+            long mostUsed = 0;
+            for (int i = 0; i < 200_000; i++) {
+                Partition tidied = keyspace.partition(i % keyspace.partitions());
+                tidied.lock();
+                keyspace.memory().prepareEviction(tidied);
+                tidied.unlock();
+                long before = keyspace.size(0);
+                keyspace.memory().makeRoom(174, NOW_MS, random::nextLong);
+                mostEvicted = Math.max(mostEvicted, before - keyspace.size(0));
+                store.set(0, StoreFixture.bytes("key:" + i), new byte[100], Record.NEVER, NOW_MS);
+                mostUsed = Math.max(mostUsed, keyspace.memory().usedBytesNow());
+            }
+            assertThat(mostEvicted).isBetween(1L, 3L);
+            assertThat(mostUsed).isLessThan(limit + limit / 200);
+        }
+    }
+
+    @Test
     void nothingToEvictIsOutOfMemory() {
         try (StoreFixture store = new StoreFixture(1)) {
             store.set(0, StoreFixture.bytes("key"), new byte[5_000], Record.NEVER, NOW_MS);

@@ -202,6 +202,11 @@ public final class Evictor {
 
     // ---- choosing a victim
 
+    /** Builds the policy's tables for so many entries, unless it has them or needs none. Returns whether it did. */
+    public boolean prepare(long entries) {
+        return family == Family.VALUE && tinyLfu.prepare(entries);
+    }
+
     /**
      * Starts a round.
      *

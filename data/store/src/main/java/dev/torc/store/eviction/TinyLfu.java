@@ -285,6 +285,19 @@ final class TinyLfu {
     void begin(long count) {
         entries = count;
         pressed = true;
+        fitTables(count);
+    }
+
+    /** Builds the tables for {@code count} entries if there are none. Returns whether it did. */
+    boolean prepare(long count) {
+        if (builtFor != 0) {
+            return false;
+        }
+        fitTables(count);
+        return true;
+    }
+
+    private void fitTables(long count) {
         long size = Math.max(count, ENTRIES_MIN);
         if (size > builtFor + builtFor / 2 || size < builtFor / 2) {
             builtFor = size;

@@ -32,9 +32,9 @@ final class Housekeeping implements LoopTask {
     private static final int FREED_SEGMENTS = 2;
     private static final int SWEPT_SEGMENTS = 4;
     private static final int AGED_SEGMENTS = 4;
-    private static final int EVICTIONS = 100;
 
     private final SliceSize expiries = expiries();
+    private final SliceSize evictions = new SliceSize(8, 100, SLICE_NS / 2);
     private final SliceSize moves = moves();
 
     private final LoopContext context;
@@ -103,8 +103,7 @@ final class Housekeeping implements LoopTask {
         if (first == 0) {
             loops.sample(nowNs);
         }
-        // Commands evict only for what they store. This evicts what a lowered limit leaves.
-        boolean more = keyspace.memory().evictSome(EVICTIONS, nowMs, context.server.random());
+        boolean more = evict(nowMs);
         more |= first == 0 && patterns.run(keyspace, nowMs);
         more |= first == 0 && stamps.run(nowMs);
         long end = nowNs + SLICE_NS;
@@ -130,6 +129,16 @@ final class Housekeeping implements LoopTask {
         return more ? 2 * (context.server.nanoTime() - nowNs) : TICK_NS;
     }
 
+    /** Evicts a slice of what is over the limit. Commands evict only for what they store. */
+    private boolean evict(long nowMs) {
+        long startNs = context.server.nanoTime();
+        boolean more = keyspace.memory().evictSome((int) evictions.units(), nowMs, context.server.random());
+        if (more) {
+            evictions.took(context.server.nanoTime() - startNs);
+        }
+        return more;
+    }
+
     private boolean slice(int number, long nowMs) {
         boolean more = context.server.activeExpiry() && expire(number, nowMs);
         Partition p = keyspace.partition(number);
@@ -141,6 +150,7 @@ final class Housekeeping implements LoopTask {
             more |= p.sweepDead(SWEPT_SEGMENTS);
             leases.tidy(p, nowMs);
             more |= compact(p, nowMs);
+            more |= keyspace.memory().prepareEviction(p);
             p.sweepAges(AGED_SEGMENTS, nowMs);
         } finally {
             p.unlock();
