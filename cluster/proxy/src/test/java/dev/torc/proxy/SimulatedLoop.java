@@ -205,4 +205,9 @@ final class SimulatedLoop implements EventLoop {
 
     @Override
     public void hurryHousekeeping() {}
+
+    @Override
+    public void schedule(Runnable task, long delayNs) {
+        throw new UnsupportedOperationException("the proxy has no timers");
+    }
 }

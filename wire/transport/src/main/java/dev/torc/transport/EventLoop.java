@@ -29,6 +29,11 @@ public interface EventLoop extends Executor {
     void execute(Runnable task);
 
     /**
+     * Runs {@code task} in a later turn, about {@code delayNs} from now, unless the loop ends before. Loop thread only.
+     */
+    void schedule(Runnable task, long delayNs);
+
+    /**
      * Runs housekeeping soon, before it is due. Any thread may call it.
      *
      * @throws java.util.concurrent.RejectedExecutionException if the loop has ended

@@ -45,6 +45,21 @@ class LoopsTest {
     }
 
     @Test
+    void anIdleLoopWakesForTheTaskThatIsDueFirst() throws IOException {
+        try (LineServer server = new LineServer(kind, 1)) {
+            EventLoop loop = server.transport().loops().getFirst();
+            Queue<Long> ran = new ConcurrentLinkedQueue<>();
+            loop.execute(() -> {
+                for (long delayNs : new long[] {3_600_000_000_000L, 5_000_000, 0}) {
+                    loop.schedule(() -> ran.add(delayNs), delayNs);
+                }
+            });
+            Eventually.until(() -> ran.size() >= 2);
+            assertThat(ran).containsExactlyInAnyOrder(0L, 5_000_000L);
+        }
+    }
+
+    @Test
     void loopsAreNumberedAndNamed() throws Exception {
         HandlerFactory none = _ -> null;
         TransportConfig config = new TransportConfig(2, 3, "torc-test", true, none, _ -> _ -> TransportConfig.IDLE_NS);

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Give each ready connection its turn, in the order of the events.
  *   <li>Give each connection that was queued before this step its turn: those with requests still buffered, and those
  *       woken.
- *   <li>Run the tasks that were handed in, up to a limit.
+ *   <li>Run the tasks that were handed in or whose time has come, up to a limit.
  *   <li>Accept connections, if this is the loop that does.
  *   <li>Run housekeeping, if it is due.
  * </ol>
@@ -88,6 +88,7 @@ final class EpollLoop implements EventLoop, Runnable {
     private final AtomicInteger load = new AtomicInteger();
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final Timers timers = new Timers();
     private final Object wakeLock = new Object();
     private volatile boolean asleep;
     private volatile boolean stopping;
@@ -219,7 +220,7 @@ final class EpollLoop implements EventLoop, Runnable {
     }
 
     private long sleepNs() {
-        long ns = taskDueNs - turnStartNs;
+        long ns = Math.min(taskDueNs - turnStartNs, timers.leftNs(turnStartNs));
         if (acceptPaused) {
             ns = Math.min(ns, acceptPausedUntilNs - turnStartNs);
         }
@@ -227,6 +228,7 @@ final class EpollLoop implements EventLoop, Runnable {
     }
 
     private void runTasks(int most) {
+        timers.moveDue(turnStartNs, tasks);
         Runnable next;
         for (int i = 0; i < most && (next = tasks.poll()) != null; i++) {
             try {
@@ -457,6 +459,11 @@ final class EpollLoop implements EventLoop, Runnable {
         if (ended && tasks.remove(command)) {
             throw new RejectedExecutionException("event loop " + index + " has ended");
         }
+    }
+
+    @Override
+    public void schedule(Runnable command, long delayNs) {
+        timers.add(command, turnStartNs + delayNs);
     }
 
     @Override

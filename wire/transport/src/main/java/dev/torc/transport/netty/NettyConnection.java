@@ -75,6 +75,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     private final boolean unix;
     private int state;
     private final @Nullable TlsHandler ssl;
+    private @Nullable HandshakeGate gate;
     private @Nullable ConnectionHandler handler;
     /** Input that was already on its way when reading was switched off. */
     private @Nullable ArrayDeque<ByteBuf> backlog;
@@ -122,6 +123,11 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         if (ssl != null) {
+            if (!outgoing) {
+                ssl.setHandshakeTimeoutMillis(0); // the gate has the time limit
+                gate = new HandshakeGate(loop.logins(), ssl.handshakeFuture());
+                context.pipeline().addFirst(gate);
+            }
             context.pipeline().addBefore(context.name(), null, ssl);
         }
     }
@@ -560,7 +566,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     public long bufferedBytes() {
         long bytes = unsentBytes;
         if (ssl != null) {
-            bytes += ssl.inputBytes();
+            bytes += ssl.inputBytes() + (gate == null ? 0 : gate.heldBytes());
         }
         if (backlog != null) {
             for (ByteBuf input : backlog) {

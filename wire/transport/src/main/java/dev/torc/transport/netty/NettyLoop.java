@@ -49,6 +49,7 @@ final class NettyLoop implements EventLoop {
     private final Set<NettyConnection> connections = new LinkedHashSet<>();
     private final Queue<NettyConnection> turns = new ArrayDeque<>();
     private final Runnable runTurns = this::runTurns;
+    private final Logins logins = new Logins(this::afterNextPoll, System::nanoTime);
     private boolean turnsScheduled;
     private LoopTask task = _ -> 0;
 
@@ -120,6 +121,10 @@ final class NettyLoop implements EventLoop {
         return netty;
     }
 
+    Logins logins() {
+        return logins;
+    }
+
     HandlerFactory handlers() {
         return handlers;
     }
@@ -140,12 +145,18 @@ final class NettyLoop implements EventLoop {
             reportDrained();
         });
         arrivals.add(channel);
-        netty.execute(this::openArrivals);
+        netty.execute(() -> logins.add(this::openArrival, false));
     }
 
     private void openArrivals() {
-        for (Channel next = arrivals.poll(); next != null; next = arrivals.poll()) {
-            Channel channel = next;
+        while (!arrivals.isEmpty()) {
+            openArrival();
+        }
+    }
+
+    private void openArrival() {
+        Channel channel = arrivals.poll();
+        if (channel != null) {
             netty.register(channel).addListener(registered -> {
                 if (!registered.isSuccess()) {
                     channel.unsafe().closeForcibly();
@@ -159,6 +170,7 @@ final class NettyLoop implements EventLoop {
     /** Notes whose turn begins; null after its end. */
     void current(@Nullable NettyConnection connection) {
         current = connection;
+        logins.clientWasServed();
     }
 
     @Override
@@ -206,6 +218,10 @@ final class NettyLoop implements EventLoop {
                     if (connection != current) {
                         connection.attend(transport.sockets().input());
                     }
+                }
+                boolean more = true;
+                while (more && !wantedBack) {
+                    more = logins.runStep();
                 }
             } finally {
                 netty.substitute(null);
@@ -298,6 +314,15 @@ final class NettyLoop implements EventLoop {
         });
     }
 
+    @Override
+    public void schedule(Runnable task, long delayNs) {
+        if (delayNs > 0) {
+            netty.schedule(() -> execute(task), delayNs, TimeUnit.NANOSECONDS);
+        } else {
+            afterNextPoll(() -> execute(task));
+        }
+    }
+
     /** Runs a task after the sockets have been polled once more. Loop thread only. */
     void afterNextPoll(Runnable task) {
         netty.executeAfterEventLoopIteration(() -> {
@@ -335,6 +360,7 @@ final class NettyLoop implements EventLoop {
     void stop() {
         execute(() -> {
             draining = true; // refuses connections that are on their way to this loop
+            openArrivals();
             forEachConnection(NettyConnection::abort);
         });
         group.shutdownGracefully(0, 10, TimeUnit.SECONDS);
