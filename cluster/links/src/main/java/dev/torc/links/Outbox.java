@@ -13,6 +13,9 @@ import java.util.concurrent.locks.LockSupport;
  * copies as fast as the replica reads. So a slow replica costs {@value #WAITING_MAX} bytes, the buffers and its
  * sender's time, and delays nobody else.
  *
+ * <p>After {@link #drain}, the event loop itself may send in place of the thread. It never waits, so it asks
+ * {@link #isFull} first.
+ *
  * <p>Not thread-safe, except for {@link #cut} and the figures.
  */
 public final class Outbox implements AutoCloseable {
@@ -99,6 +102,12 @@ public final class Outbox implements AutoCloseable {
         if (filled == 0) {
             return;
         }
+        if (!Thread.currentThread().equals(sender)) {
+            connection.write(chunks + (long) current * CHUNK, filled);
+            sent.addAndGet(filled);
+            filled = 0;
+            return;
+        }
         awaitRoom();
         if (cut) {
             throw new IOException("the connection was closed");
@@ -118,6 +127,26 @@ public final class Outbox implements AutoCloseable {
         current = (current + 1) % CHUNKS;
         while (isGiven(current)) {
             LockSupport.park(this);
+        }
+    }
+
+    /** Waits until the connection has all messages, and room for more. */
+    public void drain() throws IOException {
+        flush();
+        awaitCopies();
+        awaitRoom();
+    }
+
+    /** Whether the replica has to read before it gets more. */
+    public boolean isFull() {
+        return connection.outputBytes() > WAITING_MAX;
+    }
+
+    private void awaitCopies() {
+        for (int i = 0; i < CHUNKS; i++) {
+            while (isGiven(i)) {
+                LockSupport.park(this);
+            }
         }
     }
 
@@ -146,11 +175,7 @@ public final class Outbox implements AutoCloseable {
     /** Waits until the event loop no longer needs the buffers. This takes one of its turns. */
     @Override
     public void close() {
-        for (int i = 0; i < CHUNKS; i++) {
-            while (isGiven(i)) {
-                LockSupport.park(this);
-            }
-        }
+        awaitCopies();
         pages.free(chunks, PageHeap.pages((long) CHUNK * CHUNKS));
     }
 }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 public final class JournalReader implements Closeable {
+    /** Result of {@link #pollAtHand}: the next frame needs {@link #poll}. */
+    public static final int NOT_AT_HAND = -1;
+
     private static final long BUFFER = 256 << 10;
 
     private final Journal journal;
@@ -71,10 +74,24 @@ public final class JournalReader implements Closeable {
      * @throws IOException if the disk fails or its data is damaged; the reader's position stays the same
      */
     public int poll(FrameHandler handler) throws PositionGoneException, IOException {
+        return poll(handler, true);
+    }
+
+    /**
+     * Like {@link #poll}, for an event loop: returns {@link #NOT_AT_HAND} rather than use a file or copy a large frame.
+     */
+    public int pollAtHand(FrameHandler handler) throws PositionGoneException, IOException {
+        return poll(handler, false);
+    }
+
+    private int poll(FrameHandler handler, boolean mayWait) throws PositionGoneException, IOException {
         if (journal.isClosed()) {
             throw new PositionGoneException(position, journal.oldestPosition());
         }
-        int frames = position >= ring.oldest() ? pollRing(handler) : pollDisk(handler);
+        int frames = position >= ring.oldest() ? pollRing(handler, mayWait) : NOT_AT_HAND;
+        if (frames == NOT_AT_HAND && mayWait) {
+            frames = pollDisk(handler);
+        }
         if (frames > 0) {
             reached = position;
         }
@@ -88,8 +105,8 @@ public final class JournalReader implements Closeable {
 
     /**
      * Runs a task once, soon after the next append or at the end of the log. An appender runs it with partitions
-     * locked, so it must be very short, like unparking a thread. A reader should wait a millisecond after each send.
-     * Then it is woken a thousand times a second, and not for each write.
+     * locked, so it must be very short, like unparking a thread. A reader should pause between sends, so that not each
+     * write wakes it.
      *
      * @return false if there may already be more frames, so that the caller should {@link #poll} again; the task may
      *     still run
@@ -108,14 +125,14 @@ public final class JournalReader implements Closeable {
         }
     }
 
-    private int pollRing(FrameHandler handler) throws PositionGoneException, IOException {
+    private int pollRing(FrameHandler handler, boolean mayWait) throws PositionGoneException, IOException {
         long end = ring.publish();
         if (position >= end) {
             return 0;
         }
         if (!started && !ring.hasFrameAt(position)) {
             if (position < ring.synced()) {
-                return pollDisk(handler); // the ring may just have reused this memory
+                return NOT_AT_HAND; // the ring may just have reused this memory
             }
             throw new PositionGoneException(position, journal.oldestPosition());
         }
@@ -123,10 +140,15 @@ public final class JournalReader implements Closeable {
         Memory.copy(ring.address(position), buffer, length);
         VarHandle.fullFence();
         if (ring.oldest() > position) {
-            return pollDisk(handler);
+            return NOT_AT_HAND;
         }
         started = true;
-        closePassedFile();
+        if (hasPassedFile()) {
+            if (!mayWait) {
+                return NOT_AT_HAND;
+            }
+            closeCursor();
+        }
         int frames = 0;
         long first = position;
         while (position < end && ring.isSamePiece(first, position)) {
@@ -138,7 +160,10 @@ public final class JournalReader implements Closeable {
             }
             long word = Memory.getLong(frame);
             if (Frame.isLarge(word)) {
-                return frames > 0 ? frames : pollLarge(handler, frame, word);
+                if (frames > 0) {
+                    break;
+                }
+                return mayWait ? pollLarge(handler, frame, word) : NOT_AT_HAND;
             }
             if (Frame.span(word) > left) {
                 break;
@@ -165,7 +190,7 @@ public final class JournalReader implements Closeable {
         } finally {
             pages.free(copy, PageHeap.pages(bytes));
         }
-        return pollDisk(handler);
+        return NOT_AT_HAND;
     }
 
     /** Hands out at least one frame from files. Continues as long as the ring does not have the next frame. */
@@ -242,18 +267,14 @@ public final class JournalReader implements Closeable {
         }
     }
 
-    /**
-     * Closes a file that this reader no longer needs. It may have been deleted, and would still take space on the disk.
-     */
-    private void closePassedFile() throws IOException {
+    /** Whether the open file is no longer needed. It may have been deleted, and would still take space on the disk. */
+    private boolean hasPassedFile() {
         SegmentCursor current = cursor;
-        if (current != null
-                && !journal.segments()
+        return current != null
+                && journal.segments()
                         .holding(position)
                         .filter(current.segment()::equals)
-                        .isPresent()) {
-            closeCursor();
-        }
+                        .isEmpty();
     }
 
     private void closeCursor() throws IOException {

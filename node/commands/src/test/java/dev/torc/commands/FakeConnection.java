@@ -126,4 +126,19 @@ public final class FakeConnection implements ClientConnection {
         push(Memory.toArray(address, length));
         taken.run();
     }
+
+    @Override
+    public void write(long address, int length) {
+        push(Memory.toArray(address, length));
+    }
+
+    @Override
+    public void onLoop(Runnable task) {
+        task.run();
+    }
+
+    @Override
+    public void schedule(Runnable task, long delayNs) {
+        throw new UnsupportedOperationException("commands have no timers");
+    }
 }

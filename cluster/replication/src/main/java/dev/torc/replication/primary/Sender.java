@@ -18,18 +18,16 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends the journal to one replica, and a full copy before it where that is needed. Its own thread, so that a slow
- * replica holds up nobody: when the ring in memory has gone on without it, it reads the files, and when they have gone
- * too the link ends and the replica copies anew.
+ * Sends the journal to one replica, and a full copy before it where that is needed.
+ *
+ * <p>While the replica keeps up, the event loop of its connection sends the changes ({@link LoopShift}), so a write
+ * wakes no thread of this class. All that may take long is left to the sender's own thread: a full copy, large frames,
+ * a replica that reads slowly. When the ring in memory has gone on without it, it reads the files. When they have gone
+ * too, the link ends and the replica copies anew.
  */
 final class Sender {
     /** Number of bytes of frames in one message. */
     private static final long MESSAGE = 256 << 10;
-
-    /**
-     * How long changes gather if nobody waits for acknowledgements. Each message costs both sides some system calls.
-     */
-    private static final long GATHER_NS = 1_000_000;
 
     /** How long to wait for an appender that has claimed a frame but not written it. */
     private static final long COMMIT_WAIT_NS = 20_000;
@@ -43,7 +41,8 @@ final class Sender {
     private final Outbox out;
     private final Buffer frames;
     private final Buffer body;
-    private final Thread thread = Thread.currentThread();
+    private final LoopShift shift;
+    private final MessagePace pace = new MessagePace(System.nanoTime());
     private volatile boolean askToAcknowledge;
     private final Journal journal;
 
@@ -55,7 +54,7 @@ final class Sender {
     /** Identifies the history that a full copy belongs to, because this process may have copied another one since. */
     private final long copyOf;
 
-    private long nextHeartbeatNs;
+    private volatile long nextHeartbeatNs;
 
     /** Position of the slice in {@link #body}, or -1 if there is none. */
     private long sliceAt = -1;
@@ -70,6 +69,7 @@ final class Sender {
         this.epoch = epochs.newest().number();
         this.copyOf = followers.process() ^ epochs.newest().id();
         this.out = new Outbox(follower.client().connection(), keyspace.pages(), timeoutNs);
+        this.shift = new LoopShift(follower.client().connection());
         this.frames = new Buffer(keyspace.pages());
         this.body = new Buffer(keyspace.pages());
     }
@@ -82,7 +82,7 @@ final class Sender {
     /** Asks the replica to report its position at once. Any thread may call this. */
     void askToAcknowledge() {
         askToAcknowledge = true;
-        LockSupport.unpark(thread);
+        shift.wake();
     }
 
     long sentBytes() {
@@ -261,30 +261,58 @@ final class Sender {
     }
 
     private void follow(JournalReader reader) throws IOException, PositionGoneException {
-        Runnable waker = () -> LockSupport.unpark(thread);
         while (!out.isCut()) {
             int read = reader.poll(this::frame);
-            sendFrames();
-            long nowNs = System.nanoTime();
-            boolean asked = askToAcknowledge;
-            if (asked || nowNs - nextHeartbeatNs >= 0 || read > 0 && nextHeartbeatNs - nowNs > BUSY_HEARTBEAT_NS) {
-                askToAcknowledge = false;
-                heartbeat(reader.position(), asked, nowNs, read > 0);
-            }
-            out.flush();
-            if (read > 0) {
-                if (!followers.wantAcknowledgements()) {
-                    LockSupport.parkNanos(this, GATHER_NS);
-                }
-            } else if (reader.wakeWhenMore(waker)) {
-                if (!askToAcknowledge && !out.isCut()) {
-                    LockSupport.parkNanos(this, Math.max(1, nextHeartbeatNs - System.nanoTime()));
-                }
-            } else {
+            sendWhatIsDue(reader, read > 0, System.nanoTime());
+            if (journal.bytesAt(journal.endPosition()) - journal.bytesAt(reader.position()) < MESSAGE) {
+                leaveToLoop(reader);
+            } else if (read == 0) {
                 LockSupport.parkNanos(this, COMMIT_WAIT_NS);
             }
         }
         throw new IOException("the connection was closed");
+    }
+
+    /** Lets the event loop send for as long as it can. This thread only reminds it of heartbeats. */
+    private void leaveToLoop(JournalReader reader) throws IOException, PositionGoneException {
+        out.drain();
+        shift.begin(() -> stepOnLoop(reader));
+        try {
+            while (shift.isOn() && !out.isCut()) {
+                shift.wake();
+                long leftNs = nextHeartbeatNs - System.nanoTime();
+                LockSupport.parkNanos(this, leftNs > 0 ? Math.min(leftNs, BUSY_HEARTBEAT_NS) : BUSY_HEARTBEAT_NS);
+            }
+        } finally {
+            shift.end();
+        }
+    }
+
+    private long stepOnLoop(JournalReader reader) throws IOException, PositionGoneException {
+        int read = out.isCut() || out.isFull() ? JournalReader.NOT_AT_HAND : reader.pollAtHand(this::frame);
+        if (read == JournalReader.NOT_AT_HAND) {
+            return LoopShift.HAND_BACK;
+        }
+        long nowNs = System.nanoTime();
+        sendWhatIsDue(reader, read > 0, nowNs);
+        if (read == 0) {
+            return reader.wakeWhenMore(shift::wake) ? LoopShift.UNTIL_WOKEN : COMMIT_WAIT_NS;
+        }
+        if (journal.endPosition() - reader.position() >= MESSAGE) {
+            return LoopShift.HAND_BACK;
+        }
+        return followers.wantAcknowledgements() ? 0 : pace.pauseAfterMessageNs(nowNs);
+    }
+
+    /** Sends the frames that were read, and a heartbeat if it is time for one. */
+    private void sendWhatIsDue(JournalReader reader, boolean busy, long nowNs) throws IOException {
+        sendFrames();
+        boolean asked = askToAcknowledge;
+        if (asked || nowNs - nextHeartbeatNs >= 0 || busy && nextHeartbeatNs - nowNs > BUSY_HEARTBEAT_NS) {
+            askToAcknowledge = false;
+            heartbeat(reader.position(), asked, nowNs, busy);
+        }
+        out.flush();
     }
 
     private void heartbeat(long position, boolean asked, long nowNs, boolean busy) throws IOException {

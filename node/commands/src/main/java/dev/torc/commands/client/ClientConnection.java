@@ -73,4 +73,13 @@ public interface ClientConnection {
      * @param taken run when the bytes are copied or the connection is gone; the caller may reuse the memory then
      */
     void push(long address, int length, Runnable taken);
+
+    /** Appends bytes outside the heap to the output. Only for a task on the connection's own loop. */
+    void write(long address, int length);
+
+    /** Runs a task on the connection's loop, between the turns of connections, unless the loop has ended. */
+    void onLoop(Runnable task);
+
+    /** Runs a task in a later turn of the connection's loop, after a delay. Only for that loop. */
+    void schedule(Runnable task, long delayNs);
 }

@@ -728,15 +728,34 @@ class Session implements ConnectionHandler, ClientConnection {
     public void push(long address, int length, Runnable taken) {
         try {
             connection.loop().execute(() -> {
-                if (!broken) {
-                    output.write(address, length);
-                    checkOutputLimit();
-                    connection.wake();
-                }
+                write(address, length);
                 taken.run();
             });
         } catch (RejectedExecutionException e) {
             taken.run(); // the loop has ended, and the connection with it
         }
+    }
+
+    @Override
+    public void write(long address, int length) {
+        if (!broken) {
+            output.write(address, length);
+            checkOutputLimit();
+            connection.wake();
+        }
+    }
+
+    @Override
+    public void onLoop(Runnable task) {
+        try {
+            connection.loop().execute(task);
+        } catch (RejectedExecutionException e) {
+            broken = true; // the loop has ended, and the connection with it
+        }
+    }
+
+    @Override
+    public void schedule(Runnable task, long delayNs) {
+        connection.loop().schedule(task, delayNs);
     }
 }
