@@ -71,7 +71,7 @@ final class ChangeReporter {
 
     /** Reports that a command wanted to read a key that does not exist. */
     void missed(int db, Key key) {
-        stats.misses++;
+        stats.addMisses(1);
         KeyListener to = observer;
         if (to != null) {
             to.missed(db, key.address(), key.length());
@@ -107,7 +107,7 @@ final class ChangeReporter {
 
     /** Counts a command's change and tells the key listeners. */
     private void count(int db, Key key) {
-        stats.changes++;
+        stats.addChanges(1);
         tell(db, key.hash(), key.address(), key.length(), Cause.COMMAND);
     }
 
@@ -181,7 +181,7 @@ final class ChangeReporter {
     void edit(int db, Key key, int type, Operations operations, int count, Cause cause) {
         if (cause == Cause.COMMAND) {
             count(db, key);
-            stats.changes += count - 1;
+            stats.addChanges(count - 1);
         } else {
             tell(db, key.hash(), key.address(), key.length(), cause);
         }
@@ -244,7 +244,7 @@ final class ChangeReporter {
     /** Reports that a key is about to be removed. */
     void delete(int db, long hash, long record, Cause cause) {
         if (cause == Cause.COMMAND) {
-            stats.changes++;
+            stats.addChanges(1);
         }
         ChangeSink sink = keyspace.sink();
         if (sink != null || listener != null || observer != null) {

@@ -311,7 +311,7 @@ public final class Keyspace {
         for (Partition partition : partitions) {
             partition.reporter().invalidated(tags, count);
         }
-        partitions[0].stats().changes++;
+        partitions[0].stats().addChanges(1);
         ChangeSink to = sink;
         if (to != null) {
             Change change = new Change().begin(Change.Effect.INVALIDATE, cause, 0, 0);
@@ -369,7 +369,7 @@ public final class Keyspace {
         for (Partition partition : partitions) {
             partition.swap(a, b);
         }
-        partitions[0].stats().changes++; // counts as one change, not one for each partition
+        partitions[0].stats().addChanges(1); // counts as one change, not one for each partition
         swaps = swaps + 1;
         ChangeSink to = sink;
         if (to != null) {
@@ -425,8 +425,8 @@ public final class Keyspace {
         Partition any = partitions[0];
         any.lock();
         try {
-            any.stats().hits += hits;
-            any.stats().misses += misses;
+            any.stats().addHits(hits);
+            any.stats().addMisses(misses);
         } finally {
             any.unlock();
         }
@@ -467,7 +467,7 @@ public final class Keyspace {
     public long changes() {
         long changes = 0;
         for (Partition partition : partitions) {
-            changes += partition.stats().changes;
+            changes += partition.stats().changes();
         }
         return changes;
     }

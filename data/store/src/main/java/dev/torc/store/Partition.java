@@ -107,6 +107,11 @@ public final class Partition extends PartitionLock {
     }
 
     @Override
+    void waited() {
+        stats.addLockWait();
+    }
+
+    @Override
     LongWait longWait() {
         return keyspace.longWait();
     }
@@ -293,7 +298,7 @@ public final class Partition extends PartitionLock {
             }
         }
         if (access == Access.READ || access == Access.INSPECT) {
-            stats.hits++;
+            stats.addHits(1);
         }
         return record;
     }
@@ -683,7 +688,7 @@ public final class Partition extends PartitionLock {
         Index index = databases.remove(db);
         if (index != null) {
             stats.volatileKeys[db] = 0;
-            stats.changes += index.size();
+            stats.addChanges(index.size());
             discarded.add(index, databases.size(), memory.snapshotBytes());
             if (databases.size() == 0) {
                 evictor.clear();

@@ -52,6 +52,9 @@ abstract class PartitionLock {
         return LongWait.NOBODY;
     }
 
+    /** Called by a thread that has got the lock after waiting for it. */
+    void waited() {}
+
     /** Takes the lock and waits for it if necessary. */
     public final void lock() {
         if (!HELD.compareAndSet(this, 0, 1)) {
@@ -104,6 +107,7 @@ abstract class PartitionLock {
         boolean told = false;
         for (int i = 0; ; i++) {
             if ((int) HELD.getOpaque(this) == 0 && HELD.compareAndSet(this, 0, 1)) {
+                waited();
                 if (told) {
                     longWait().ends();
                 }

@@ -5,13 +5,17 @@ package dev.torc.store;
  * slightly out of date.
  */
 public final class PartitionStats {
-    long hits;
-    long misses;
+    private static final int HITS = 0;
+    private static final int MISSES = 1;
+    private static final int CHANGES = 2;
+    private static final int LOCK_WAITS = 3;
+
+    /** What nearly every command counts. */
+    private final ThreadCounters frequent = new ThreadCounters();
+
     long expired;
     long evicted;
     long expiredFields;
-    /** Number of changes by commands. Emptying a database counts each of its keys. Never reset. */
-    long changes;
 
     /** Number of writes to a part of a string. Never reset. */
     long partialWrites;
@@ -29,21 +33,47 @@ public final class PartitionStats {
      * @param counted whether it was a hit
      */
     public void forgetLookup(boolean counted) {
-        hits -= counted ? 1 : 0;
+        addHits(counted ? -1 : 0);
     }
 
     /** Makes a look-up's hit a miss, because the value was lost. */
     public void wasLost(boolean counted) {
-        hits -= counted ? 1 : 0;
-        misses += counted ? 1 : 0;
+        addHits(counted ? -1 : 0);
+        addMisses(counted ? 1 : 0);
+    }
+
+    void addHits(long count) {
+        frequent.add(HITS, count);
+    }
+
+    void addMisses(long count) {
+        frequent.add(MISSES, count);
+    }
+
+    void addChanges(long count) {
+        frequent.add(CHANGES, count);
+    }
+
+    void addLockWait() {
+        frequent.add(LOCK_WAITS, 1);
+    }
+
+    /** Returns the number of changes by commands. Emptying a database counts each of its keys. Never reset. */
+    long changes() {
+        return frequent.sum(CHANGES);
+    }
+
+    /** Returns how often a thread had to wait for the partition's lock. */
+    public long lockWaits() {
+        return frequent.sum(LOCK_WAITS);
     }
 
     public long hits() {
-        return hits;
+        return frequent.sum(HITS);
     }
 
     public long misses() {
-        return misses;
+        return frequent.sum(MISSES);
     }
 
     public long expired() {
@@ -83,8 +113,9 @@ public final class PartitionStats {
 
     /** Resets the counters that CONFIG RESETSTAT clears. */
     public void reset() {
-        hits = 0;
-        misses = 0;
+        frequent.reset(HITS);
+        frequent.reset(MISSES);
+        frequent.reset(LOCK_WAITS);
         expired = 0;
         evicted = 0;
         expiredFields = 0;

@@ -72,6 +72,7 @@ final class StatsSection {
                         "io_threaded_reads_processed",
                         "io_threaded_writes_processed",
                         "reply_buffer_shrinks",
-                        "reply_buffer_expands");
+                        "reply_buffer_expands")
+                .field("lock_waits", totals.lockWaits());
     }
 }

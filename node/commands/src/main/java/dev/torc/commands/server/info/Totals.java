@@ -158,6 +158,10 @@ public final class Totals {
         return overPartitions(PartitionStats::expired);
     }
 
+    long lockWaits() {
+        return overPartitions(PartitionStats::lockWaits);
+    }
+
     public long evicted() {
         return overPartitions(PartitionStats::evicted);
     }
