@@ -271,10 +271,11 @@ public final class KeyspaceMemory {
         if (!keyspace.mayDelete() && (keyspace.ssd() == null || nowMs < nothingToMoveUntilMs)) {
             return mayExceed(bytes);
         }
+        int entries = entriesMin;
         long freed = 0;
         int barren = 0;
         boolean someMayLeave = keyspace.ssd() != null;
-        for (int i = 0; isShortOf(bytes) && (i < entriesMin || freed < owed); i++) {
+        for (int i = 0; isShortOf(bytes) && (i < entries || freed < owed || barren > 0); i++) {
             if (barren > 2 * partitions.length || !evictionPolicy.evicts()) {
                 nothingToMoveUntilMs = nowMs + REST_MS;
                 return !keyspace.mayDelete() && mayExceed(bytes);
@@ -284,8 +285,12 @@ public final class KeyspaceMemory {
             Partition partition = weightedByBytes(random.getAsLong(), barren);
             partition.lock();
             try {
+                long before = partition.memory().usedBytes();
                 long bytesOfOne = partition.victims().evictOne(nowMs, onlyLeaving);
                 partition.memory().publishNow();
+                if (owed > 0 && partition.memory().usedBytes() > before - bytesOfOne) {
+                    entries = EVICTIONS_EXTRA; // the policy has built tables, which need room too
+                }
                 freed += bytesOfOne;
                 barren = bytesOfOne == 0 ? barren + 1 : 0;
             } finally {

@@ -85,6 +85,17 @@ class MaxmemoryTest {
         }
     }
 
+    @Test
+    void oneByteTooManyIsOutOfMemoryIfNothingMayGo() {
+        try (StoreFixture store = new StoreFixture(1)) {
+            store.set(0, StoreFixture.bytes("key"), new byte[5_000], Record.NEVER, NOW_MS);
+            KeyspaceMemory memory = store.keyspace.memory();
+            memory.evictionPolicy(EvictionPolicy.VOLATILE_LRU, 5, 10, 1, NOW_MS);
+            memory.maxmemory(memory.usedBytesNow() - 1);
+            assertThat(memory.makeRoom(0, NOW_MS, () -> 7)).isFalse();
+        }
+    }
+
     /** Each thread asks for room before it takes a lock: without reserving, both would be given the same megabyte. */
     @Test
     void largeValuesOfSeveralThreadsStayWithinTheLimit() throws InterruptedException, ExecutionException {
