@@ -45,6 +45,7 @@
     <module>cli/backup</module>
     <module>cli/sync</module>
     <module>cli/relay</module>
+    <module>cli/sql</module>
     <module>console</module>
     <module>app</module>
     <module>examples/shop</module>
@@ -95,6 +96,15 @@
       <!-- What ZooKeeper's server loads but does not name as a dependency. -->
       <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.2.39</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.12</version></dependency>
+      <dependency>
+        <groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><version>1.41.0</version>
+        <exclusions>
+          <!-- Calcite needs these only for model files and precomputed aggregates. -->
+          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.yahoo.datasketches</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>net.hydromatic</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
       <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>7.7.0.RELEASE</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>

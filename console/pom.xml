@@ -12,6 +12,12 @@
     <dependency><groupId>dev.torc</groupId><artifactId>torc-topology</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-store</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-protocol</artifactId><version>${project.version}</version></dependency>
+    <dependency>
+      <groupId>dev.torc</groupId><artifactId>torc-sql</artifactId><version>${project.version}</version>
+      <!-- Calcite runs in a process of its own, and stays off the class path of servers. -->
+      <exclusions><exclusion><groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-nodes</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-server</artifactId><version>${project.version}</version><scope>test</scope></dependency>

@@ -13,6 +13,7 @@ import dev.torc.load.BenchCommand;
 import dev.torc.plan.PlanCommand;
 import dev.torc.relay.RelayCommand;
 import dev.torc.replay.ReplayCommand;
+import dev.torc.sql.SqlCommand;
 import dev.torc.sync.SyncCommand;
 import dev.torc.warm.WarmCommand;
 import java.util.concurrent.Callable;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Spec;
             ClusterCommand.class,
             CacheCommand.class,
             ConsoleCommand.class,
+            SqlCommand.class,
             ScriptCommand.class,
             BackupCommand.class,
             RestoreCommand.class,

@@ -13,6 +13,7 @@ import dev.torc.console.keys.KeysApi;
 import dev.torc.console.live.LiveApi;
 import dev.torc.console.live.Watcher;
 import dev.torc.console.shell.ShellApi;
+import dev.torc.console.sql.SqlApi;
 import dev.torc.console.users.Logins;
 import dev.torc.console.users.User;
 import dev.torc.nodes.AskedOwners;
@@ -68,6 +69,7 @@ public final class Console implements HttpHandler, AutoCloseable {
     private final Logins logins;
     private final Watcher watcher;
     private final Managers managers;
+    private final SqlApi sql;
     private final Map<String, Route> routes = new LinkedHashMap<>();
     private final ScheduledExecutorService cleaner = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("console-cleaner").factory());
@@ -85,6 +87,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                         .toList(),
                 logins);
         this.managers = new Managers(watcher, options.managers);
+        this.sql = new SqlApi(options.nodes);
         LiveApi live = new LiveApi(watcher, managers::knowledge);
         routes.put("cluster", live::cluster);
         routes.put("activity", live::activity);
@@ -94,6 +97,7 @@ public final class Console implements HttpHandler, AutoCloseable {
         routes.put("invalidate", KeysApi::invalidate);
         routes.put("commands", shell::commands);
         routes.put("command", shell::run);
+        routes.put("sql", sql::serve);
         cleaner.scheduleWithFixedDelay(this::clean, CLEAN_S, CLEAN_S, TimeUnit.SECONDS);
     }
 
@@ -101,6 +105,7 @@ public final class Console implements HttpHandler, AutoCloseable {
         try {
             logins.clean();
             managers.rest();
+            sql.closeIdle();
         } catch (IOException | RuntimeException e) {
             LOG.warn("the console's idle connections were not closed", e);
         }
@@ -206,6 +211,7 @@ public final class Console implements HttpHandler, AutoCloseable {
         cleaner.shutdownNow();
         watcher.close();
         managers.close();
+        sql.close();
         try {
             logins.close();
         } catch (IOException e) {

@@ -9,12 +9,17 @@ public final class RefusedException extends IOException {
     private static final List<String> FOR_THE_MOMENT =
             List.of("MOVED", "CLUSTERDOWN", "LOADING", "READONLY", "TRYAGAIN", "NOREPLICAS", "UNCERTAIN", "PARTIAL");
 
-    private final boolean isForTheMoment;
+    private final String error;
 
     /** @param error as the node sent it, without the minus sign */
     RefusedException(String what, String error) {
         super(what + ": " + error);
-        isForTheMoment = isForTheMoment(error);
+        this.error = error;
+    }
+
+    /** Returns the error as the node sent it, without the minus sign. */
+    public String error() {
+        return error;
     }
 
     /**
@@ -22,7 +27,7 @@ public final class RefusedException extends IOException {
      * sent again, to the slot's current primary. It may already have been executed.
      */
     public boolean isForTheMoment() {
-        return isForTheMoment;
+        return isForTheMoment(error);
     }
 
     static boolean isForTheMoment(String error) {

@@ -22,8 +22,13 @@ public final class Json {
     /** Returns the object on one line. */
     @Override
     public String toString() {
+        return line(members);
+    }
+
+    /** Formats any value on one line. */
+    public static String line(Object value) {
         StringBuilder to = new StringBuilder();
-        write(members, ONE_LINE, to);
+        write(value, ONE_LINE, to);
         return to.toString();
     }
 

@@ -7,6 +7,11 @@ export class Refused extends Error {
   }
 }
 
+/** Keeps the digits of a whole number that JavaScript would round. */
+function exact(_, value, context) {
+  return Number.isInteger(value) && !Number.isSafeInteger(value) ? context?.source ?? value : value;
+}
+
 async function send(method, path, body) {
   let response;
   try {
@@ -20,7 +25,7 @@ async function send(method, path, body) {
   }
   let reply;
   try {
-    reply = await response.json();
+    reply = JSON.parse(await response.text(), exact);
   } catch {
     reply = {error: response.statusText};
   }

@@ -6,6 +6,7 @@ import {overview} from './overview.js';
 import {keys} from './keys.js';
 import {activity} from './activity.js';
 import {shell} from './shell.js';
+import {sql} from './sql.js';
 
 /**
  * The pages, in the order of the navigation. A page is a function: it gets its element, the session and the rest of the
@@ -16,6 +17,7 @@ const PAGES = [
   {path: 'keys', name: 'Keys', open: keys},
   {path: 'activity', name: 'Activity', open: activity},
   {path: 'shell', name: 'Command line', open: shell},
+  {path: 'sql', name: 'SQL', open: sql},
 ];
 
 const top = document.getElementById('top');

@@ -82,6 +82,14 @@ class ArchitectureTest {
         commands().check(main);
     }
 
+    /** A start opens the jars of the class path, and Calcite brings dozens. */
+    @Test
+    void calciteIsNotOnTheClassPathOfServers() {
+        assertThat(getClass().getResource("/dev/torc/sql/SqlCommand.class")).isNotNull();
+        assertThat(getClass().getResource("/org/apache/calcite/DataContext.class"))
+                .isNull();
+    }
+
     @Test
     void packagesHaveNoCycles() {
         slices().matching("dev.torc.(**)")
@@ -171,6 +179,7 @@ class ArchitectureTest {
                         "dev.torc.load..",
                         "dev.torc.plan..",
                         "dev.torc.warm..",
+                        "dev.torc.sql..",
                         "dev.torc.sync..",
                         "dev.torc.relay..",
                         "dev.torc.backup..",
@@ -348,13 +357,26 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture cli() {
-        return modules("replay", "load", "plan", "warm", "sync", "relay", "backup", "objects", "nodes", "terminal")
+        return modules(
+                        "replay",
+                        "load",
+                        "plan",
+                        "warm",
+                        "sql",
+                        "sync",
+                        "relay",
+                        "backup",
+                        "objects",
+                        "nodes",
+                        "terminal")
                 .whereLayer("replay")
                 .mayOnlyAccessLayers("load", "terminal")
                 .whereLayer("load")
                 .mayOnlyAccessLayers("terminal")
                 .whereLayer("plan")
                 .mayOnlyAccessLayers("terminal")
+                .whereLayer("sql")
+                .mayOnlyAccessLayers("nodes", "terminal")
                 .whereLayer("warm")
                 .mayOnlyAccessLayers("nodes", "terminal")
                 .whereLayer("sync")

@@ -1,0 +1,87 @@
+package dev.torc.sql;
+
+import dev.torc.sql.process.Result;
+import dev.torc.terminal.Json;
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The ways in which {@code torc sql} prints a result. */
+enum Format {
+    TABLE,
+    CSV,
+    JSON;
+
+    /** Longer cells are printed whole, but do not widen their column. */
+    private static final int WIDTH_MAX = 80;
+
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[,\"\r\n]|^$");
+
+    void print(Result result, PrintWriter out) {
+        switch (this) {
+            case TABLE -> printTable(result, out);
+            case CSV -> {
+                out.println(csv(result.columns()));
+                result.rows().forEach(row -> out.println(csv(row)));
+            }
+            case JSON ->
+                out.println(new Json()
+                        .put("columns", result.columns())
+                        .put("rows", result.rows())
+                        .put("truncated", result.isTruncated()));
+        }
+        out.flush();
+    }
+
+    private static void printTable(Result result, PrintWriter out) {
+        if (result.columns().equals(List.of("PLAN"))) {
+            result.rows().forEach(row -> text(row.getFirst()).lines().forEach(line -> out.println(visible(line))));
+            return;
+        }
+        List<List<?>> lines = new ArrayList<>(result.rows());
+        lines.addFirst(result.columns());
+        StringBuilder layout = new StringBuilder();
+        for (int i = 0; i < result.columns().size(); i++) {
+            int width = 1;
+            boolean isNumber = false;
+            for (List<?> line : lines) {
+                width = Math.clamp(visible(line.get(i)).length(), width, WIDTH_MAX);
+                isNumber |= line.get(i) instanceof Number;
+            }
+            layout.append(isNumber ? "%" : "%-").append(width).append("s  ");
+        }
+        for (List<?> line : lines) {
+            out.println(layout.toString()
+                    .formatted(line.stream().map(Format::visible).toArray())
+                    .stripTrailing());
+        }
+    }
+
+    /** Escapes control characters, so that a stored value cannot steer the terminal. */
+    private static String visible(@Nullable Object cell) {
+        return CONTROL.matcher(text(cell))
+                .replaceAll(found -> "\\\\x%02x".formatted((int) found.group().charAt(0)));
+    }
+
+    private static String csv(List<?> cells) {
+        return cells.stream()
+                .map(cell -> cell == null ? "" : quoted(text(cell)))
+                .collect(Collectors.joining(","));
+    }
+
+    private static String quoted(String text) {
+        return NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text;
+    }
+
+    private static String text(@Nullable Object cell) {
+        return cell instanceof Double number && Double.isFinite(number)
+                ? BigDecimal.valueOf(number).toPlainString()
+                : Objects.toString(cell, "NULL");
+    }
+}

@@ -1,0 +1,189 @@
+package dev.torc.sql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.torc.nodes.NodeAccess;
+import dev.torc.sql.keys.Limits;
+import dev.torc.sql.keys.ShardReader;
+import dev.torc.sql.keys.Shards;
+import dev.torc.sql.process.Result;
+import dev.torc.sql.process.SqlProcess;
+import dev.torc.terminal.ProgressLine;
+import dev.torc.terminal.Quantity;
+import dev.torc.terminal.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code torc sql}: runs queries and prints their results. */
+@Command(
+        name = "sql",
+        description = "Query the keys of a server, a cluster or a proxy with SQL.",
+        footer = {
+            "",
+            "The table keys has key, type, ttl, bytes and value. A pattern in double quotes is a table too:",
+            "its columns are the fields of the hashes and JSON objects that match. Examples:",
+            "  torc sql --nodes localhost:7000 \"select count(*) from keys where key like 'user:%%'\"",
+            "  torc sql 'select prefix(key), sum(bytes) from keys group by 1 order by 2 desc'",
+            "  torc sql 'select city, avg(age) from \"user:*\" group by city'",
+            "docs/sql.md has more."
+        })
+public final class SqlCommand implements Callable<Integer> {
+    private static final int HEAP_MEGABYTES_MIN = 64;
+
+    @Parameters(
+            paramLabel = "QUERY",
+            arity = "1..*",
+            description = "a SELECT statement; - reads one from standard input")
+    private List<String> queries = List.of();
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "LIST",
+            split = ",",
+            description = "a server, a proxy, or any nodes of a cluster, HOST:PORT,... (default: 127.0.0.1:6379)")
+    private List<String> nodes = List.of("127.0.0.1:6379");
+
+    @Option(names = "--format", paramLabel = "NAME", description = "table, csv or json (default: ${DEFAULT-VALUE})")
+    private String format = "table";
+
+    @Option(names = "--replicas", description = "read a cluster's shards at their replicas, where they have any")
+    private boolean prefersReplicas;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "longest time of a query (default: ${DEFAULT-VALUE})")
+    private int timeoutSeconds = Limits.DEFAULT.timeoutSeconds();
+
+    @Option(names = "--rows", paramLabel = "N", description = "most rows of a result (default: ${DEFAULT-VALUE})")
+    private int rows = Limits.DEFAULT.rows();
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "most keys a second that the nodes look at (default: ${DEFAULT-VALUE})")
+    private int keysPerSecond = Limits.DEFAULT.keysPerSecond();
+
+    @Option(
+            names = "--memory",
+            paramLabel = "SIZE",
+            converter = Quantity.Bytes.class,
+            description = "most memory to sort, group and join in (default: 256mb)")
+    private double memoryBytes = SqlProcess.DEFAULT_HEAP_MEGABYTES << 20;
+
+    @Option(
+            names = "--sample",
+            paramLabel = "N",
+            description = "keys that are read to find a pattern's columns (default: ${DEFAULT-VALUE})")
+    private int sample = Limits.DEFAULT.sample();
+
+    @Option(names = "--database", paramLabel = "N", description = "the database to read (default: 0)")
+    private int database;
+
+    @Option(names = "--user", paramLabel = "NAME", description = "log in as this user")
+    private @Nullable String user;
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "its first line is the password (default: REDISCLI_AUTH)")
+    private @Nullable Path password;
+
+    @Option(
+            names = "--tls-trusted",
+            paramLabel = "FILE",
+            description = "reach the nodes by TLS; this PEM file has the certificates to know them by")
+    private @Nullable Path trusted;
+
+    @Option(
+            names = "--tls-keys",
+            paramLabel = "FILE",
+            description = "PEM file with a certificate and its key, if the nodes want one")
+    private @Nullable Path keys;
+
+    @Mixin
+    private Terminal terminal = new Terminal();
+
+    @Override
+    public Integer call() {
+        Format printer = printer();
+        Limits limits = limits();
+        try (Shards shards = shards();
+                SqlProcess process = new SqlProcess(heapMegabytes())) {
+            shards.owners(); // reports a wrong address or password at once
+            for (String query : queries) {
+                String sql = query.equals("-") ? new String(System.in.readAllBytes(), UTF_8) : query;
+                Result result = run(process, sql, shards, limits);
+                printer.print(result, terminal.out());
+                if (result.isTruncated()) {
+                    terminal.fail("only the first " + result.rows().size() + " rows are shown: "
+                            + (result.rows().size() == rows
+                                    ? "raise --rows, or add a LIMIT"
+                                    : "the result is too large"));
+                    return ExitCode.SOFTWARE;
+                }
+            }
+            return ExitCode.OK;
+        } catch (IOException e) {
+            terminal.fail(e);
+            return ExitCode.SOFTWARE;
+        }
+    }
+
+    private Result run(SqlProcess process, String sql, Shards shards, Limits limits) throws IOException {
+        ProgressLine progress = terminal.progress();
+        try {
+            return process.run(sql, new ShardReader(shards, limits), limits, read -> {
+                if (progress.due()) {
+                    progress.show(String.format(Locale.ROOT, "%,d keys read", read));
+                }
+            });
+        } finally {
+            progress.end();
+        }
+    }
+
+    private Format printer() {
+        try {
+            return Format.valueOf(format.toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw terminal.wrongOption("--format " + format + " (expected: table, csv or json)");
+        }
+    }
+
+    private Limits limits() {
+        try {
+            return new Limits(timeoutSeconds, rows, keysPerSecond, sample);
+        } catch (IllegalArgumentException e) {
+            throw terminal.wrongOption("--" + e.getMessage());
+        }
+    }
+
+    private int heapMegabytes() {
+        int megabytes = (int) (memoryBytes / (1 << 20));
+        if (megabytes < HEAP_MEGABYTES_MIN) {
+            throw terminal.wrongOption(
+                    "--memory " + Quantity.written(memoryBytes) + " (expected: " + HEAP_MEGABYTES_MIN + "mb or more)");
+        }
+        return megabytes;
+    }
+
+    private Shards shards() throws IOException {
+        NodeAccess access = NodeAccess.of(password, keys, trusted);
+        String secret = password == null ? System.getenv("REDISCLI_AUTH") : access.password();
+        try {
+            return new Shards(new NodeAccess(secret, access.tls(), user), nodes, prefersReplicas, database);
+        } catch (IllegalArgumentException e) {
+            throw terminal.wrongOption("--nodes " + e.getMessage());
+        }
+    }
+}

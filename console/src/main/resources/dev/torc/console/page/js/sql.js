@@ -1,0 +1,107 @@
+// SQL over the keys.
+
+import {post} from './api.js';
+import {duration, h, keyLink, number, show} from './dom.js';
+
+const CELL_LENGTH_MAX = 500;
+const EXAMPLES = [
+  ['Which prefix uses most memory?',
+    'select prefix(key) as prefix, count(*) as keys, sum(bytes) as bytes\nfrom keys\ngroup by 1\norder by 3 desc'],
+  ['Which keys are largest?', 'select key, type, bytes, ttl\nfrom keys\norder by bytes desc\nlimit 20'],
+  ['What never expires?',
+    'select prefix(key) as prefix, count(*) as keys\nfrom keys\nwhere ttl is null\ngroup by 1\norder by 2 desc'],
+  ['Hashes and JSON as a table', 'select *\nfrom "user:*"\nlimit 20'],
+];
+const COLUMNS = {
+  key: 'its name', type: 'string, hash, list …', ttl: 'seconds left, or null', bytes: 'memory',
+  value: 'text; collections as JSON',
+};
+
+/** Keeps each login's query and result while other pages are shown. */
+const workspaces = new WeakMap();
+
+export function sql(page, session) {
+  if (!workspaces.has(session)) {
+    workspaces.set(session, workspace());
+  }
+  show(page, workspaces.get(session));
+  page.querySelector('textarea').focus();
+}
+
+function workspace() {
+  const editor = h('textarea', {rows: 6, 'aria-label': 'Query', spellcheck: 'false', value: EXAMPLES[0][1],
+    onkeydown: event => {
+      if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
+        event.preventDefault();
+        run();
+      }
+    }});
+  const replicas = h('input', {type: 'checkbox'});
+  const status = h('span', {class: 'muted', role: 'status'}, 'Ctrl+Enter runs the query.');
+  const output = h('div', {class: 'result'});
+  let isRunning = false;
+
+  async function run(before = '') {
+    if (isRunning) {
+      return;
+    }
+    isRunning = true;
+    status.textContent = 'Running …';
+    show(output);
+    const start = performance.now();
+    try {
+      const result = await post('v1/sql', {query: before + editor.value, replicas: replicas.checked});
+      const count = result.rows.length;
+      status.textContent = `${number(count)} row${count === 1 ? '' : 's'} in ${duration((performance.now() - start) / 1000)}`;
+      show(output,
+          result.truncated && h('p', {class: 'notice warm'}, 'The result has more rows than are shown.'),
+          before ? h('pre', {}, result.rows[0][0]) : table(result));
+    } catch (error) {
+      status.textContent = '';
+      show(output, h('div', {class: 'notice bad', role: 'alert'}, error.message));
+    } finally {
+      isRunning = false;
+    }
+  }
+
+  return h('div', {class: 'columns shell-columns'},
+      h('section', {class: 'card'}, editor,
+          h('div', {class: 'line'},
+              h('button', {class: 'main', onclick: () => run()}, 'Run'),
+              h('button', {class: 'plain', onclick: () => run('explain plan for ')}, 'Explain'),
+              h('label', {}, replicas, 'Read from replicas'), h('span', {class: 'space'}), status),
+          output),
+      guide(query => {
+        editor.value = query;
+        run();
+      }));
+}
+
+function guide(choose) {
+  return h('aside', {class: 'card guide'},
+      h('h2', {}, 'Examples'),
+      EXAMPLES.map(([name, query]) => h('button', {class: 'plain', onclick: () => choose(query)}, name)),
+      h('h2', {}, 'The table keys'),
+      h('dl', {}, Object.entries(COLUMNS).map(([name, meaning]) => [h('dt', {}, name), h('dd', {}, meaning)])),
+      h('h2', {}, 'Patterns as tables'),
+      h('p', {}, h('code', {}, '"user:*"'), ' has a row for each hash or JSON object that matches, and a column for each field.'));
+}
+
+function table({columns, rows}) {
+  const classes = columns.map((_, i) => rows.some(row => typeof row[i] === 'number') ? 'number' : 'text');
+  return h('div', {class: 'scroll'}, h('table', {class: 'list'},
+      h('thead', {}, h('tr', {}, columns.map((name, i) => h('th', {class: classes[i]}, name)))),
+      h('tbody', {}, rows.map(row =>
+        h('tr', {}, row.map((value, i) => h('td', {class: classes[i]}, cell(value, columns[i]))))))));
+}
+
+function cell(value, column) {
+  if (value === null || value === '') {
+    return h('em', {class: 'muted'}, value === null ? 'null' : 'empty');
+  }
+  const text = String(value);
+  if (column.toLowerCase() === 'key') {
+    return keyLink(text);
+  }
+  return text.length > CELL_LENGTH_MAX ? `${text.slice(0, CELL_LENGTH_MAX)} …` : text;
+}
