@@ -123,6 +123,15 @@ class ApiTest {
     }
 
     @Test
+    void prefixesOfAFewKeysAreExact() throws Exception {
+        List<String> names = List.of("ant", "bee", "cat", "dog", "elk", "fox");
+        for (String name : names) {
+            console.ask("SET", name + ":1", "v");
+        }
+        assertThat(console.get("/v1/prefixes").toString()).contains(names);
+    }
+
+    @Test
     void commandsThatNeedAConnectionAreRefused() throws Exception {
         Map<?, ?> reply = map(console.json("POST", "/v1/command", "{\"command\": [\"incr\", \"n\"]}"));
         assertThat(reply.get("reply")).isEqualTo(1L);

@@ -57,6 +57,19 @@ class ClusterStateTest {
     }
 
     @Test
+    void objectivesComeWithTheirErrorBudget() throws Exception {
+        console.ask("CONFIG", "SET", "objectives", "hit-ratio 50");
+        console.ask("SET", "k", "v");
+        for (String key : List.of("k", "k", "k", "missing")) {
+            console.ask("STRLEN", key);
+        }
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(console.get("/v1/cluster").get("objectives"))
+                        .isEqualTo(List.of(Map.of(
+                                "name", "hit-ratio", "target", 0.5, "events", 4L, "bad", 1L, "budgetLeft", 0.5))));
+    }
+
+    @Test
     void slowRequestsAndClientsOfAllNodesAreListed() throws Exception {
         console.ask("CONFIG", "SET", "slowlog-log-slower-than", "0");
         console.ask("SET", "slow", "<b>");

@@ -1,6 +1,7 @@
 package dev.torc.app.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.app.console.Browser;
 import dev.torc.app.logging.LogProvider;
@@ -16,6 +17,7 @@ import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -169,6 +171,24 @@ class ConsolePageTest {
     }
 
     @Test
+    void theChosenOfEqualElementsIsRemovedAndATagIsInvalidatedAfterAPreview() throws Exception {
+        ask("jobs", "RPUSH", "jobs", "a", "b", "a");
+        browser.open(page("keys/jobs"));
+        browser.click(".values tr:nth-child(3) .drop");
+        browser.until("document.querySelectorAll('.values tbody tr').length === 2");
+        assertThat(ask("jobs", "LINDEX", "jobs", "0")).isEqualTo("a");
+
+        ask("jobs", "TAG", "jobs", "work");
+        browser.press("Invalidate a tag …");
+        browser.type("dialog input", "work");
+        browser.key("Enter", 13);
+        browser.until("document.querySelector('dialog .examples')?.textContent === 'jobs'");
+        browser.click("dialog .danger");
+        browser.until("document.querySelector('.found header')");
+        assertThat(ask("jobs", "EXISTS", "jobs")).isEqualTo("0");
+    }
+
+    @Test
     void theCommandLineCompletesAndAnswers() throws Exception {
         browser.open(page("shell"));
         browser.type(".prompt", "dbsi");
@@ -188,6 +208,50 @@ class ConsolePageTest {
         browser.press("Fail over");
         browser.until("document.querySelector('#toasts')?.textContent.includes('is primary of shard-1 now')");
         browser.until(primaryOfFirst() + " !== " + Browser.quoted(before));
+    }
+
+    @Test
+    void sqlReadsAllShardsOrOneOrTheirReplicas() throws Exception {
+        for (int i = 1; i <= 20; i++) {
+            ask("item:" + i, "HSET", "item:" + i, "price", String.valueOf(i), "name", "<b>");
+        }
+        browser.open(page("sql"));
+        String all = "select name, sum(price) from \"item:*\" group by name";
+        await().atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(query(all)).isEqualTo("<b>210"));
+
+        Node other = primaryOf("{b}");
+        assertThat(other).isNotEqualTo(primaryOf("{a}"));
+        ask("{a}", "SET", "{a}:1", "tagged");
+        LocalServers.ask(other, "CONFIG", "RESETSTAT");
+        assertThat(query("select value from keys where key like '{a}%'")).isEqualTo("tagged");
+        assertThat(LocalServers.ask(other, "INFO", "commandstats")).doesNotContain("cmdstat_scan");
+
+        browser.click(".sql input[type=checkbox]");
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            LocalServers.ask(other, "CONFIG", "RESETSTAT");
+            assertThat(query(all)).isEqualTo("<b>210");
+            assertThat(LocalServers.ask(other, "INFO", "commandstats")).doesNotContain("cmdstat_scan");
+        });
+    }
+
+    /** Runs a query on the page for SQL, and returns the text of its rows or of its error. */
+    private String query(String sql) throws Exception {
+        browser.type(".sql textarea", sql);
+        browser.press("Run");
+        String shown = "document.querySelector('.result tbody, .result .bad')";
+        browser.until(shown);
+        return String.valueOf(browser.evaluate(shown + ".textContent"));
+    }
+
+    @Test
+    void objectivesAppearWhileTheKeyboardKeepsItsPlace() throws Exception {
+        browser.open(page("overview"));
+        browser.until("document.querySelector('.operations button')");
+        browser.evaluate("document.querySelector('.operations button:last-child').focus()");
+        ask("any", "CONFIG", "SET", "objectives", "availability 99.9");
+        browser.until("document.querySelector('.objectives').textContent.includes('promised: 99.9 %')");
+        assertThat(browser.evaluate("document.activeElement.textContent")).isEqualTo("Back up …");
     }
 
     private static String primaryOfFirst() {

@@ -27,7 +27,7 @@ final class NodeWatch implements AutoCloseable {
 
     /** Only sections that cost little: this runs every two seconds. */
     private static final byte[][] INFO =
-            command("INFO", "server", "clients", "memory", "stats", "replication", "keyspace");
+            command("INFO", "server", "clients", "memory", "stats", "replication", "keyspace", "objectives");
 
     /** @param key as JSON, see {@link Bytes} */
     record HotKey(Object key, long perSecond) {}

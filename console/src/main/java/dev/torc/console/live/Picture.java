@@ -62,6 +62,11 @@ final class Picture {
                 members.spares().stream()
                         .map(member -> Map.of("id", member.node().id(), "address", Commands.address(member.node())))
                         .toList());
+        data.put(
+                "objectives",
+                Objective.of(watches.values().stream().map(NodeWatch::info).toList()).stream()
+                        .map(Objective::toJson)
+                        .toList());
         data.putAll(managers.more());
         return data;
     }

@@ -26,7 +26,12 @@ async function act(title, label, request) {
 }
 
 function menu(label, items) {
-  return h('details', {class: 'menu', onfocusout: event => {
+  return h('details', {class: 'menu', onkeydown: event => {
+    if (event.key === 'Escape') {
+      event.currentTarget.open = false;
+      event.currentTarget.firstChild.focus();
+    }
+  }, onfocusout: event => {
     if (!event.currentTarget.contains(event.relatedTarget)) {
       event.currentTarget.open = false;
     }
@@ -53,7 +58,9 @@ export function operations(state, session) {
             act('Leave all slots where they are?', 'Stop moving', {action: 'stop'})}, 'Stop moving slots …')
           : h('button', {class: 'plain', onclick: () =>
             act('Give each shard as many slots?', 'Move slots', {action: 'rebalance'})}, 'Rebalance …'),
-      state.spares?.length > 0 && h('button', {class: 'plain', onclick: () =>
+      state.spares.filter(node => node.state === 'drained').map(node => h('button', {class: 'plain', onclick: () =>
+        act(`Use ${node.address} again?`, 'Use it', {action: 'use', of: node.address})}, `Use ${node.address} …`)),
+      state.spares.some(node => node.state !== 'drained') && h('button', {class: 'plain', onclick: () =>
         act('Make a shard of the spare nodes?', 'Add a shard', {action: 'add-shard'})}, 'Add a shard …'),
       backup);
 }

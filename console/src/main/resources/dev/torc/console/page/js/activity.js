@@ -2,7 +2,7 @@
 
 import {get, post, repeat} from './api.js';
 import {spread} from './spread.js';
-import {attempt, bytes, confirm, duration, h, keyLink, micros, number, show, text, toast} from './dom.js';
+import {attempt, bytes, confirm, duration, h, keyLink, micros, number, redraw, show, text, toast} from './dom.js';
 
 const SHOWN = 100;
 
@@ -34,10 +34,11 @@ export function activity(page, session) {
       return;
     }
     show(problems, data.problems.map(problem => h('div', {class: 'notice warm'}, problem)));
-    show(lists,
+    redraw(lists,
         panel('Hot keys', 'No key is used much more than others.', ['Key', 'Uses', 'Node', ''], data.hotKeys, entry => [
           keyLink(entry.key), `${number(entry.usesPerSecond)}/s`, entry.node,
-          !session.readOnly && h('button', {class: 'plain small', onclick: () => spread(entry.key)}, 'Spread …')]),
+          !session.readOnly && h('button', {class: 'plain small', 'aria-label': `Spread ${text(entry.key)}`,
+            onclick: () => spread(entry.key)}, 'Spread …')]),
         panel('Big keys', 'No key takes much memory.', ['Key', 'Memory', 'Node'], data.bigKeys, entry =>
           [keyLink(entry.key), bytes(entry.bytes), entry.node]),
         panel('Slow requests', 'No request was slow.', ['When', 'Took', 'Command', 'Client', 'Node'], data.slow, entry => [
@@ -48,7 +49,7 @@ export function activity(page, session) {
             data.clients, entry => [
               [entry.addr, entry.name ? ` ${entry.name}` : ''], entry.user, entry.cmd, duration(entry.idle), duration(entry.age),
               bytes(entry['tot-mem'] ?? 0), entry.node,
-              !session.readOnly && h('button', {class: 'drop', title: 'Disconnect', 'aria-label': 'Disconnect',
+              !session.readOnly && h('button', {class: 'drop', title: 'Disconnect', 'aria-label': `Disconnect ${entry.addr}`,
                 onclick: () => disconnect(entry)}, '×')], true));
   }
 
@@ -67,8 +68,6 @@ export function activity(page, session) {
       show(problems, h('div', {class: 'notice bad'}, error.message));
       return;
     }
-    if (!lists.contains(document.activeElement)) {
-      draw();
-    }
+    draw();
   }, 3);
 }

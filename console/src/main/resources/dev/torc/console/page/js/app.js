@@ -138,6 +138,10 @@ async function start() {
   }
 }
 
+document.querySelector('.skip').addEventListener('click', event => {
+  event.preventDefault(); // the address's fragment names the page, and has to stay
+  main.focus();
+});
 window.addEventListener('hashchange', open);
 window.addEventListener('torc-login', () => session && login('The login has ended.'));
 paint();

@@ -40,6 +40,17 @@ export function show(parent, ...children) {
   parent.replaceChildren(...children.flat(Infinity).filter(child => child));
 }
 
+/** Like show, for content that is drawn again and again: the keyboard's focus and the scroll positions stay. */
+export function redraw(parent, ...children) {
+  const identity = control => control.ariaLabel ?? control.textContent;
+  const focused = parent.contains(document.activeElement) ? identity(document.activeElement) : undefined;
+  const positions = [...parent.querySelectorAll('.scroll')].map(area => [area.scrollLeft, area.scrollTop]);
+  show(parent, children);
+  parent.querySelectorAll('.scroll').forEach((area, i) => area.scrollTo(...positions[i] ?? [0, 0]));
+  [...parent.querySelectorAll('a, button, summary')].find(control => identity(control) === focused)
+      ?.focus({preventScroll: true});
+}
+
 // ---- numbers and names for people
 
 export function number(value) {
@@ -139,7 +150,7 @@ export function confirm(title, body, label, isDangerous = false) {
         h('h2', {}, title),
         h('div', {class: 'body'}, body),
         h('footer', {},
-            h('button', {value: 'no', class: 'plain'}, 'Cancel'),
+            h('button', {type: 'button', class: 'plain', onclick: () => dialog.close()}, 'Cancel'),
             label && h('button', {value: 'yes', class: isDangerous ? 'danger' : 'main'}, label))));
     document.body.append(dialog);
     dialog.showModal();

@@ -39,7 +39,7 @@ export function keys(page, session, rest) {
     show(tree, found.groups.length === 0
         ? h('p', {class: 'muted'}, 'There are no keys yet.')
         : [h('p', {class: 'muted'},
-            `${number(found.keys)} keys, estimated from ${number(found.samples)} of them`),
+            `${number(found.keys)} keys`, found.samples < found.keys && `, estimated from ${number(found.samples)} of them`),
         h('div', {class: 'row head'}, ['Name', 'Keys', 'Memory', 'Expire'].map(name => h('span', {}, name))),
         found.groups.map(group => branch(group, all, 0))]);
   }
@@ -69,6 +69,10 @@ export function keys(page, session, rest) {
     if (!found) {
       return;
     }
+    if (list.parentNode !== right) { // a key's value had taken the list's place
+      show(right, form, list);
+      history.pushState(null, '', '#/keys');
+    }
     const isExact = !/[*?[]/.test(wanted);
     const rows = found.keys.map(entry => h('tr', {},
         h('td', {class: 'name'}, keyLink(entry.key)), h('td', {}, entry.type),
@@ -96,7 +100,7 @@ export function keys(page, session, rest) {
   }
 
   async function create(name) {
-    if (await attempt(() => post('v1/command', {command: ['SET', name, '']}))) {
+    if (await attempt(() => post('v1/command', {command: ['SET', name, '', 'NX']}))) {
       location.hash = `#/keys/${encodeURIComponent(name)}`;
     }
   }

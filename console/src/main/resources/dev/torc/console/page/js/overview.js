@@ -2,24 +2,27 @@
 
 import {get, repeat} from './api.js';
 import {ring, spark} from './chart.js';
-import {bytes, duration, h, keyLink, micros, number, percent, show} from './dom.js';
+import {bytes, duration, h, keyLink, micros, number, percent, redraw, show} from './dom.js';
 import {actionsOf, helpFor, operations} from './actions.js';
 
 const HISTORY_MAX = 300;
 const COLORS = 10;
 
-export function shardColor(index) {
-  return `var(--shard-${index % COLORS})`;
+function shardColor(index, shard) {
+  return shard?.hotter ? 'var(--hot)' : `var(--shard-${index % COLORS})`;
 }
 
 export function overview(page, session) {
   const histories = new Map();
   let newest = 0;
   const parts = {
-    news: h('div', {class: 'news'}, h('p', {class: 'muted'}, 'Asking the nodes …')), tiles: h('div', {class: 'tiles'}), ring: h('section', {class: 'card ring-card'}),
+    news: h('div', {class: 'news'}, h('p', {class: 'muted'}, 'Asking the nodes …')),
+    tiles: h('div', {class: 'tiles'}),
+    objectives: h('section', {class: 'card objectives', 'aria-label': 'Objectives'}),
+    ring: h('section', {class: 'card ring-card'}),
     shards: h('section', {class: 'card shards', 'aria-label': 'Shards'}),
   };
-  show(page, parts.news, parts.tiles, h('div', {class: 'columns'}, parts.ring, parts.shards));
+  show(page, parts.news, parts.tiles, parts.objectives, h('div', {class: 'columns'}, parts.ring, parts.shards));
 
   function remember(shard) {
     const known = histories.get(shard.id) ?? [];
@@ -46,53 +49,71 @@ export function overview(page, session) {
     if (page.contains(document.activeElement) && document.activeElement.closest('details[open]')) {
       return; // somebody chooses from a menu
     }
-    show(parts.news, news(state, session));
+    redraw(parts.news, news(state, session));
     show(parts.tiles, tiles(state, histories));
-    show(parts.ring, ringCard(state, session));
-    show(parts.shards, shardList(state, histories, session));
+    show(parts.objectives, objectives(state));
+    redraw(parts.ring, ringCard(state, session));
+    redraw(parts.shards, shardList(state, histories, session));
   }, 2);
 }
 
 // ---- figures of all shards together
 
-function total(state, field) {
-  return state.shards.reduce((sum, shard) => sum + (shard.load?.[field] ?? 0), 0);
+// The next three functions make one figure of the loads that all shards had at one moment.
+
+function sum(field) {
+  return loads => loads.reduce((total, load) => total + load[field], 0);
 }
 
-function together(histories, value) {
-  const all = [...histories.values()].filter(history => history.length);
-  const length = Math.min(HISTORY_MAX, ...all.map(history => history.length));
-  return Number.isFinite(length)
-      ? Array.from({length}, (_, i) => all.reduce((sum, history) => sum + value(history.at(i - length)), 0))
-      : [];
-}
-
-function hitRatio(state) {
-  const read = state.shards.filter(shard => shard.load?.hitRatio !== undefined);
-  const weight = read.reduce((sum, shard) => sum + shard.load.operationsPerSecond, 0);
+function hitRatio(loads) {
+  const read = loads.filter(load => load.hitRatio !== undefined && load.operationsPerSecond > 0);
   return read.length === 0 ? undefined
-      : read.reduce((sum, shard) => sum + shard.load.hitRatio * (weight ? shard.load.operationsPerSecond : 1), 0)
-          / (weight || read.length);
+      : read.reduce((total, load) => total + load.hitRatio * load.operationsPerSecond, 0) / sum('operationsPerSecond')(read);
+}
+
+function slowest(loads) {
+  const times = loads.flatMap(load => load.p99Micros ?? []);
+  return times.length === 0 ? undefined : Math.max(...times);
+}
+
+/** Returns the loads of all shards for each moment that they all remember, the oldest first. */
+function moments(histories) {
+  const all = [...histories.values()].filter(history => history.length);
+  const length = all.length && Math.min(...all.map(history => history.length));
+  return Array.from({length}, (_, i) => all.map(history => history.at(i - length)));
 }
 
 function tiles(state, histories) {
-  const ratio = hitRatio(state);
-  const slowest = Math.max(-1, ...state.shards.map(shard => shard.load?.p99Micros ?? -1));
-  const max = total(state, 'maxBytes');
-  const used = total(state, 'usedBytes');
-  const tile = (name, value, detail, values, color) => h('div', {class: 'tile card'},
-      h('span', {class: 'name'}, name), h('span', {class: 'value'}, value), h('span', {class: 'detail'}, detail),
-      values && spark(values, {color, width: 200, height: 36}));
+  const now = state.shards.flatMap(shard => shard.load ?? []);
+  const past = moments(histories);
+  const max = sum('maxBytes')(now);
+  const rate = value => `${number(value)}/s`;
+  const tile = (name, figure, format, detail) => h('div', {class: 'tile card'},
+      h('span', {class: 'name'}, name),
+      h('span', {class: 'value'}, figure(now) === undefined ? '–' : format(figure(now))),
+      h('span', {class: 'detail'}, detail),
+      spark(past.flatMap(loads => figure(loads) ?? []), {width: 200, height: 36}));
   return [
-    tile('Operations', `${number(total(state, 'operationsPerSecond'))}/s`, 'on data',
-        together(histories, point => point.operationsPerSecond)),
-    tile('Hit ratio', ratio === undefined ? '–' : percent(ratio), 'of reads'),
-    tile('Latency', slowest < 0 ? '–' : micros(slowest), '99 % are faster'),
-    tile('Memory', bytes(used), max ? `${percent(used / max)} of ${bytes(max)}` : 'no limit',
-        together(histories, point => point.usedBytes)),
-    tile('Keys', number(total(state, 'keys')), `${number(total(state, 'expiredPerSecond'))}/s expire`),
-    tile('Evictions', `${number(total(state, 'evictedPerSecond'))}/s`, `${number(total(state, 'clients'))} clients`),
+    tile('Operations', sum('operationsPerSecond'), rate, `${number(sum('clients')(now))} connections`),
+    tile('Hit ratio', hitRatio, percent, 'of reads find their key'),
+    tile('Latency', slowest, micros, '99 % are faster'),
+    tile('Memory', sum('usedBytes'), bytes, max ? `${percent(sum('usedBytes')(now) / max)} of ${bytes(max)}` : 'no limit'),
+    tile('Keys', sum('keys'), number, `${rate(sum('expiredPerSecond')(now))} expire`),
+    tile('Evictions', sum('evictedPerSecond'), rate, 'removed to make room'),
   ];
+}
+
+const OBJECTIVES = {'availability': 'Availability', 'hit-ratio': 'Hit ratio', 'p99': 'Answers in time'};
+
+function objectives(state) {
+  // Rounds down, so that a broken promise never looks kept.
+  const precise = part => `${Math.floor(part * 1e5 + 1e-6) / 1e3} %`;
+  return state.objectives.map(({name, target, events, bad, budgetLeft}) =>
+    h('div', {class: budgetLeft <= 0 ? 'spent' : budgetLeft < 0.25 ? 'low' : ''},
+        h('strong', {}, OBJECTIVES[name] ?? name), ` ${events ? precise(1 - bad / events) : '–'} `,
+        h('span', {class: 'muted'}, `(promised: ${precise(target)})`),
+        h('div', {class: 'meter'}, h('span', {style: {width: `${100 * Math.max(0, budgetLeft)}%`}})),
+        h('small', {}, budgetLeft > 0 ? `${percent(budgetLeft)} of the error budget is left` : 'The error budget is used up')));
 }
 
 // ---- what needs attention
@@ -147,7 +168,7 @@ function hotNotice(shard, state, session) {
 function ringCard(state, session) {
   const nodes = state.shards.reduce((sum, shard) => sum + shard.nodes.length, 0) + (state.spares?.length ?? 0);
   const parts = state.shards.map((shard, i) => ({
-    slots: shard.slots, color: shardColor(i), title: `${shard.id}: ${number(shard.slotCount)} slots`,
+    slots: shard.slots, color: shardColor(i, shard), title: `${shard.id}: ${number(shard.slotCount)} slots`,
     class: shard.hotter ? 'hot' : ''}));
   const moving = (state.moves ?? []).map(move => ({
     slots: move.slots, color: shardColor(state.shards.findIndex(shard => shard.id === move.to)),
@@ -164,10 +185,10 @@ function ringCard(state, session) {
 function shardList(state, histories, session) {
   const rows = state.shards.map((shard, i) => ({shard, i}));
   rows.sort((a, b) => Boolean(b.shard.hotter) - Boolean(a.shard.hotter));
-  return h('div', {class: 'scroll'}, h('table', {},
+  return h('table', {},
       h('thead', {}, h('tr', {},
           ['Shard', 'Operations', 'Hits', 'Latency', 'Memory', 'Evictions', 'Nodes', ''].map(name => h('th', {}, name)))),
-      h('tbody', {}, rows.map(({shard, i}) => shardRow(shard, i, histories.get(shard.id) ?? [], state, session)))));
+      h('tbody', {}, rows.map(({shard, i}) => shardRow(shard, i, histories.get(shard.id) ?? [], state, session))));
 }
 
 function shardRow(shard, i, history, state, session) {
@@ -175,19 +196,19 @@ function shardRow(shard, i, history, state, session) {
   const recent = history.slice(-90).map(point => point.operationsPerSecond);
   const most = Math.max(...state.shards.map(other => other.load?.operationsPerSecond ?? 0));
   const full = load?.maxBytes ? load.usedBytes / load.maxBytes : 0;
-  const swatch = h('span', {class: 'swatch', style: {background: shardColor(i)}});
+  const swatch = h('span', {class: 'swatch', style: {background: shardColor(i, shard)}});
   return h('tr', {class: shard.hotter ? 'hot' : '', 'data-shard': shard.id},
       h('th', {scope: 'row'}, swatch, shard.id,
           shard.hotter && h('span', {class: 'flame'}, 'hot'),
           h('small', {}, state.cluster ? `${number(shard.slotCount)} slots` : '')),
-      h('td', {class: 'wide'}, h('div', {class: 'figure'}, spark(recent, {color: shardColor(i), max: most}),
+      h('td', {class: 'wide'}, h('div', {class: 'figure'}, spark(recent, {color: shardColor(i, shard), max: most}),
           load ? `${number(load.operationsPerSecond)}/s` : '–')),
-      h('td', {}, load?.hitRatio === undefined ? '–' : percent(load.hitRatio)),
-      h('td', {}, load?.p99Micros === undefined ? '–' : micros(load.p99Micros)),
-      h('td', {class: 'wide'}, load && h('div', {class: 'meter', title: load.maxBytes ? `of ${bytes(load.maxBytes)}` : 'no limit'},
+      h('td', {'data-name': 'Hits'}, load?.hitRatio === undefined ? '–' : percent(load.hitRatio)),
+      h('td', {'data-name': 'Latency'}, load?.p99Micros === undefined ? '–' : micros(load.p99Micros)),
+      h('td', {'data-name': 'Memory'}, load && h('div', {class: 'meter', title: load.maxBytes ? `of ${bytes(load.maxBytes)}` : 'no limit'},
           h('span', {style: {width: `${Math.min(100, 100 * full)}%`}, class: full > 0.9 ? 'full' : ''})),
       load ? bytes(load.usedBytes) : '–'),
-      h('td', {}, load ? `${number(load.evictedPerSecond)}/s` : '–'),
+      h('td', {'data-name': 'Evictions'}, load ? `${number(load.evictedPerSecond)}/s` : '–'),
       h('td', {class: 'nodes'}, shard.nodes.map(node => nodeChip(node))),
       h('td', {}, actionsOf(shard, state, session)));
 }
@@ -197,5 +218,6 @@ function nodeChip(node) {
   const title = [node.role, node.zone && `zone ${node.zone}`, node.problem, node.version && `version ${node.version}`,
     node.uptimeSeconds && `up for ${duration(node.uptimeSeconds)}`].filter(Boolean).join(', ');
   return h('span', {class: `node ${node.role} ${node.health}`, title},
-      node.address, node.zone && h('small', {}, node.zone), lag && h('small', {class: 'lag'}, `${lag} behind`));
+      node.address, h('small', {}, [node.role, node.zone].filter(Boolean).join(' · ')),
+      lag && h('small', {class: 'lag'}, `${lag} behind`));
 }

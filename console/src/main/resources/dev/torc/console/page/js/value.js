@@ -19,7 +19,7 @@ export async function value(parent, key, session) {
   const change = async (...words) => {
     const reply = await attempt(() => command(...words));
     if (reply !== undefined) {
-      toast(words.map(word => text(word).slice(0, 60)).join(' '));
+      toast(`${text(key)} is changed`);
       await again();
     }
   };
@@ -110,7 +110,7 @@ const VIEWS = {
   list(data, key, isWritable, change, offset = 0) {
     return table(['#', 'Element'], data.value.map((item, i) => [
       String(offset + i), cell(item, isWritable && (now => change('LSET', key, offset + i, now))),
-      isWritable && drop(() => change('LREM', key, 1, item)),
+      isWritable && drop(() => removeElement(key, offset + i, item, change)),
     ]), isWritable && add(['element'], item => change('RPUSH', key, item)));
   },
 
@@ -134,6 +134,18 @@ const VIEWS = {
     ]), isWritable && add(['field', 'value'], (field, content) => change('XADD', key, '*', field, content)));
   },
 };
+
+const REMOVE_AT = `-- remove one element of a list
+if redis.call('LINDEX', KEYS[1], ARGV[1]) ~= ARGV[2] then return redis.error_reply('ERR the list has changed') end
+redis.call('LSET', KEYS[1], ARGV[1], ARGV[3])
+return redis.call('LREM', KEYS[1], 1, ARGV[3])`;
+
+/** LREM removes the first of equal elements, so a later one needs a script. */
+async function removeElement(key, index, element, change) {
+  const first = await attempt(() => command('LPOS', key, element));
+  await change(...first === index
+      ? ['LREM', key, 1, element] : ['EVAL', REMOVE_AT, 1, key, index, element, `removed ${Math.random()}`]);
+}
 
 function unknown() {
   return h('p', {class: 'muted'}, 'Only the servers know how to read this type.');
