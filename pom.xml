@@ -99,10 +99,11 @@
       <dependency>
         <groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><version>1.41.0</version>
         <exclusions>
-          <!-- Calcite needs these only for model files and precomputed aggregates. -->
+          <!-- Calcite needs these only for model files, precomputed aggregates and pictures of plans. -->
           <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>com.yahoo.datasketches</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>net.hydromatic</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>commons-io</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
