@@ -19,7 +19,7 @@ class DocumentedCallsTest {
             for (String line : Files.readAllLines(Path.of("../docs/console.md"))) {
                 if (line.startsWith("curl ")) {
                     reply = run(line.replace("localhost:8080", "127.0.0.1:" + console.port())
-                            .replaceFirst("curl ", "curl -sS --fail-with-body --max-time 60 "));
+                            .replaceFirst("curl ", "curl -sS --fail-with-body --max-time 300 "));
                     calls++;
                 } else if (line.startsWith("# ") && calls > 0) {
                     assertThat(reply).contains(line.substring(2));

@@ -263,7 +263,9 @@ class ConsolePageTest {
         return String.valueOf(browser.evaluate(primaryOfFirst()));
     }
 
-    /** Time runs 100 times faster for the page, so that it asks as often as in hours. */
+    /**
+     * Time runs 100 times faster for the page, so that it asks as often as in hours. It pauses while nodes are counted.
+     */
     @Test
     void aPageThatStaysOpenDoesNotGrow() throws Exception {
         browser.send(
@@ -271,11 +273,14 @@ class ConsolePageTest {
                 Map.of(
                         "source",
                         "const wait = setTimeout; window.setTimeout = (f, ms) => wait(f, ms / 100); window.rounds = 0;"
-                                + " const ask = fetch; window.fetch = (...all) => { rounds++; return ask(...all); };"));
+                                + " const ask = fetch; window.fetch = async (...all) => {"
+                                + " if ([40, 160].includes(++rounds)) await new Promise(go => window.resume = go);"
+                                + " return ask(...all); };"));
         browser.open(page("overview"));
-        browser.until("window.rounds > 40");
+        browser.until("window.rounds === 40");
         long early = nodes();
-        browser.until("window.rounds > 160");
+        browser.evaluate("resume()");
+        browser.until("window.rounds === 160");
         assertThat(nodes()).isLessThan(early + early / 2);
     }
 
