@@ -18,7 +18,7 @@ record Tiering(double bytes, double readsPerSecond, double awayShare, double rea
     /**
      * Processor time in µs that a GET from the SSD takes above one from memory. {@code bench/ssd latency} measures it.
      */
-    static final double READ_MICROS = 40;
+    static final double READ_MICROS = 90;
 
     /** Part of an SSD that holds live values. The rest is the log's reserve, and values that were replaced. */
     private static final double USED = 0.7;
