@@ -49,9 +49,9 @@ class SsdScriptsTest {
             "sorted-sets",
             "geo");
 
-    /** What the test's server does otherwise, because it has a tiny memory and must not evict. */
+    /** What the test's server does otherwise, because it has a tiny memory, no replication, and must not evict. */
     private static final Pattern OTHERWISE =
-            Pattern.compile("maxmemory|REPLICAOF|PFCOUNT|REFCOUNT|SLOWLOG", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("maxmemory|REPLICA|PFCOUNT|REFCOUNT|SLOWLOG", Pattern.CASE_INSENSITIVE);
 
     private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 150);
     private static final long SEED = Long.getLong("torc.differential.seed", Long.getLong("torc.seed", 1));
