@@ -1,11 +1,13 @@
 package dev.torc.acceptance.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -56,6 +58,10 @@ class EvictionKillTest {
                 connection.expect("CONFIG", "SET", "maxmemory-policy", policy);
                 boolean quiet = kill % 2 == 1;
                 Thread load = Thread.ofPlatform().start(() -> write(server.port(), new Random(SEED)));
+                await().atMost(Duration.ofSeconds(60))
+                        .untilAsserted(() -> assertThat(
+                                        connection.expect("INFO", "stats").text())
+                                .doesNotContain("evicted_keys:0\r\n"));
                 Thread.sleep(300 + random.nextInt(700));
                 if (random.nextBoolean()) {
                     connection.call("BGREWRITEAOF");
@@ -63,7 +69,6 @@ class EvictionKillTest {
                 if (quiet) {
                     stopped = true;
                     load.join();
-                    assertThat(connection.expect("INFO", "stats").text()).doesNotContain("evicted_keys:0\r\n");
                     connection.expect("CONFIG", "SET", "maxmemory", "0");
                     connection.expect("SET", "fence", "1"); // answered when all before it is on the disk
                 }
