@@ -7,6 +7,7 @@ import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.FrozenCollection;
 import dev.torc.values.Collection;
+import dev.torc.values.CollectionCursor;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -109,7 +110,7 @@ public final class RandomElements {
     }
 
     /** Visits {@code n} different entries, each choice equally likely. */
-    static void distinct(Collection from, int n, LongSupplier random, Collection.Visitor to) {
+    static void distinct(Collection from, int n, LongSupplier random, CollectionCursor.Visitor to) {
         if (n > 0 && n < from.count() / 16) {
             few(from, n, random, to);
             return;
@@ -150,7 +151,7 @@ public final class RandomElements {
     }
 
     /** Draws random entries until enough are different. For few of many entries, as then hardly any is drawn twice. */
-    private static void few(Collection from, int n, LongSupplier random, Collection.Visitor to) {
+    private static void few(Collection from, int n, LongSupplier random, CollectionCursor.Visitor to) {
         Set<Integer> seen = new HashSet<>();
         for (int taken = 0; taken < n; ) {
             int position = from.randomPosition(random);
