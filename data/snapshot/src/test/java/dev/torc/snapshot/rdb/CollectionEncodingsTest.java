@@ -52,7 +52,7 @@ class CollectionEncodingsTest {
     private static final String STREAM = "15, " + BLOCK + " 02 05 04 01 0167 05 01"
             + " 01 0000000000000005 0000000000000001 0100000000000000 07"
             + " 01 0163 0200000000000000 01 0000000000000005 0000000000000001,"
-            + " STREAM 5-4 0-0 2 [5-1 a=x| 5-3 a=1] [g 5-1 -1[c[5-1 1 7]]]";
+            + " STREAM 5-4 0-0 2 [5-1 a=x| 5-3 a=1] [g 5-1 1[c[5-1 1 7]]]";
 
     /** The encoding of Redis 7.0. */
     private static final String STREAM_2 = "19, " + BLOCK + " 02 05 04 05 01 05 02 03 01 0167 05 01 01"
