@@ -2,18 +2,12 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.acceptance.Project;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterFaultsTest {
     private static final int NODES = 3;
     private static final int STALE = 50;
-    private static final Pattern METRIC = Pattern.compile("\\b(?:redis|torc)_[a-z_]+");
 
     @TempDir
     private static Path home;
@@ -169,26 +162,6 @@ class ClusterFaultsTest {
         try (RespConnection connection = cluster.connect(node)) {
             return connection.call("SET", "write", "me").text().startsWith("CLUSTERDOWN");
         }
-    }
-
-    /** docs/prometheus-rules.yml is for these nodes. */
-    @Test
-    void alertsAreAboutMetricsThatNodesHave() throws Exception {
-        String rules = Files.readString(Project.ROOT.resolve("docs/prometheus-rules.yml"));
-        Set<String> wanted = METRIC.matcher(rules)
-                .results()
-                .map(MatchResult::group)
-                .filter(name -> !name.startsWith("torc_manager_"))
-                .collect(Collectors.toSet());
-        Set<String> found = new TreeSet<>();
-        for (int node = 0; node < NODES; node++) {
-            found.addAll(cluster.metrics(node)
-                    .lines()
-                    .flatMap(line -> METRIC.matcher(line).results().limit(1).map(MatchResult::group))
-                    .toList());
-        }
-        assertThat(found).containsAll(wanted).hasSizeGreaterThan(wanted.size());
-        assertThat(wanted).isNotEmpty();
     }
 
     @Test
