@@ -176,7 +176,7 @@ public final class ClusterRole {
     public void acknowledgeUntil(long deadlineNs, long deadlineMs) {
         gate.until(deadlineNs, deadlineMs);
         repliesUntilNs = deadlineNs;
-        writesOver = server.nanoTime() - deadlineNs >= WAITING_NS;
+        writesOver = areWritesOver();
         torc.persistence().replyGateMoved();
     }
 
@@ -245,7 +245,7 @@ public final class ClusterRole {
             lead(due);
         }
         readsOver = areReadsOver();
-        writesOver = server.nanoTime() - repliesUntilNs >= WAITING_NS;
+        writesOver = areWritesOver();
     }
 
     // ---- what commands ask
@@ -266,6 +266,12 @@ public final class ClusterRole {
     /** Returns whether this server is a primary that may answer reads. */
     boolean leadsNow(long nowMs) {
         return role.target() == null && mayRead(nowMs);
+    }
+
+    /** A new primary has no deadline until its lease lists its replicas. Its first writes wait for that. */
+    private boolean areWritesOver() {
+        long nowNs = server.nanoTime();
+        return nowNs - repliesUntilNs >= WAITING_NS && nowNs - leadsSinceNs >= REPLICAS_WAIT_NS;
     }
 
     private boolean areReadsOver() {
