@@ -118,6 +118,7 @@ class ClusterClientsTest {
     @Test
     void redisCliIsContentWithTheClusterAndFollowsIt() throws Exception {
         Programs.require("redis-cli", "redis-tools");
+        await().until(() -> nodes.follows(2));
         String first = Integer.toString(nodes.port(0));
         assertThat(run("redis-cli", "--cluster", "check", "127.0.0.1:" + first))
                 .contains("[OK] All nodes agree about slots configuration.")

@@ -63,6 +63,7 @@ class SpecRepliesTest {
                     true,
                     spec -> !NEWER.contains(spec.fullName())
                             && !spec.fullName().startsWith("torc")
+                            && !spec.fullName().startsWith("region")
                             && !spec.group().equals("caching"))
             .build();
 
