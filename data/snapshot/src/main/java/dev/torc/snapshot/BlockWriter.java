@@ -27,10 +27,10 @@ final class BlockWriter {
     private final @Nullable AwayStrings away;
 
     /** @param away reads values that are on the SSD only; null if there is none */
-    BlockWriter(BlockQueue blocks, boolean compress, @Nullable AwayStrings away) {
+    BlockWriter(BlockQueue blocks, Snapshot.Options options, @Nullable AwayStrings away) {
         this.blocks = blocks;
         this.away = away;
-        this.rdb = new RdbWriter(compress);
+        this.rdb = new RdbWriter(options.compress(), options.isBase());
     }
 
     /** Entries serialised so far. */

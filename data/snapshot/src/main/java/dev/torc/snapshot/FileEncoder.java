@@ -66,7 +66,7 @@ final class FileEncoder implements AutoCloseable {
                 away(sink, large, block.address);
             } else if (Record.type(large.record()) == Record.STRING) {
                 value(sink, value, Record.valueLength(layout), block.address);
-            } else if (Record.type(large.record()) == Record.STREAM) {
+            } else if (Record.type(large.record()) == Record.STREAM && !options.isBase()) {
                 stream(sink, large, block.address);
             } else {
                 elements(sink, large, block.address);
@@ -130,7 +130,7 @@ final class FileEncoder implements AutoCloseable {
                 rdb.fieldTime(piece.score(entry), earliestMs);
             }
             string(sink, piece.name(entry), piece.nameLength(entry), block);
-            if (type == Record.HASH || type == Record.EXPIRING_HASH) {
+            if (type == Record.HASH || type == Record.EXPIRING_HASH || type == Record.STREAM) {
                 string(sink, piece.value(entry), piece.valueLength(entry), block);
             } else if (type == Record.SORTED_SET) {
                 rdb.score(piece.score(entry));

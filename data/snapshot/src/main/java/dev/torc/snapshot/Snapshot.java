@@ -72,7 +72,14 @@ public final class Snapshot {
      * @param checksum {@code rdbchecksum}
      * @param aux fields about the file, in order: {@code redis-ver}, {@code ctime} …
      */
-    public record Options(boolean compress, boolean checksum, Map<String, String> aux) {}
+    public record Options(boolean compress, boolean checksum, Map<String, String> aux) {
+        /** The field that is 1 in a file that a journal continues. */
+        public static final String BASE = "aof-base";
+
+        boolean isBase() {
+            return "1".equals(aux.get(BASE));
+        }
+    }
 
     /** Result of {@link #write}. */
     public enum Written {
@@ -370,7 +377,7 @@ public final class Snapshot {
                 return false;
             }
             from = copied.pop();
-            writer = idle.isEmpty() ? new BlockWriter(blocks, options.compress, away()) : idle.pop();
+            writer = idle.isEmpty() ? new BlockWriter(blocks, options, away()) : idle.pop();
             serialising++;
         }
         boolean all = false;

@@ -24,6 +24,9 @@ public final class Cut {
      */
     static final int LARGE = 64 << 10;
 
+    /** The size from which a stream is large. A file may repeat its field names for each of a hundred entries. */
+    private static final int LARGE_STREAM = 2 << 10;
+
     /** Number of segments that {@link #abandon} visits under one lock, which takes some microseconds. */
     private static final int FORGET_SEGMENTS = 32;
 
@@ -53,7 +56,7 @@ public final class Cut {
 
     /** Returns whether a record must be saved without the partition's lock. */
     static boolean isLarge(long record, long size) {
-        return size > LARGE || LargeCollections.isLarge(record);
+        return size > (Record.type(record) == Record.STREAM ? LARGE_STREAM : LARGE) || LargeCollections.isLarge(record);
     }
 
     /** Result of {@link #step}. */

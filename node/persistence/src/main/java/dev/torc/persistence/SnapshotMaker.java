@@ -113,7 +113,7 @@ final class SnapshotMaker {
         aux.put("redis-bits", "64");
         aux.put("ctime", Long.toString(server.wallMs() / 1000));
         aux.put("used-mem", Long.toString(keyspace.memory().usedBytesNow()));
-        aux.put("aof-base", isBase ? "1" : "0");
+        aux.put(Snapshot.Options.BASE, isBase ? "1" : "0");
         Snapshot.Options options =
                 new Snapshot.Options(settings.rdbCompression.isOn(), settings.rdbChecksum.isOn(), aux);
         return new SnapshotJob(keyspace, options, callLoop, speed, onRoom, onCut);

@@ -59,8 +59,12 @@ public final class CollectionReader implements AutoCloseable {
 
     private void read(RdbReader from, Collection to) {
         switch (from.code()) {
-            case Rdb.TYPE_LIST, Rdb.TYPE_SET, Rdb.TYPE_HASH, Rdb.TYPE_SORTED_SET, Rdb.TYPE_SORTED_SET_2 ->
-                elements(from, to);
+            case Rdb.TYPE_LIST,
+                    Rdb.TYPE_SET,
+                    Rdb.TYPE_HASH,
+                    Rdb.TYPE_SORTED_SET,
+                    Rdb.TYPE_SORTED_SET_2,
+                    Rdb.TYPE_STREAM_ROWS -> elements(from, to);
             case Rdb.TYPE_LIST_QUICKLIST -> {
                 for (long left = from.length(); left > 0; left--) {
                     fill(to, open(PackedStrings.Form.ZIPLIST, from));
@@ -108,7 +112,7 @@ public final class CollectionReader implements AutoCloseable {
             switch (from.code()) {
                 case Rdb.TYPE_LIST -> to.insert(to.count(), name, string.length());
                 case Rdb.TYPE_SET -> isNew = to.add(name, string.length());
-                case Rdb.TYPE_HASH -> {
+                case Rdb.TYPE_HASH, Rdb.TYPE_STREAM_ROWS -> {
                     from.string(second, Record.VALUE_MAX);
                     isNew = to.put(name, string.length(), values.bytesOf(second), second.length());
                 }

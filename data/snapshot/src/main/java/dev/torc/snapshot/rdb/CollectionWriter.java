@@ -29,6 +29,7 @@ final class CollectionWriter {
     private static final double EXACT_INTEGERS = 1e17;
 
     private final RdbWriter out;
+    private final boolean streamRows;
     private final View view = new View();
     private final Collection collection = new Collection(view, 0);
     private final ListpackWriter listpack = new ListpackWriter();
@@ -37,7 +38,8 @@ final class CollectionWriter {
 
     private @Nullable StreamPieces streams;
 
-    CollectionWriter(RdbWriter out) {
+    CollectionWriter(RdbWriter out, boolean streamRows) {
+        this.streamRows = streamRows;
         this.out = out;
     }
 
@@ -48,14 +50,14 @@ final class CollectionWriter {
      */
     int write(int type, int encoding, long value, int length) {
         open(type, value, length);
-        if (type == Record.STREAM) {
+        if (type == Record.STREAM && !streamRows) {
             stream();
             return Rdb.TYPE_STREAM_2;
         }
         boolean hasTimes = type == Record.EXPIRING_HASH && collection.score(collection.entry(0)) != Kind.NEVER;
         int written = type == Record.EXPIRING_HASH && !hasTimes ? Record.HASH : type;
         boolean isShort = length + (long) ELEMENT_OVERHEAD * collection.count() < LISTPACK_MAX;
-        if (encoding == Record.COMPACT && isShort) {
+        if (encoding == Record.COMPACT && isShort && type != Record.STREAM) {
             int code = compact(written);
             if (code >= 0) {
                 return code;
@@ -72,7 +74,7 @@ final class CollectionWriter {
                 out.fieldTime(collection.score(entry), earliestMs);
             }
             out.string(collection.name(entry), collection.nameLength(entry));
-            if (written == Record.HASH || hasTimes) {
+            if (written == Record.HASH || written == Record.STREAM || hasTimes) {
                 out.string(collection.value(entry), collection.valueLength(entry));
             } else if (type == Record.SORTED_SET) {
                 out.score(collection.score(entry));
@@ -113,14 +115,14 @@ final class CollectionWriter {
     }
 
     /** Returns the type code of a value that is written element by element. */
-    static int plainCode(int type) {
+    int plainCode(int type) {
         return switch (type) {
             case Record.LIST -> Rdb.TYPE_LIST;
             case Record.SET -> Rdb.TYPE_SET;
             case Record.SORTED_SET -> Rdb.TYPE_SORTED_SET_2;
             case Record.HASH -> Rdb.TYPE_HASH;
             case Record.EXPIRING_HASH -> Rdb.TYPE_HASH_EXPIRING;
-            case Record.STREAM -> Rdb.TYPE_STREAM_2;
+            case Record.STREAM -> streamRows ? Rdb.TYPE_STREAM_ROWS : Rdb.TYPE_STREAM_2;
             default -> throw new IllegalArgumentException("type " + type + " (expected: a collection's)");
         };
     }

@@ -70,6 +70,12 @@ final class Rdb {
     /** A listpack of a hash with fields that have or had expiry times, as Redis 7.4 writes it. */
     static final int TYPE_HASH_EXPIRING_LISTPACK = 25;
 
+    /**
+     * A stream as its rows, written like a hash. Only bases of Torc's journal have it: the journal names rows, and a
+     * stream that is rebuilt from Redis's form has other ones.
+     */
+    static final int TYPE_STREAM_ROWS = 0xA0;
+
     /** Added to the codes of Valkey's types that have another meaning in Redis's files. */
     static final int VALKEY = 0x100;
 
@@ -142,7 +148,8 @@ final class Rdb {
                     TYPE_HASH_EXPIRING_FIRST,
                     TYPE_HASH_EXPIRING_LISTPACK_FIRST,
                     TYPE_HASH_EXPIRING_VALKEY -> Record.EXPIRING_HASH;
-            case TYPE_STREAM, TYPE_STREAM_2, TYPE_STREAM_3, TYPE_STREAM_4, TYPE_STREAM_5 -> Record.STREAM;
+            case TYPE_STREAM, TYPE_STREAM_2, TYPE_STREAM_3, TYPE_STREAM_4, TYPE_STREAM_5, TYPE_STREAM_ROWS ->
+                Record.STREAM;
             default -> 0;
         };
     }
@@ -156,7 +163,7 @@ final class Rdb {
             case 3, 5, 12, 17 -> "sorted set";
             case 4, 9, 13, 16, 22, 23, 24, 25, TYPE_HASH_EXPIRING_VALKEY -> "hash";
             case 6, 7 -> "module value";
-            case 15, 19, 21, 26, 27 -> "stream";
+            case 15, 19, 21, 26, 27, TYPE_STREAM_ROWS -> "stream";
             case TYPE_ARRAY -> "array";
             case FUNCTION, FUNCTION2 -> "function library";
             case MODULE_AUX -> "module data";

@@ -301,7 +301,7 @@ public final class RdbReader {
         collection = at;
         switch (code) {
             case Rdb.TYPE_LIST, Rdb.TYPE_SET, Rdb.TYPE_LIST_QUICKLIST -> pass(1, 0);
-            case Rdb.TYPE_HASH -> pass(2, 0);
+            case Rdb.TYPE_HASH, Rdb.TYPE_STREAM_ROWS -> pass(2, 0);
             case Rdb.TYPE_SORTED_SET_2 -> pass(1, Double.BYTES);
             case Rdb.TYPE_SORTED_SET -> {
                 for (long left = length(); left > 0 && !starved; left--) {
@@ -504,7 +504,8 @@ public final class RdbReader {
         if (!starved) {
             // Torc writes hashes whose fields expire under its one version, although Redis 7.0 lacks them.
             boolean isOwn = first == Rdb.TYPE_HASH_EXPIRING || first == Rdb.TYPE_HASH_EXPIRING_LISTPACK;
-            if (payloadVersion <= Rdb.VERSION && !Rdb.isValue(first) && !isOwn) {
+            // Nobody checks a stream's rows, so clients must not send any.
+            if (first == Rdb.TYPE_STREAM_ROWS || payloadVersion <= Rdb.VERSION && !Rdb.isValue(first) && !isOwn) {
                 throw RdbFormatException.expected("value type", first, "0 to 5, 9 to 19", 0);
             }
             valueType(first);

@@ -36,11 +36,17 @@ public final class RdbWriter {
     private static final int SAVED_MIN = 4;
 
     private final @Nullable Lzf lzf;
-    private final CollectionWriter collections = new CollectionWriter(this);
+    private final CollectionWriter collections;
     private long at;
 
     /** @param compress {@code rdbcompression} */
     public RdbWriter(boolean compress) {
+        this(compress, false);
+    }
+
+    /** @param streamRows whether streams are written as {@link Rdb#TYPE_STREAM_ROWS} */
+    public RdbWriter(boolean compress, boolean streamRows) {
+        this.collections = new CollectionWriter(this, streamRows);
         this.lzf = compress ? new Lzf() : null;
     }
 
@@ -209,7 +215,7 @@ public final class RdbWriter {
 
     /** Writes the type and the key's length. The caller then writes the key's bytes and the value. */
     public void entryHead(int type, int keyLength) {
-        Memory.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : CollectionWriter.plainCode(type));
+        Memory.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : collections.plainCode(type));
         length(keyLength);
     }
 
