@@ -36,6 +36,11 @@ async function main() {
   while ((await all[0].server.of('/').adapter.serverCount()) < SERVERS) {
     await new Promise((resolve) => setTimeout(resolve, 20)); // they find each other by heartbeats
   }
+  // An adapter reads the stream from its end, so it misses what is sent before its first XREAD.
+  const observer = new Redis({ host: '127.0.0.1', port });
+  while (!(await observer.info('clients')).includes(`blocked_clients:${SERVERS}`)) {
+    await new Promise((resolve) => setTimeout(resolve, 20));
+  }
   all[0].server.emit('news', 'to all');
   await Promise.all(all.map((each) => each.hears('to all')));
   console.log('sockets:', (await all[1].server.fetchSockets()).length);

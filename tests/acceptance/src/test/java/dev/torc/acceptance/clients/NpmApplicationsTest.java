@@ -1,6 +1,5 @@
 package dev.torc.acceptance.clients;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.differential.ProcessServer;
@@ -54,15 +53,20 @@ class NpmApplicationsTest {
     }
 
     /** Runs one of the folder's programs to its end and returns what it printed. */
-    private static List<String> run(String program, int port, String... more) throws IOException {
+    private static List<String> run(String program, int port, String... more) throws IOException, InterruptedException {
+        Path output = folder.resolve(program + ".log");
         List<String> line = Stream.concat(Stream.of("node", program, Integer.toString(port)), Stream.of(more))
                 .toList();
         Process process = new ProcessBuilder(line)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
                 .start();
         try {
-            return new String(process.getInputStream().readAllBytes(), UTF_8)
+            assertThat(process.waitFor(120, TimeUnit.SECONDS))
+                    .as(() -> program + " ends: " + textOf(output))
+                    .isTrue();
+            return textOf(output)
                     .lines()
                     .filter(text -> !text.startsWith("IMPORTANT! Eviction policy"))
                     .toList();
