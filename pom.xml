@@ -152,9 +152,8 @@
             <forkCount>${torc.test.jvms}</forkCount>
             <argLine>${torc.jvm.flags} -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Tests of real processes depend on the machine's load. ./torc test names those that passed only then.
-                 -->
-            <rerunFailingTestsCount>1</rerunFailingTestsCount>
+            <!-- Servers that tests start inherit the checked mode. -->
+            <environmentVariables><TORC_CHECKED>true</TORC_CHECKED></environmentVariables>
           </configuration>
         </plugin>
       </plugins>

@@ -194,18 +194,6 @@ skipped() {
         END { for (reason in classes) print "torc: skipped, since " reason ":" classes[reason] }' | sort >&2
 }
 
-# Names the tests that failed at first and passed when they ran again.
-flaky() {
-    find "$home"/*/target/surefire-reports "$home"/*/*/target/surefire-reports -name 'TEST-*.xml' -newer "$work/tested" -exec cat {} + \
-        2>/dev/null | awk '
-        BEGIN { RS = "<" }
-        /^testcase / {
-            match($0, / classname="[^"]*"/); class = substr($0, RSTART + 12, RLENGTH - 13); sub(/.*\./, "", class)
-            match($0, / name="[^"]*"/); test = class "." substr($0, RSTART + 7, RLENGTH - 8)
-        }
-        /^flaky(Failure|Error) / { if (!seen[test]++) print "torc: failed, and passed when it ran again: " test }' | sort >&2
-}
-
 # ---- the commands ----------------------------------------------------------------------------------------------------
 
 # Runs a command that only the sources have, and ends with it; comes back from all others.
@@ -226,7 +214,6 @@ build_command() {
             wait "$job"
             status=$?
             skipped
-            flaky
             exit "$status"
             ;;
         train)

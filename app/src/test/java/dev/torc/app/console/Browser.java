@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.console.http.JsonReader;
+import dev.torc.peers.Programs;
 import dev.torc.terminal.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -24,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
 
 /** Debian's Chromium without a window, driven by the DevTools protocol. Problems that the page logs fail the test. */
 public final class Browser implements AutoCloseable {
@@ -45,7 +45,7 @@ public final class Browser implements AutoCloseable {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElse(null);
-        Assumptions.assumeTrue(program != null, "chromium is not installed");
+        Programs.require(program != null, "chromium is not installed (Debian's package chromium)");
         Files.createDirectories(profile);
         process = new ProcessBuilder(
                         String.valueOf(program),

@@ -3,6 +3,7 @@ package dev.torc.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Programs;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -253,7 +253,7 @@ class SettingsLoadTest {
     @Test
     void readsDebiansFile() throws IOException {
         Path debians = Path.of("/etc/redis/redis.conf");
-        Assumptions.assumeTrue(Files.isReadable(debians), "Debian's redis.conf is not here");
+        Programs.require(debians, "redis-server");
         String text = Files.readString(debians, StandardCharsets.ISO_8859_1);
         compareWithRedis(
                 text,

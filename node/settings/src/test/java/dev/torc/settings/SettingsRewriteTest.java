@@ -2,6 +2,7 @@ package dev.torc.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Programs;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -127,7 +127,7 @@ class SettingsRewriteTest {
     @Test
     void rewritesDebiansFile() throws IOException {
         Path debians = Path.of("/etc/redis/redis.conf");
-        Assumptions.assumeTrue(Files.isReadable(debians), "Debian's redis.conf is not here");
+        Programs.require(debians, "redis-server");
         compare(
                 Files.readString(debians, StandardCharsets.ISO_8859_1)
                         .replace("/var/log/redis/redis-server.log", "")

@@ -27,7 +27,8 @@ final class Packages {
     private static synchronized Path file(String ending) throws Exception {
         Programs.require("dpkg-deb", "dpkg");
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can install packages and images");
-        assumeTrue(Files.isDirectory(Commands.ROOT.resolve("app/target/runtime/lib")), "./torc has built no jars");
+        Programs.require(
+                Files.isDirectory(Commands.ROOT.resolve("app/target/runtime/lib")), "./torc has built no jars");
         if (printed.isEmpty()) {
             printed = Commands.run(Map.of("TORC_NO_BUILD", "1"), List.of(LAUNCHER, "package", "--deb", "--image"))
                     .lines()

@@ -11,33 +11,32 @@ import org.junit.jupiter.api.Assumptions;
 public final class Programs {
     private Programs() {}
 
+    /** Requires a program of Debian's on the PATH. */
+    public static void require(String program, String debianPackage) {
+        require(isInstalled(program), program + " is not installed (Debian's package " + debianPackage + ")");
+    }
+
+    /** Requires a program of conda-forge's on the PATH. */
+    public static void requireFromConda(String program, String condaPackage) {
+        require(isInstalled(program), program + " is not installed (conda-forge's package " + condaPackage + ")");
+    }
+
+    /** Requires a file of Debian's, such as a library. */
+    public static void require(Path file, String debianPackage) {
+        require(Files.isReadable(file), file + " is not installed (Debian's package " + debianPackage + ")");
+    }
+
     /**
-     * Skips the calling test if a program is not on the PATH.
+     * Skips the calling test if something that it needs is not there.
      *
-     * @param debianPackage the package to install for it
+     * @param lack says what is missing, and where to get it
      * @throws IllegalStateException instead of skipping in continuous integration, which sets {@code CI=true}
      */
-    public static void require(String program, String debianPackage) {
-        require(program, isInstalled(program), debianPackage);
-    }
-
-    /** Skips the calling test if a program of conda-forge is not on the PATH. Not every machine can install those. */
-    public static void requireFromConda(String program, String condaPackage) {
-        Assumptions.assumeTrue(
-                isInstalled(program), program + " is not installed (conda-forge's package " + condaPackage + ")");
-    }
-
-    /** Skips the test if a file, such as a library, is missing. */
-    public static void require(Path file, String debianPackage) {
-        require(file.toString(), Files.isReadable(file), debianPackage);
-    }
-
-    private static void require(String what, boolean installed, String debianPackage) {
-        if (!installed && Boolean.parseBoolean(System.getenv("CI"))) {
-            throw new IllegalStateException(
-                    what + " is not installed (expected: Debian's package " + debianPackage + ")");
+    public static void require(boolean present, String lack) {
+        if (!present && Boolean.parseBoolean(System.getenv("CI"))) {
+            throw new IllegalStateException(lack + "; with CI=true no test is skipped for that");
         }
-        Assumptions.assumeTrue(installed, what + " is not installed (Debian's package " + debianPackage + ")");
+        Assumptions.assumeTrue(present, lack);
     }
 
     private static boolean isInstalled(String program) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A redis-server process that belongs to one test, and one connection to it. All text is Latin-1, one character for
@@ -70,7 +69,7 @@ public final class RedisServer implements AutoCloseable {
 
     private static RedisServer startNamedBy(String variable, Path directory, String... arguments) {
         String program = System.getenv(variable);
-        Assumptions.assumeTrue(program != null, variable + " names no server");
+        Programs.require(program != null, variable + " names no server");
         return startProgram(Objects.requireNonNull(program), directory, arguments);
     }
 

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -148,7 +147,7 @@ class ClusterClientsTest {
                 .start();
         boolean installed = install.waitFor(60, TimeUnit.SECONDS) && install.exitValue() == 0;
         install.destroyForcibly();
-        Assumptions.assumeTrue(installed, "node-redis could not be fetched from npm's registry");
+        Programs.require(installed, "node-redis could not be fetched from npm's registry");
         Path script = directory.resolve("test.js");
         Files.writeString(script, """
                 const { createCluster } = require('redis');

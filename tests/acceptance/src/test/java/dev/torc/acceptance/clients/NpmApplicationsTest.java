@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,7 +40,7 @@ class NpmApplicationsTest {
                 .start();
         boolean ended = npm.waitFor(200, TimeUnit.SECONDS);
         npm.destroyForcibly();
-        Assumptions.assumeTrue(ended && npm.exitValue() == 0, () -> "npm could not fetch the packages: " + textOf(log));
+        Programs.require(ended && npm.exitValue() == 0, "npm could not fetch the packages: " + textOf(log));
     }
 
     private static String textOf(Path log) {

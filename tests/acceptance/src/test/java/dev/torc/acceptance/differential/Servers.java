@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assumptions;
 
 /** Where the oracle and the server under test come from. */
 final class Servers {
@@ -36,7 +35,7 @@ final class Servers {
      */
     static ProcessServer newerRedis(String version) {
         String program = System.getenv("TORC_NEWER_REDIS");
-        Assumptions.assumeTrue(
+        Programs.require(
                 program != null
                         && Runtime.Version.parse(versionOf(program)).compareTo(Runtime.Version.parse(version)) >= 0,
                 "TORC_NEWER_REDIS is not the path of a redis-server " + version + " or newer");

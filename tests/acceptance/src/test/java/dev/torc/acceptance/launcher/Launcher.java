@@ -1,9 +1,9 @@
 package dev.torc.acceptance.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.acceptance.Project;
+import dev.torc.peers.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ public final class Launcher {
     }
 
     private static ProcessBuilder prepare(Path launcher, List<String> arguments) {
-        assumeTrue(
+        Programs.require(
                 Files.exists(ROOT.resolve("app/target/runtime/torc.jar")),
                 "nothing built for the launcher: run ./torc test, or ./torc --version before");
         List<String> command = new ArrayList<>(List.of(launcher.toString()));

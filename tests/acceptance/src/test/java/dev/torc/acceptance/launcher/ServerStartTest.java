@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.acceptance.Project;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -155,7 +155,7 @@ class ServerStartTest {
     @Test
     void debiansConfigurationIsAccepted() throws Exception {
         Path file = Path.of("/etc/redis/redis.conf");
-        assumeTrue(Files.isReadable(file), "no " + file + " here, or not ours to read");
+        Programs.require(file, "redis-server");
 
         String pid = directory.resolve("torc.pid").toString();
         assertThat(logUntilStopped("TERM", file.toString(), "--logfile", "", "--pidfile", pid))

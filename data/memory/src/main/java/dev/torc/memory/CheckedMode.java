@@ -1,0 +1,15 @@
+package dev.torc.memory;
+
+/**
+ * Switches on assertions that are too expensive for production: about locks, rights, freed memory and the ends of
+ * buffers.
+ *
+ * <p>The environment variable {@code TORC_CHECKED=true} turns the mode on. The build sets it for all tests, and the
+ * servers that tests start inherit it. {@link #ON} is a constant to the JIT compiler, so code behind {@code if
+ * (CheckedMode.ON)} costs nothing without the mode.
+ */
+public final class CheckedMode {
+    public static final boolean ON = Boolean.parseBoolean(System.getenv("TORC_CHECKED"));
+
+    private CheckedMode() {}
+}
