@@ -9,13 +9,17 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An open connection to each node. Only a process that had a connection can tell that the node's process has ended. Not
  * thread-safe.
  */
 final class NodeConnections implements Peers, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeConnections.class);
     private static final long IDLE_NANOS = 60_000_000_000L;
 
     private final NodePasswords passwords;
@@ -47,17 +51,33 @@ final class NodeConnections implements Peers, AutoCloseable {
         }
     }
 
+    @Override
+    public void askFormatLevel(Node node, IntConsumer answer) {
+        Thread.ofVirtual().name("node").start(() -> {
+            try (NodeLink link = connect(node)) {
+                int level = link.formatLevel();
+                owner.execute(() -> answer.accept(level));
+            } catch (IOException e) {
+                LOG.debug("Node {} does not tell its format level", node.id(), e);
+            }
+        });
+    }
+
     /**
      * Ends a node's process, and waits until it has ended.
      *
      * @throws IOException if the process does not end
      */
     void shutDown(Node node) throws IOException {
-        boolean encrypted = tls != null && node.tlsPort() != 0;
-        InetSocketAddress address = new InetSocketAddress(node.host(), encrypted ? node.tlsPort() : node.port());
-        try (NodeLink link = new NodeLink(address, encrypted ? tls : null, passwords)) {
+        try (NodeLink link = connect(node)) {
             link.awaitEnd("SHUTDOWN");
         }
+    }
+
+    private NodeLink connect(Node node) throws IOException {
+        boolean encrypted = tls != null && node.tlsPort() != 0;
+        InetSocketAddress address = new InetSocketAddress(node.host(), encrypted ? node.tlsPort() : node.port());
+        return new NodeLink(address, encrypted ? tls : null, passwords);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.torc.manager;
 
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.protocol.client.ErrorReplyException;
+import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.transport.ClientSockets;
 import java.io.EOFException;
@@ -81,6 +82,10 @@ final class NodeLink implements AutoCloseable {
         } catch (ErrorReplyException e) {
             throw new IOException("it answers '" + e.text() + "'", e);
         }
+    }
+
+    int formatLevel() throws IOException {
+        return FormatQuestion.ask(client);
     }
 
     /** Sends a command that ends the connection, and waits up to a minute for that. */

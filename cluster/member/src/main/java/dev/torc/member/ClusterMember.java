@@ -6,6 +6,7 @@ import dev.torc.commands.environment.ClusterView;
 import dev.torc.commands.environment.CurrentView;
 import dev.torc.commands.environment.Persistence;
 import dev.torc.commands.environment.SlotLinks;
+import dev.torc.commands.formats.OlderServers;
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.FailPoints;
@@ -63,6 +64,7 @@ public final class ClusterMember implements ServerCluster {
     private final QuestionsAsked questions;
     private final Logger log;
     private final ShownTopology shown;
+    private final KnownFormats formats;
     private final MovingSlots slots;
     private volatile @Nullable ZooKeeperCoordination coordination;
 
@@ -95,6 +97,7 @@ public final class ClusterMember implements ServerCluster {
         this.decisions = new DecisionThread(log);
         this.questions = new QuestionsAsked(decisions::run);
         this.shown = new ShownTopology(log);
+        this.formats = new KnownFormats(OlderServers.of(server), log);
         this.slots = new MovingSlots(
                 torc,
                 this.replication,
@@ -176,6 +179,7 @@ public final class ClusterMember implements ServerCluster {
     private void enter(LocalNode started, ZooKeeperCoordination service) {
         node = started;
         started.start();
+        formats.follow(service);
         shown.followFailures(service, started::topology);
         decisions.repeat(Timing.TICK_NANOS, this::tick);
     }
@@ -264,6 +268,7 @@ public final class ClusterMember implements ServerCluster {
     private void adopt(Topology topology) {
         String id = shown.self().id();
         Objects.requireNonNull(stored).write(topology);
+        formats.adopt(topology);
         slotsMove = !topology.isBalanced();
         if (!isLoaded) {
             shown.show(topology); // commands with keys still wait

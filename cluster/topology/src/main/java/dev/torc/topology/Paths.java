@@ -8,6 +8,7 @@ public final class Paths {
     public static final String SETTINGS = "/settings";
     public static final String MANAGER = "/manager";
     public static final String FAILED = "/failed";
+    public static final String FORMATS = "/formats";
     public static final String NODES = "/nodes";
     public static final String LEASES = "/leases";
     public static final String REQUESTS = "/requests";

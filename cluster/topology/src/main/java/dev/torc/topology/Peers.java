@@ -1,5 +1,7 @@
 package dev.torc.topology;
 
+import java.util.function.IntConsumer;
+
 /** Asks nodes for a manager. Nodes never connect to managers. */
 public interface Peers {
     interface Answer {
@@ -14,4 +16,7 @@ public interface Peers {
 
     /** Asks a node. The answer comes on the thread that asked, at most once, and may never come. */
     void ask(Node node, Question question, Answer answer);
+
+    /** Asks a node for its format level. The answer comes like that of {@link #ask}. */
+    void askFormatLevel(Node node, IntConsumer answer);
 }

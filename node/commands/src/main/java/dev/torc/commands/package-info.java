@@ -7,6 +7,7 @@
  * region                                       data that several regions have; execution asks it for stamps
  * string hash list set sortedset key ...       families
  * interest channels tracking events stats      features, each with a state of its own
+ * formats                                      what older replicas and nodes can hold
  * call collection                              what a handler sees: its call, the server, helpers for replies
  * client environment                           clients; what commands want of disk, replicas, cluster and process
  * spec state                                   commands as data; how a feature's state is found

@@ -43,6 +43,7 @@ public final class Manager {
     private Timing timing;
     private Election election;
     private Probes probes;
+    private FormatCensus census;
     private ReplicaPlacement replicaPlacement;
 
     /** What the active manager knows of the tree; null while another manager is active. */
@@ -78,6 +79,7 @@ public final class Manager {
         this.settings = new Mirror<>(
                 coordination, clocks, Paths.SETTINGS, SharedSettings::decode, timing.replacementNanos(), log);
         this.election = new Election(coordination, clocks, timing, id);
+        this.census = new FormatCensus(peers);
         this.probes = new Probes(peers, clocks, timing);
         this.replicaPlacement = new ReplicaPlacement(probes, clocks, timing, plan);
     }
@@ -115,6 +117,7 @@ public final class Manager {
         activeNanos = now;
         if (view == null) {
             log.accept("this manager is active");
+            census = new FormatCensus(peers);
             view = new View(coordination, clocks, timing, log);
         }
         view.tick(now);
@@ -175,6 +178,7 @@ public final class Manager {
         replicaPlacement.tick(view.nodes, view.leases, draft);
         Balancer.tick(view.leases, draft);
         SilentNodes.tick(probes, timing, view.failed, draft);
+        census.tick(probes, timing, view.formats, topology, draft, now);
         if (!draft.isEmpty()) {
             commit(view, draft);
         }

@@ -5,6 +5,7 @@ import dev.torc.topology.Coordination;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
+import dev.torc.topology.NodeFormats;
 import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Request;
@@ -20,6 +21,7 @@ final class View {
 
     final Mirror<Topology> topology;
     final Mirror<FailedNodes> failed;
+    final Mirror<NodeFormats> formats;
     final MirrorFolder<Node> nodes;
     final MirrorFolder<Lease> leases;
     final MirrorFolder<Request> requests;
@@ -34,6 +36,7 @@ final class View {
         long later = timing.renewalNanos() * 10;
         topology = new Mirror<>(coordination, clocks, Paths.TOPOLOGY, TopologyFormat::decode, later, log);
         failed = new Mirror<>(coordination, clocks, Paths.FAILED, FailedNodes::decode, later, log);
+        formats = new Mirror<>(coordination, clocks, Paths.FORMATS, NodeFormats::decode, later, log);
         nodes = new MirrorFolder<>(coordination, clocks, Paths.NODES, Node::decode, later, log);
         leases = new MirrorFolder<>(coordination, clocks, Paths.LEASES, Lease::decode, soon, log);
         requests = new MirrorFolder<>(coordination, clocks, Paths.REQUESTS, Request::decode, later, log);
@@ -42,6 +45,7 @@ final class View {
     void tick(long now) {
         topology.tick(now);
         failed.tick(now);
+        formats.tick(now);
         nodes.tick(now);
         leases.tick(now);
         requests.tick(now);
@@ -52,16 +56,23 @@ final class View {
     void refresh() {
         topology.refresh();
         failed.refresh();
+        formats.refresh();
         requests.refresh();
     }
 
     boolean isLoaded() {
-        return topology.isFresh() && failed.isFresh() && requests.isFresh() && nodes.isLoaded() && leases.isLoaded();
+        return topology.isFresh()
+                && failed.isFresh()
+                && formats.isFresh()
+                && requests.isFresh()
+                && nodes.isLoaded()
+                && leases.isLoaded();
     }
 
     void close() {
         topology.close();
         failed.close();
+        formats.close();
         nodes.close();
         leases.close();
         requests.close();

@@ -6,6 +6,7 @@ import dev.torc.topology.Question;
 import dev.torc.topology.manager.Manager;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /** A manager's process, with its connections to the nodes. */
 final class SimulatedManager extends SimulatedProcess implements Peers {
@@ -17,6 +18,14 @@ final class SimulatedManager extends SimulatedProcess implements Peers {
         this.manager =
                 new Manager(name, coordination, this, this, world.timing, world.plan, text -> world.trace(name, text));
         startTicking(manager::tick);
+    }
+
+    @Override
+    public void askFormatLevel(Node node, IntConsumer answer) {
+        if (world.node(node.id()) != null) {
+            int level = world.formatLevels.getOrDefault(node.id(), 3);
+            world.network.send(node.id(), name, () -> decisions.execute(() -> answer.accept(level)));
+        }
     }
 
     @Override

@@ -23,6 +23,7 @@ import dev.torc.topology.simulation.Entry.Add;
 import dev.torc.topology.simulation.Entry.Clear;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -108,6 +109,9 @@ final class World {
         }
         write();
     }
+
+    /** The format levels of the nodes that run an older version, by id. */
+    final Map<String, Integer> formatLevels = new HashMap<>();
 
     /** A process that ends when a moment comes next, and starts again later. */
     private record Crash(CrashPoint point, CrashPoint.Victim victim, long forNanos) {}

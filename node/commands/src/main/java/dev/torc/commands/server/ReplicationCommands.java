@@ -7,6 +7,7 @@ import dev.torc.commands.environment.Cluster;
 import dev.torc.commands.environment.Replication;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.store.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -237,6 +238,10 @@ public final class ReplicationCommands {
 
     /** TORC ASK question: reports this node's state to a manager of the cluster. */
     private static void answer(Call call) {
+        if (call.is(2, "formats")) {
+            call.reply().simple(Integer.toString(FormatLevel.CURRENT));
+            return;
+        }
         Cluster cluster = call.server().cluster();
         if (cluster == null) {
             call.reply().error("ERR this server is no node of a cluster (expected: --cluster-managers)");

@@ -1,0 +1,21 @@
+package dev.torc.store;
+
+/**
+ * Format levels say what a version of Torc can hold. Each level has everything of the levels below it, so two servers
+ * agree on the lower one. docs/format/versions.md lists them.
+ */
+public final class FormatLevel {
+    /** Strings, lists, sets, sorted sets and hashes, tags, and short notes about unfinished work. */
+    public static final int FIRST = 1;
+
+    /** Adds streams, hashes whose fields expire, the marks and stamps of regions, and notes of functions and users. */
+    public static final int STREAMS = 2;
+
+    /** The first level that a server announces. The managers keep a cluster's users and functions. */
+    public static final int ANNOUNCED = 3;
+
+    /** The level of this version. */
+    public static final int CURRENT = ANNOUNCED;
+
+    private FormatLevel() {}
+}
