@@ -11,6 +11,7 @@
     <module>tests/peers</module>
     <module>tests/kafka</module>
     <module>data/memory</module>
+    <module>data/text</module>
     <module>data/values</module>
     <module>data/storage</module>
     <module>data/tier</module>

@@ -5,6 +5,7 @@
   <artifactId>torc-replay</artifactId>
   <name>Torc replay</name>
   <dependencies>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-text</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-load</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-store</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-terminal</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

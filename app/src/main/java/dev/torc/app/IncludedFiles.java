@@ -1,10 +1,11 @@
 package dev.torc.app;
 
-import dev.torc.settings.EditedText;
 import dev.torc.settings.Includes;
 import dev.torc.settings.SettingsException;
 import dev.torc.storage.FileNames;
 import dev.torc.terminal.Problem;
+import dev.torc.text.TextFile;
+import dev.torc.text.UnreadableTextException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -21,21 +22,28 @@ final class IncludedFiles implements Includes {
     @Override
     public String read(String path) {
         try {
-            StringBuilder text = new StringBuilder();
-            for (Path file : matching(path)) {
-                text.append(EditedText.of(Files.readAllBytes(file)));
-            }
-            return text.toString();
+            return TextFile.read(FileNames.path(path)).latin1();
         } catch (IOException e) {
             throw new SettingsException(cannotOpen(path, e));
         }
     }
 
     static String cannotOpen(String path, IOException cause) {
-        return "cannot read the configuration file '" + path + "': " + Problem.reason(cause);
+        return cause instanceof UnreadableTextException
+                ? "cannot read the configuration file " + cause.getMessage()
+                : "cannot read the configuration file '" + path + "': " + Problem.reason(cause);
     }
 
-    private static List<Path> matching(String path) throws IOException {
+    @Override
+    public List<String> matching(String path) {
+        try {
+            return files(path).stream().map(FileNames::value).toList();
+        } catch (IOException e) {
+            throw new SettingsException(cannotOpen(path, e));
+        }
+    }
+
+    private static List<Path> files(String path) throws IOException {
         int slash = path.lastIndexOf('/');
         String name = path.substring(slash + 1);
         if (name.indexOf('*') < 0 && name.indexOf('?') < 0 && name.indexOf('[') < 0) {

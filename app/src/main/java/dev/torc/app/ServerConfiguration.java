@@ -1,12 +1,11 @@
 package dev.torc.app;
 
 import dev.torc.settings.CommandLine;
-import dev.torc.settings.EditedText;
 import dev.torc.settings.MemcachedOptions;
 import dev.torc.settings.SettingsException;
+import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -22,9 +21,9 @@ record ServerConfiguration(String text, String options, String file, List<String
     static ServerConfiguration read(CommandLine commandLine, InputStream standardInput) throws IOException {
         String name = commandLine.file();
         String file = name == null ? "" : Path.of(name).toAbsolutePath().toString();
-        String text = name == null ? "" : EditedText.of(Files.readAllBytes(Path.of(name)));
+        String text = name == null ? "" : TextFile.read(Path.of(name)).latin1();
         if (commandLine.readsStandardInput()) {
-            text += EditedText.of(standardInput.readAllBytes());
+            text += TextFile.read("standard input", standardInput).latin1();
         }
         if (!MemcachedOptions.isFile(text) && commandLine.memcached().isEmpty()) {
             return new ServerConfiguration(text, commandLine.options(), file, List.of());

@@ -56,6 +56,22 @@ class ServerConfigurationTest {
     }
 
     @Test
+    void aPasswordKeepsBytesThatAreNoUtf8() throws IOException {
+        Path part =
+                Files.write(directory.resolve("part"), "requirepass s\u00FC\u0085\u00FF\r\n".getBytes("ISO-8859-1"));
+        assertThat(values(load(file("torc.conf", "include " + part)), "requirepass"))
+                .containsExactly("s\u00FC\u0085\u00FF");
+    }
+
+    @Test
+    void aWrongLineOfAnIncludedFileIsNamedWithThatFile() throws IOException {
+        file("a.part", "hz 10\nhz 11\n");
+        String wrong = file("b.part", "\nhz x");
+        assertThatThrownBy(() -> load(file("torc.conf", "include " + directory + "/*.part")))
+                .hasMessageContaining(wrong + ": Line 2: hz x\n");
+    }
+
+    @Test
     void aCommentEndsWithItsFile() throws IOException {
         file("a.part", "# no line end");
         file("b.part", "requirepass secret");

@@ -20,10 +20,10 @@ import dev.torc.proxy.topology.RoutedSource;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.proxy.topology.WatchedManagers;
 import dev.torc.terminal.Quantity;
+import dev.torc.text.TextFile;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -557,12 +557,7 @@ final class ProxyOptions {
         if (file == null) {
             return null;
         }
-        String line;
-        try {
-            line = Files.readString(file).lines().findFirst().orElse("");
-        } catch (IOException e) {
-            throw new IOException("cannot read the password file " + file, e);
-        }
+        String line = TextFile.password(file);
         if (line.isEmpty()) {
             throw new IOException("no password in " + file + " (expected: in its first line)");
         }

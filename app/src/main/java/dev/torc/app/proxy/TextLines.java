@@ -1,11 +1,8 @@
 package dev.torc.app.proxy;
 
-import dev.torc.settings.EditedText;
+import dev.torc.text.TextFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,40 +20,28 @@ final class TextLines {
     private TextLines() {}
 
     /**
-     * Reads UTF-8, or UTF-16 with a byte order mark. {@code #} begins a comment at the beginning of a line, or between
-     * blanks. Comments may be in any encoding.
+     * Reads a file. {@code #} begins a comment at the beginning of a line, or between blanks. Comments may be in any
+     * encoding.
      *
      * @throws IOException if the file cannot be read, or a line is not valid UTF-8; the message names the line
      */
     static List<Line> read(Path file) throws IOException {
-        byte[] bytes;
+        TextFile text;
         try {
-            bytes = Files.readAllBytes(file);
-        } catch (IOException e) {
+            text = TextFile.read(file);
+        } catch (FileSystemException e) {
             throw new IOException("cannot read the configuration file " + file, e);
         }
-        String text = EditedText.of(bytes);
         List<Line> lines = new ArrayList<>();
-        int number = 0;
-        for (String line : text.lines().toList()) {
-            number++;
-            String content = line.replaceFirst("(?s)(^\\s*#|\\s#(\\s|$)).*", "").stripTrailing();
+        for (TextFile.Line line : text.lines()) {
+            String content =
+                    line.latin1().replaceFirst("(?s)(^\\s*#|\\s#(\\s|$)).*", "").stripTrailing();
             if (!content.isBlank()) {
                 int indent = content.length() - content.stripLeading().length();
-                lines.add(new Line(number, indent, utf8(content, file, number).strip()));
+                lines.add(new Line(
+                        line.number(), indent, line.with(content).utf8().strip()));
             }
         }
         return lines;
-    }
-
-    private static String utf8(String latin1, Path file, int number) throws IOException {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(latin1.getBytes(StandardCharsets.ISO_8859_1)))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw new IOException(file + ":" + number + ": '" + latin1 + "' (expected: text in UTF-8)", e);
-        }
     }
 }

@@ -104,9 +104,9 @@ class ScriptCommandTest {
         Path file = Files.writeString(directory.resolve("wide.lua"), "return 1", StandardCharsets.UTF_16);
         assertThat(new CommandLine(new ScriptCommand())
                         .setErr(new PrintWriter(errors))
-                        .execute(file.toString()))
-                .isEqualTo(CommandLine.ExitCode.SOFTWARE);
-        assertThat(errors.toString()).contains("wide.lua is UTF-16 (expected: UTF-8)");
+                        .execute(file.toString(), "--server", server.host() + ":" + server.port()))
+                .as(errors.toString())
+                .isZero();
     }
 
     @Test

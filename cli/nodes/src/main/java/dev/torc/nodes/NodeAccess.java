@@ -2,11 +2,11 @@ package dev.torc.nodes;
 
 import dev.torc.coordination.TlsFiles;
 import dev.torc.protocol.client.RespClient;
+import dev.torc.text.TextFile;
 import dev.torc.topology.Node;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLSocketFactory;
@@ -63,14 +63,7 @@ public record NodeAccess(
      * process's arguments.
      */
     public static @Nullable String firstLine(@Nullable Path file) throws IOException {
-        if (file == null) {
-            return null;
-        }
-        try {
-            return Files.readString(file).lines().findFirst().orElse("");
-        } catch (IOException e) {
-            throw new IOException("cannot read the password file " + file, e);
-        }
+        return file == null ? null : TextFile.password(file);
     }
 
     /** Returns how many keys these nodes have together, in all databases. */

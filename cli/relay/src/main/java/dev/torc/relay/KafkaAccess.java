@@ -1,8 +1,6 @@
 package dev.torc.relay;
 
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
@@ -30,13 +28,10 @@ record KafkaAccess(String brokers, Properties given) {
 
     /** @param file in the form of Java's properties, with the names of Kafka's clients */
     static KafkaAccess of(String brokers, @Nullable Path file) throws IOException {
-        Properties given = new Properties();
-        if (file != null) {
-            try (Reader in = Files.newBufferedReader(file)) {
-                given.load(in);
-            } catch (IllegalArgumentException e) {
-                throw new IOException(file + ": " + e.getMessage(), e);
-            }
+        Properties given = file == null ? new Properties() : KafkaProperties.read(file);
+        if (KafkaProperties.hasSchemeOfTls(brokers) && !given.containsKey(KafkaProperties.PROTOCOL)) {
+            throw new IOException("--kafka " + brokers + " would get plain text, since Kafka ignores the scheme"
+                    + " (expected: --kafka-config FILE, with a line for " + KafkaProperties.PROTOCOL + ")");
         }
         return new KafkaAccess(brokers, given);
     }

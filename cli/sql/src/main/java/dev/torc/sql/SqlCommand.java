@@ -1,7 +1,5 @@
 package dev.torc.sql;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.torc.nodes.NodeAccess;
 import dev.torc.sql.keys.Limits;
 import dev.torc.sql.keys.ShardReader;
@@ -11,6 +9,7 @@ import dev.torc.sql.process.SqlProcess;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.Terminal;
+import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -121,7 +120,9 @@ public final class SqlCommand implements Callable<Integer> {
                 SqlProcess process = new SqlProcess(heapMegabytes())) {
             shards.owners(); // reports a wrong address or password at once
             for (String query : queries) {
-                String sql = query.equals("-") ? new String(System.in.readAllBytes(), UTF_8) : query;
+                String sql = query.equals("-")
+                        ? TextFile.read("standard input", System.in).utf8()
+                        : query;
                 Result result = run(process, sql, shards, limits);
                 printer.print(result, terminal.out());
                 if (result.isTruncated()) {

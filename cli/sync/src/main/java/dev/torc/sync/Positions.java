@@ -1,5 +1,6 @@
 package dev.torc.sync;
 
+import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class Positions {
         if (file == null || !isKnown) {
             return;
         }
-        List<String> lines = Files.readAllLines(file);
+        List<String> lines = TextFile.read(file).utf8().lines().toList();
         if (lines.isEmpty() || !lines.getFirst().equals(job)) {
             throw new IOException(file + " is of another copy (expected: '" + job + "'). Delete it to begin anew");
         }

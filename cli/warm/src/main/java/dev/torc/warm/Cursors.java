@@ -1,5 +1,6 @@
 package dev.torc.warm;
 
+import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class Cursors {
         this.file = file;
         this.job = job;
         if (file != null && Files.exists(file)) {
-            List<String> lines = Files.readAllLines(file);
+            List<String> lines = TextFile.read(file).utf8().lines().toList();
             if (lines.isEmpty() || !lines.getFirst().equals(job)) {
                 throw new IOException(file + " is of another copy (expected: '" + job + "'). Delete it to begin anew");
             }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +39,8 @@ final class SettingsLoader {
 
     /** Reads a text with all that it includes, then the options of the command line; see {@link Settings#load}. */
     void load(String text, String options) {
-        read(text, false);
-        read(options, true);
+        read(text, number -> "Line " + number + ": ");
+        read(options, _ -> "--");
         if (!problems.isEmpty()) {
             throw SettingsException.ofLines(problems);
         }
@@ -60,7 +61,8 @@ final class SettingsLoader {
         return renamed.names();
     }
 
-    private void read(String text, boolean isOptions) {
+    /** @param place gives what stands before a wrong line of this number */
+    private void read(String text, IntFunction<String> place) {
         if (++depth > MOST_NESTED_INCLUDES) {
             throw new SettingsException("include is nested deeper than " + MOST_NESTED_INCLUDES + " files");
         }
@@ -78,7 +80,7 @@ final class SettingsLoader {
                     }
                     readLine(line);
                 } catch (InvalidValueException e) {
-                    problems.add((isOptions ? "--" : "Line " + number + ": ") + line + "\n" + e.reason());
+                    problems.add(place.apply(number) + line + "\n" + e.reason());
                 }
             }
         }
@@ -110,7 +112,9 @@ final class SettingsLoader {
         if (FORGOTTEN.contains(name) && count == 2) {
             directivesWithoutEffect.add(name);
         } else if (name.equals("include") && count == 2) {
-            read(includes.read(fromDirectory(words.get(1))), false);
+            for (String file : includes.matching(fromDirectory(words.get(1)))) {
+                read(includes.read(file), number -> file + ": Line " + number + ": ");
+            }
         } else if (name.equals("rename-command") && count == 3) {
             renamed.rename(words.get(1), words.get(2));
         } else if (name.equals("user") && count >= 2) {

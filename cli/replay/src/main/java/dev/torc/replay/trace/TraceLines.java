@@ -1,5 +1,6 @@
 package dev.torc.replay.trace;
 
+import dev.torc.text.TextStream;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
@@ -18,11 +19,6 @@ final class TraceLines implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 * 1024;
     private static final int GZIP_MAGIC = 0x1f8b;
     private static final int ZSTD_MAGIC = 0x28b5;
-    private static final int UTF_16LE_MARK = 0xFFFE;
-    private static final int UTF_16BE_MARK = 0xFEFF;
-
-    /** A byte order mark, which some editors put before UTF-8. */
-    private static final String UTF_8_MARK = "\u00EF\u00BB\u00BF";
 
     private final String name;
     private final long fileBytes;
@@ -52,7 +48,7 @@ final class TraceLines implements AutoCloseable {
         this.fileBytes = fileBytes;
         file = new CountingStream(in);
         try {
-            text = decompressed(new BufferedInputStream(file, BUFFER_BYTES));
+            text = TextStream.of(name, decompressed(new BufferedInputStream(file, BUFFER_BYTES)));
         } catch (IOException e) {
             file.close();
             throw damaged(e);
@@ -65,9 +61,6 @@ final class TraceLines implements AutoCloseable {
         in.reset();
         if (magic == ZSTD_MAGIC) {
             throw malformed("zstd data (expected: plain text or gzip; try: zstd -dc FILE | torc replay -)");
-        }
-        if (magic == UTF_16LE_MARK || magic == UTF_16BE_MARK) {
-            throw malformed("UTF-16 text (expected: UTF-8; try: iconv -f UTF-16 -t UTF-8 FILE | torc replay -)");
         }
         return magic == GZIP_MAGIC ? new GZIPInputStream(in, BUFFER_BYTES) : in;
     }
@@ -90,9 +83,6 @@ final class TraceLines implements AutoCloseable {
                 return null;
             }
             String read = new String(line, 0, length, StandardCharsets.ISO_8859_1);
-            if (number == 1 && read.startsWith(UTF_8_MARK)) {
-                read = read.substring(UTF_8_MARK.length());
-            }
             if (hasContent(read)) {
                 return read;
             }

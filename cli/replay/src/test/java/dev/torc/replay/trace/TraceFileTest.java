@@ -247,4 +247,13 @@ class TraceFileTest {
         Path path = file(new byte[] {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0, 0});
         assertThatThrownBy(() -> readAll(path)).hasMessageContaining("zstd -dc");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void noEditorChangesTheKeys(String encoding) throws IOException {
+        List<TraceRequest> plain = readAll(file("für 1 0\nb 2 0\n"));
+        assertThat(readAll(file("\uFEFFfür 1 0\r\nb 2 0".getBytes(encoding))))
+                .usingRecursiveComparison()
+                .isEqualTo(plain);
+    }
 }

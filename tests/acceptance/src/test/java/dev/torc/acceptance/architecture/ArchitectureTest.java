@@ -127,6 +127,13 @@ class ArchitectureTest {
         assertThat(report).doesNotContain("DiceThrower.seeded");
     }
 
+    @Test
+    void peoplesTextHasOneReader() {
+        assertThat(TextReading.readers(main))
+                .as("read what people save with TextFile; add a reader of anything else to TextReading.ALLOWED")
+                .containsExactlyInAnyOrderElementsOf(TextReading.ALLOWED.keySet());
+    }
+
     /** A setting that is said to do something, and that nothing reads, would be the worst kind of undocumented. */
     @Test
     void everySettingThatIsAFieldIsRead() {
@@ -218,6 +225,7 @@ class ArchitectureTest {
                         "dev.torc.values..",
                         "dev.torc.storage..",
                         "dev.torc.tier..",
+                        "dev.torc.text..",
                         "dev.torc.memory..")
                 .whereLayer("tests")
                 .mayNotBeAccessedByAnyLayer()
@@ -246,7 +254,9 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture data() {
-        return modules("snapshot", "journal", "store", "values", "storage", "tier", "memory")
+        return modules("snapshot", "journal", "store", "values", "storage", "tier", "text", "memory")
+                .whereLayer("text")
+                .mayNotAccessAnyLayer()
                 .whereLayer("snapshot")
                 .mayOnlyAccessLayers("store", "values", "memory")
                 .whereLayer("journal")

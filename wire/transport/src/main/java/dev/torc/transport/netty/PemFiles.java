@@ -1,11 +1,12 @@
 package dev.torc.transport.netty;
 
+import dev.torc.text.TextFile;
+import dev.torc.text.UnreadableTextException;
 import dev.torc.transport.TlsConfig;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -35,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  * PKCS#8.
  */
 final class PemFiles {
-    private static final Pattern SECTION =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----");
 
     /**
      * JDK names of a private key's algorithm and of its signatures, by the object identifier in the key's PKCS#8 form.
@@ -50,9 +50,14 @@ final class PemFiles {
 
     private record Algorithm(String key, @Nullable String signature) {}
 
-    private record Section(String type, String body) {
-        byte[] bytes() {
-            return Base64.getMimeDecoder().decode(body);
+    /** @param line the number of the line with BEGIN */
+    private record Section(Path file, long line, String type, String body) {
+        byte[] bytes() throws IOException {
+            try {
+                return Base64.getMimeDecoder().decode(body);
+            } catch (IllegalArgumentException _) {
+                throw new UnreadableTextException(file.toString(), line, "a damaged " + type + " (expected: Base64)");
+            }
         }
     }
 
@@ -185,9 +190,21 @@ final class PemFiles {
 
     private static List<Section> sections(Path file) throws IOException {
         List<Section> sections = new ArrayList<>();
-        Matcher matcher = SECTION.matcher(text(file));
-        while (matcher.find()) {
-            sections.add(new Section(matcher.group(1), matcher.group(2)));
+        String text = text(file);
+        long line = 1;
+        int counted = 0;
+        for (Matcher begin = BEGIN.matcher(text); begin.find(); counted = begin.start()) {
+            line += text.substring(counted, begin.start())
+                    .chars()
+                    .filter(c -> c == '\n')
+                    .count();
+            String last = "-----END " + begin.group(1) + "-----";
+            int end = text.indexOf(last, begin.end());
+            if (end < 0 || text.lastIndexOf("-----BEGIN ", end) != begin.start()) {
+                throw new UnreadableTextException(
+                        file.toString(), line, "a " + begin.group(1) + " that is cut off (expected: " + last + ")");
+            }
+            sections.add(new Section(file, line, begin.group(1), text.substring(begin.end(), end)));
         }
         return sections;
     }
@@ -195,7 +212,7 @@ final class PemFiles {
     /** Reads a file. Unlike the JDK's exceptions, this method's say what is wrong with the file. */
     private static String text(Path file) throws IOException {
         try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+            return TextFile.read(file).latin1();
         } catch (NoSuchFileException _) {
             throw new NoSuchFileException(file.toString(), null, "no such file");
         } catch (AccessDeniedException _) {
