@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,11 @@ public final class KeyspaceWalks {
 
         /** Receives an expired record, in walks that remove such records. */
         default void expired(long record) {}
+
+        /** Whether a walk through a database or a hash slot may end. A few more records may still come. */
+        default boolean hasEnough() {
+            return false;
+        }
     }
 
     /**
@@ -108,7 +114,7 @@ public final class KeyspaceWalks {
      * Visits the live records of a database. A key that exists all the time is visited exactly once. Takes the locks.
      */
     public void forEach(int db, long nowMs, Visitor visitor) {
-        walk(db, 0, 0, nowMs, visitor);
+        walk(db, 0, 0, nowMs, visitor, visitor::hasEnough);
     }
 
     /**
@@ -118,19 +124,20 @@ public final class KeyspaceWalks {
     public void forEachInSlot(int db, int slot, long nowMs, Visitor visitor) {
         long from = (long) slot << (64 - Slots.BITS);
         long end = (long) (slot + 1) << (64 - Slots.BITS);
-        walk(db, from, end, nowMs, record -> {
+        Visitor inSlot = record -> {
             long layout = Record.layout(record);
             if (Slots.of(Record.keyAddress(record, layout), Record.keyLength(layout)) == slot) {
                 visitor.visit(record);
             }
-        });
+        };
+        walk(db, from, end, nowMs, inSlot, visitor::hasEnough);
     }
 
     /**
      * Visits the buckets from hash {@code from} to {@code end} or slightly beyond. An {@code end} of 0 stands for the
      * end of all hashes.
      */
-    private void walk(int db, long from, long end, long nowMs, Visitor visitor) {
+    private void walk(int db, long from, long end, long nowMs, Visitor visitor, BooleanSupplier enough) {
         Index.SlotVisitor alive = slot -> {
             long record = Index.record(Memory.getLong(slot));
             if (!keyspace.isGone(record, nowMs)) {
@@ -150,11 +157,11 @@ public final class KeyspaceWalks {
                     }
                     Index index = partition.index(db);
                     hash = index == null ? behind : index.scanBucket(hash, alive);
-                } while (hash != behind && isBefore(hash, end));
+                } while (hash != behind && isBefore(hash, end) && !enough.getAsBoolean());
             } finally {
                 partition.unlock();
             }
-        } while (isBefore(hash, end));
+        } while (isBefore(hash, end) && !enough.getAsBoolean());
     }
 
     /**

@@ -35,7 +35,7 @@ public final class Group {
     }
 
     private int rank(RowBytes name) {
-        return rows().rank(0, name.address(), name.length());
+        return stream.rank(name);
     }
 
     private long find(RowBytes name) {
@@ -65,14 +65,12 @@ public final class Group {
 
     /** Returns the position of the stream's first group. Groups are ordered by name. */
     public static int first(Stream of) {
-        return of.rows().isEmpty() ? 0 : of.rows().rank(0, of.name.begin(KIND).address(), 1);
+        return of.rows().isEmpty() ? 0 : of.rank(of.name.begin(KIND));
     }
 
     /** Returns the position after the stream's last group. */
     public static int end(Stream of) {
-        return of.rows().isEmpty()
-                ? 0
-                : of.rows().rank(0, of.name.begin(CONSUMER).address(), 1);
+        return of.rows().isEmpty() ? 0 : of.rank(of.name.begin(CONSUMER));
     }
 
     /** Opens the group with this name. Returns false if there is none. */
@@ -163,6 +161,12 @@ public final class Group {
     /** Returns the number of the consumer at a position. */
     public long consumer(int position) {
         return Numbers.get(rows().value(rows().entry(position)));
+    }
+
+    /** Returns the position of the consumer with this number. */
+    public int positionOf(long consumer) {
+        long row = nameOf(consumer);
+        return rank(named(CONSUMER, number).rest(name(row), nameLength(row)));
     }
 
     /** Returns when the consumer at a position last asked for entries, in Unix milliseconds. */

@@ -1,6 +1,7 @@
 package dev.torc.values.stream;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class Stream implements AutoCloseable {
+    private static final int WALKED_ROWS_MAX = 256;
+
     private final Facts facts = new Facts();
     private boolean areFactsRead;
     private final FieldNames fieldNames = new FieldNames();
@@ -129,10 +132,32 @@ public final class Stream implements AutoCloseable {
         return rows.isEmpty() ? 0 : rows.count() - first();
     }
 
+    /**
+     * Returns how many rows come before this name. DUMP and copies pack a whole stream into one block, however long it
+     * is. A search in such a block halves it.
+     */
+    int rank(RowBytes row) {
+        if (rows.isLarge() || rows.count() <= WALKED_ROWS_MAX) {
+            return rows.rank(0, row.address(), row.length());
+        }
+        int low = 0;
+        int high = rows.count();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            long entry = rows.entry(middle);
+            if (Bytes.compare(rows.name(entry), rows.nameLength(entry), row.address(), row.length()) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
     /** Returns the position of the first entry, or {@link #end} if there is none. */
     public int first() {
         name.begin(Entry.KIND);
-        return rows.rank(0, name.address(), name.length());
+        return rank(name);
     }
 
     /** Returns the position after the last entry. */
@@ -146,7 +171,7 @@ public final class Stream implements AutoCloseable {
             return first();
         }
         nameOf(id);
-        return rows.rank(0, name.address(), name.length());
+        return rank(name);
     }
 
     /** Returns the position after the last entry whose id is not above this one. */

@@ -24,6 +24,16 @@ public interface KeyWaiter {
         return null;
     }
 
+    /**
+     * Returns what the command waits for in a key's value, or null if it cannot say. If a command is not
+     * {@link #ready}, the commands behind it that wait for an equal thing are not asked.
+     *
+     * @param key the argument with the key's name
+     */
+    default @Nullable Object awaited(int key) {
+        return null;
+    }
+
     /** Replies that there was nothing. Called when the time is over, and at once if the command may not wait. */
     void timeOver(Call call);
 }

@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.environment.ClusterView;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.store.KeyspaceWalks.Visitor;
 import dev.torc.store.Record;
 import dev.torc.store.Slots;
 import java.util.ArrayList;
@@ -36,10 +37,18 @@ final class SlotKeys {
             return;
         }
         List<byte[]> keys = new ArrayList<>();
-        call.keyspace().walks().forEachInSlot(call.db(), (int) call.integer(2), call.nowMs(), record -> {
-            if (keys.size() < most) {
-                long layout = Record.layout(record);
-                keys.add(Memory.toArray(Record.keyAddress(record, layout), Record.keyLength(layout)));
+        call.keyspace().walks().forEachInSlot(call.db(), (int) call.integer(2), call.nowMs(), new Visitor() {
+            @Override
+            public void visit(long record) {
+                if (!hasEnough()) {
+                    long layout = Record.layout(record);
+                    keys.add(Memory.toArray(Record.keyAddress(record, layout), Record.keyLength(layout)));
+                }
+            }
+
+            @Override
+            public boolean hasEnough() {
+                return keys.size() >= most;
             }
         });
         call.reply().array(keys.size());

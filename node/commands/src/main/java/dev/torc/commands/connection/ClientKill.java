@@ -4,6 +4,9 @@ import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.client.Client;
 import dev.torc.protocol.reply.Errors;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
@@ -14,8 +17,10 @@ final class ClientKill {
     static void kill(Call call) {
         if (call.count() == 3) {
             String address = call.text(2);
-            long killed =
-                    killAll(call, client -> client.connection().remoteAddress().equals(address));
+            long killed = killAll(
+                    call,
+                    call.server().clients().all(),
+                    client -> client.connection().remoteAddress().equals(address));
             if (killed == 0) {
                 call.reply().error(Errors.NO_SUCH_CLIENT);
             } else {
@@ -23,7 +28,8 @@ final class ClientKill {
             }
             return;
         }
-        Predicate<Client> filter = client -> true;
+        Collection<Client> candidates = call.server().clients().all();
+        List<Predicate<Client>> filters = new ArrayList<>();
         boolean skipMe = true;
         for (int i = 2; i < call.count(); i += 2) {
             if (i + 1 == call.count()) {
@@ -37,25 +43,26 @@ final class ClientKill {
                     return;
                 }
                 long id = call.integer(i + 1);
-                filter = filter.and(client -> client.id() == id);
+                filters.add(client -> client.id() == id);
+                Client named = call.server().clients().get(id);
+                candidates = named == null ? List.of() : List.of(named);
             } else if (call.is(i, "type")) {
                 String type = value.toLowerCase(Locale.ROOT);
                 if (!ClientList.isType(type)) {
                     call.reply().error(ConnectionErrors.unknownClientType(value));
                     return;
                 }
-                filter = filter.and(client -> ClientList.hasType(client, type));
+                filters.add(client -> ClientList.hasType(client, type));
             } else if (call.is(i, "addr")) {
-                filter =
-                        filter.and(client -> client.connection().remoteAddress().equals(value));
+                filters.add(client -> client.connection().remoteAddress().equals(value));
             } else if (call.is(i, "laddr")) {
-                filter = filter.and(client -> client.connection().localAddress().equals(value));
+                filters.add(client -> client.connection().localAddress().equals(value));
             } else if (call.is(i, "user")) {
                 if (Users.of(call.server()).find(value) == null) {
                     call.reply().error(ConnectionErrors.noSuchUser(value));
                     return;
                 }
-                filter = filter.and(client -> client.user().equals(value));
+                filters.add(client -> client.user().equals(value));
             } else if (call.is(i, "skipme") && (call.is(i + 1, "yes") || call.is(i + 1, "no"))) {
                 skipMe = call.is(i + 1, "yes");
             } else {
@@ -64,13 +71,15 @@ final class ClientKill {
             }
         }
         boolean spared = skipMe;
-        call.reply().integer(killAll(call, filter.and(client -> !spared || client != call.client())));
+        filters.add(client -> !spared || client != call.client());
+        call.reply()
+                .integer(killAll(call, candidates, client -> filters.stream().allMatch(each -> each.test(client))));
     }
 
-    private static long killAll(Call call, Predicate<Client> filter) {
+    private static long killAll(Call call, Collection<Client> candidates, Predicate<Client> filter) {
         long killed = 0;
         boolean others = false;
-        for (Client client : call.server().clients().all()) {
+        for (Client client : candidates) {
             if (filter.test(client)) {
                 killed++;
                 if (client == call.client()) {

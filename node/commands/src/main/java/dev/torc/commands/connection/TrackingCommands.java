@@ -11,7 +11,12 @@ import dev.torc.protocol.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** CLIENT TRACKING, CACHING, TRACKINGINFO and GETREDIR. */
@@ -126,20 +131,43 @@ final class TrackingCommands {
 
     /** Returns an error if prefixes overlap, because the client would be told of a key twice, or null. */
     private static @Nullable String overlap(List<byte[]> prefixes, @Nullable ClientTracking now) {
+        Set<byte[]> overlapping = overlapping(prefixes);
         for (int i = 0; i < prefixes.size(); i++) {
             byte[] prefix = prefixes.get(i);
-            for (byte[] known : now == null ? List.<byte[]>of() : now.prefixes()) {
-                if (overlap(known, prefix)) {
-                    return overlapError(prefix, "an existing", known);
-                }
+            byte[] known = now == null ? null : firstOverlapping(now.prefixes(), prefix);
+            if (known != null) {
+                return overlapError(prefix, "an existing", known);
             }
-            for (byte[] other : prefixes.subList(i + 1, prefixes.size())) {
-                if (overlap(prefix, other)) {
-                    return overlapError(prefix, "another provided", other);
+            for (int k = i + 1; overlapping.contains(prefix) && k < prefixes.size(); k++) {
+                if (overlap(prefix, prefixes.get(k))) {
+                    return overlapError(prefix, "another provided", prefixes.get(k));
                 }
             }
         }
         return null;
+    }
+
+    /** Returns the prefixes that overlap with another one. In sorted order, a prefix's extensions follow it. */
+    private static Set<byte[]> overlapping(List<byte[]> prefixes) {
+        Set<byte[]> found = new TreeSet<>(Arrays::compareUnsigned);
+        byte[] shortest = null;
+        for (byte[] prefix : prefixes.stream().sorted(Arrays::compareUnsigned).toList()) {
+            if (shortest != null && overlap(shortest, prefix)) {
+                found.add(shortest);
+                found.add(prefix);
+            } else {
+                shortest = prefix;
+            }
+        }
+        return found;
+    }
+
+    /** @param known prefixes of which only the empty one may overlap with others */
+    private static byte @Nullable [] firstOverlapping(NavigableSet<byte[]> known, byte[] prefix) {
+        return Stream.of(known.floor(new byte[0]), known.floor(prefix), known.ceiling(prefix))
+                .filter(near -> near != null && overlap(near, prefix))
+                .findFirst()
+                .orElse(null);
     }
 
     private static boolean overlap(byte[] a, byte[] b) {
@@ -156,12 +184,11 @@ final class TrackingCommands {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /** Creates the new tracking; prefixes are added to those that the client has. */
+    /** Creates the new tracking, with the prefixes that the client does not have yet. */
     private static ClientTracking tracking(Options options, @Nullable ClientTracking now) {
-        List<byte[]> prefixes = new ArrayList<>(now == null ? List.of() : now.prefixes());
-        prefixes.addAll(options.prefixes);
-        boolean hasAll = prefixes.stream().anyMatch(prefix -> prefix.length == 0);
-        if (options.broadcast && options.prefixes.isEmpty() && !hasAll) {
+        List<byte[]> prefixes = options.prefixes;
+        boolean hasAll = now != null && now.prefixes().contains(new byte[0]);
+        if (options.broadcast && prefixes.isEmpty() && !hasAll) {
             prefixes.add(new byte[0]);
         }
         return new ClientTracking(
@@ -203,8 +230,7 @@ final class TrackingCommands {
         reply.bulk("redirect");
         reply.integer(how == null ? -1 : how.redirect());
         reply.bulk("prefixes");
-        List<byte[]> prefixes = new ArrayList<>(how == null ? List.of() : how.prefixes());
-        prefixes.sort(Arrays::compareUnsigned);
+        Collection<byte[]> prefixes = how == null ? List.of() : how.prefixes();
         reply.array(prefixes.size());
         prefixes.forEach(reply::bulk);
     }

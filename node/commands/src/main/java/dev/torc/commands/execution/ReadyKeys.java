@@ -94,7 +94,6 @@ final class ReadyKeys {
         for (KeyInterest key = takeReady(locks); key != null; key = takeReady(locks)) {
             WaitQueue queue = WaitQueue.of(key);
             if (queue != null) {
-                queue.served();
                 serve(queue);
             }
         }
@@ -123,15 +122,13 @@ final class ReadyKeys {
     private void serve(WaitQueue queue) {
         KeyInterest key = queue.key();
         long nowMs = server.wallMs();
-        BlockedCommand next = queue.after(0);
-        while (next != null) {
-            int type = key.typeNow(nowMs);
-            boolean killed = server.clients().get(next.client.id()) == null;
-            if (!killed && (next.type == type || next.waiter.errorWithoutKey() != null)) {
-                run(next, key, nowMs, next.type == type);
+        queue.serve(nowMs, (command, hasValue) -> {
+            boolean killed = server.clients().get(command.client.id()) == null;
+            if (!killed) {
+                run(command, key, nowMs, hasValue);
             }
-            next = queue.after(next.number);
-        }
+            return killed || !command.isWaiting();
+        });
     }
 
     /**

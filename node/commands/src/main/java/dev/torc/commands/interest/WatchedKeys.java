@@ -30,7 +30,10 @@ public final class WatchedKeys implements ClientState {
         /** Marks the key as changed. Freeing a key that had expired before WATCH is not a change. */
         @Override
         public void changed(Cause cause) {
-            changed |= existed || cause != Cause.EXPIRED;
+            if (existed || cause != Cause.EXPIRED) {
+                changed = true;
+                end(); // further writes to the key need not visit this client
+            }
         }
 
         @Override
@@ -42,6 +45,11 @@ public final class WatchedKeys implements ClientState {
         @Override
         public void arrived(boolean isVolatile) {
             changed |= existed || !isVolatile;
+        }
+
+        void end() {
+            key.remove(WatchedKeys.this);
+            KeyInterests.tidy(key);
         }
 
         /** Returns whether the key has expired or appeared without a report. Its partition is locked. */
@@ -105,6 +113,9 @@ public final class WatchedKeys implements ClientState {
      */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only its client's loop writes
     public boolean add(Partition partition, int db, long hash, byte[] key, long nowMs) {
+        if (changed) {
+            return true; // EXEC will do nothing anyway
+        }
         KeyInterest interest = KeyInterests.open(partition, db, hash, key);
         if (interest.observer(this) != null) {
             return true;
@@ -145,8 +156,7 @@ public final class WatchedKeys implements ClientState {
             Partition partition = watch.key.partition;
             partition.lock();
             try {
-                watch.key.remove(this);
-                KeyInterests.tidy(watch.key);
+                watch.end();
             } finally {
                 partition.unlock();
             }

@@ -2,6 +2,7 @@ package dev.torc.commands.set;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Options;
+import dev.torc.commands.collection.Difference;
 import dev.torc.commands.collection.Stores;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.CollectionBuffer;
@@ -39,7 +40,7 @@ final class Algebra {
         return switch (operation) {
             case INTERSECTION -> least(sets).count();
             case UNION -> Arrays.stream(sets).mapToLong(Collection::count).sum();
-            case DIFFERENCE -> sets[0].count();
+            case DIFFERENCE -> Difference.work(sets);
         };
     }
 
@@ -108,25 +109,10 @@ final class Algebra {
                     }
                 }
             }
-            case DIFFERENCE -> {
-                for (int i = sets[0].next(0); i >= 0; i = sets[0].next(i + 1)) {
-                    long entry = sets[0].entry(i);
-                    if (!isInAny(sets, 1, sets[0], entry)) {
-                        result.add(sets[0].name(entry), sets[0].nameLength(entry));
-                    }
-                }
-            }
+            case DIFFERENCE ->
+                Difference.collect(sets, result, entry -> result.add(sets[0].name(entry), sets[0].nameLength(entry)));
         }
         return buffer;
-    }
-
-    private static boolean isInAny(Collection[] sets, int from, Collection of, long entry) {
-        for (int i = from; i < sets.length; i++) {
-            if (sets[i].contains(of.name(entry), of.nameLength(entry))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static Collection least(Collection[] sets) {

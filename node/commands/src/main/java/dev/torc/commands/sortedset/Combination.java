@@ -2,6 +2,7 @@ package dev.torc.commands.sortedset;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Options;
+import dev.torc.commands.collection.Difference;
 import dev.torc.commands.collection.Stores;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -80,7 +81,7 @@ final class Combination {
         long visited = switch (operation) {
             case UNION -> counts.sum();
             case INTERSECTION -> counts.min().orElseThrow();
-            case DIFFERENCE -> inputs[0].set.count();
+            case DIFFERENCE -> Difference.work(sets());
         };
         return limit > 0 ? Math.min(limit, visited) : visited;
     }
@@ -240,16 +241,8 @@ final class Combination {
             case INTERSECTION -> intersect(to);
             case DIFFERENCE -> {
                 Collection set = inputs[0].set;
-                for (int i = set.next(0); i >= 0; i = set.next(i + 1)) {
-                    long entry = set.entry(i);
-                    boolean isElsewhere = false;
-                    for (int k = 1; k < inputs.length && !isElsewhere; k++) {
-                        isElsewhere = inputs[k].set.contains(set.name(entry), set.nameLength(entry));
-                    }
-                    if (!isElsewhere) {
-                        to.put(set.name(entry), set.nameLength(entry), inputs[0].score(entry));
-                    }
-                }
+                Difference.collect(
+                        sets(), to, entry -> to.put(set.name(entry), set.nameLength(entry), inputs[0].score(entry)));
             }
         }
     }

@@ -9,6 +9,7 @@ import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ final class GroupReading implements KeyWaiter {
 
     /** The opened stream if the command has one key; null if it has several. */
     private @Nullable Stream onlyOne;
+
+    /** The name of the group, once the command waits. */
+    private @Nullable ByteBuffer awaitedGroup;
 
     private GroupReading(ReadOptions options) {
         this.options = options;
@@ -39,6 +43,7 @@ final class GroupReading implements KeyWaiter {
             if (options.timeoutMs == ReadOptions.NO_WAIT) {
                 call.reply().nullArray();
             } else {
+                reading.awaitedGroup = ByteBuffer.wrap(call.bytes(options.group));
                 call.await(Record.STREAM, options.firstKey, options.keys, options.timeoutMs, reading);
             }
         }
@@ -176,6 +181,11 @@ final class GroupReading implements KeyWaiter {
     @Override
     public ErrorReply errorWithoutKey() {
         return StreamErrors.STREAM_GONE;
+    }
+
+    @Override
+    public @Nullable ByteBuffer awaited(int key) {
+        return awaitedGroup;
     }
 
     @Override

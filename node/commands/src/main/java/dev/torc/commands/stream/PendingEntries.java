@@ -8,6 +8,7 @@ import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** XACK and XPENDING. */
@@ -82,8 +83,7 @@ final class PendingEntries {
         EntryReplies.id(reply, group.pending(end - 1).id());
         long begin = reply.beginDeferred();
         int shown = 0;
-        int endOfConsumers = group.endOfConsumers();
-        for (int i = group.firstConsumer(); i < endOfConsumers; i++) {
+        for (int i : candidates(group, first, end)) {
             long consumer = group.consumer(i);
             int pending = group.endOfPendingOf(consumer) - group.firstPendingOf(consumer, StreamId.MIN);
             if (pending > 0) {
@@ -94,6 +94,24 @@ final class PendingEntries {
             }
         }
         reply.endArray(begin, shown);
+    }
+
+    /**
+     * Returns the positions of the consumers that may have pending entries, in ascending order. Groups collect
+     * consumers that have left long ago, so it walks the pending entries if these are fewer.
+     */
+    private static int[] candidates(Group group, int firstPending, int endOfPending) {
+        int first = group.firstConsumer();
+        int end = group.endOfConsumers();
+        if (end - first <= endOfPending - firstPending) {
+            return IntStream.range(first, end).toArray();
+        }
+        return IntStream.range(firstPending, endOfPending)
+                .mapToLong(i -> group.pending(i).consumer())
+                .distinct()
+                .mapToInt(group::positionOf)
+                .sorted()
+                .toArray();
     }
 
     private static void list(Call call, Group group, Query query) {

@@ -94,6 +94,11 @@ final class Reading implements KeyWaiter {
     }
 
     @Override
+    public StreamId awaited(int key) {
+        return after[key - options.firstKey];
+    }
+
+    @Override
     public void timeOver(Call call) {
         call.reply().nullArray();
     }

@@ -2,28 +2,26 @@ package dev.torc.commands.tracking;
 
 import dev.torc.commands.client.Client;
 import dev.torc.protocol.reply.PushText;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.SortedMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The clients in broadcast mode, by prefix. Any thread. */
 final class Broadcasts {
-    private record Prefix(byte[] bytes, Set<Client> clients) {
-        boolean matches(byte[] key) {
-            return key.length >= bytes.length && Arrays.equals(bytes, 0, bytes.length, key, 0, bytes.length);
-        }
-    }
-
     /** Sends encoded keys to a client. */
     interface Sending {
         void send(Client client, byte[] keys);
     }
 
-    private final List<Prefix> prefixes = new CopyOnWriteArrayList<>();
+    /** For each prefix, its clients by their ids. */
+    private final ConcurrentSkipListMap<byte[], Map<Long, Client>> prefixes =
+            new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
 
     boolean isEmpty() {
         return prefixes.isEmpty();
@@ -34,18 +32,28 @@ final class Broadcasts {
     }
 
     synchronized void add(Client client, byte[] prefix) {
-        for (Prefix known : prefixes) {
-            if (Arrays.equals(known.bytes, prefix)) {
-                known.clients.add(client);
-                return;
-            }
-        }
-        prefixes.add(new Prefix(prefix, new CopyOnWriteArraySet<>(List.of(client))));
+        prefixes.computeIfAbsent(prefix, same -> new ConcurrentSkipListMap<>()).put(client.id(), client);
     }
 
-    synchronized void remove(Client client) {
-        prefixes.forEach(prefix -> prefix.clients.remove(client));
-        prefixes.removeIf(prefix -> prefix.clients.isEmpty());
+    synchronized void remove(Client client, byte[] prefix) {
+        Map<Long, Client> clients = prefixes.get(prefix);
+        if (clients != null && clients.remove(client.id()) != null && clients.isEmpty()) {
+            prefixes.remove(prefix);
+        }
+    }
+
+    /** Visits the known prefixes of a key, from the longest to the shortest. */
+    private void forEachPrefix(byte[] key, Consumer<byte[]> visitor) {
+        byte[] candidate = prefixes.floorKey(key);
+        while (candidate != null) {
+            int common = Arrays.mismatch(candidate, key);
+            if (common < 0 || common == candidate.length) {
+                visitor.accept(candidate);
+                candidate = prefixes.lowerKey(candidate);
+            } else {
+                candidate = prefixes.floorKey(Arrays.copyOf(key, common));
+            }
+        }
     }
 
     /**
@@ -54,13 +62,18 @@ final class Broadcasts {
      * @param keys with the client that has changed each last, or null
      */
     void tell(SortedMap<byte[], @Nullable Client> keys, Sending to) {
-        for (Prefix prefix : prefixes) {
-            List<byte[]> all = keys.keySet().stream().filter(prefix::matches).toList();
-            if (all.isEmpty()) {
-                continue;
-            }
+        SortedMap<byte[], List<byte[]>> byPrefix = new TreeMap<>(Arrays::compareUnsigned);
+        for (byte[] key : keys.keySet()) {
+            forEachPrefix(
+                    key,
+                    prefix -> byPrefix.computeIfAbsent(prefix, same -> new ArrayList<>())
+                            .add(key));
+        }
+        for (Map.Entry<byte[], List<byte[]>> prefix : byPrefix.entrySet()) {
+            List<byte[]> all = prefix.getValue();
             byte[] encoded = encode(all);
-            for (Client client : prefix.clients) {
+            for (Client client :
+                    prefixes.getOrDefault(prefix.getKey(), Map.of()).values()) {
                 ClientTracking tracking = ClientTracking.of(client);
                 if (tracking == null || !tracking.noLoop) {
                     to.send(client, encoded);

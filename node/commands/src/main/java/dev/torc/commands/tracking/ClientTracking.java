@@ -3,7 +3,11 @@ package dev.torc.commands.tracking;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.state.StateKey;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The options of one client's tracking. Belongs to its event loop; other threads read it. */
@@ -31,8 +35,11 @@ public final class ClientTracking {
     /** The id of the client that gets the messages; 0 for the tracking client itself. */
     final long redirect;
 
-    /** The prefixes of broadcast mode; otherwise empty. */
-    final List<byte[]> prefixes;
+    /** The prefixes of broadcast mode; otherwise empty. Only the client's event loop uses them. */
+    private NavigableSet<byte[]> prefixes = new TreeSet<>(Arrays::compareUnsigned);
+
+    /** About how many bytes of the heap the prefixes take. */
+    private long prefixBytes;
 
     /** Whether CLIENT CACHING was sent for the next command. */
     boolean caching;
@@ -47,7 +54,10 @@ public final class ClientTracking {
         this.choice = choice;
         this.noLoop = noLoop;
         this.redirect = redirect;
-        this.prefixes = prefixes;
+        this.prefixes.addAll(prefixes);
+        this.prefixBytes = prefixes.stream()
+                .mapToLong(prefix -> PREFIX_BYTES + prefix.length)
+                .sum();
     }
 
     /** Returns a client's tracking, or null. */
@@ -88,15 +98,19 @@ public final class ClientTracking {
         return redirect;
     }
 
-    public List<byte[]> prefixes() {
-        return prefixes;
+    public NavigableSet<byte[]> prefixes() {
+        return Collections.unmodifiableNavigableSet(prefixes);
     }
 
-    /** Returns about how many bytes of the heap the prefixes take. */
     long prefixBytes() {
-        return prefixes.stream()
-                .mapToLong(prefix -> PREFIX_BYTES + prefix.length)
-                .sum();
+        return prefixBytes;
+    }
+
+    /** Takes over the prefixes of the client's earlier options. */
+    void keepPrefixes(ClientTracking before) {
+        before.prefixes.addAll(prefixes);
+        prefixes = before.prefixes;
+        prefixBytes += before.prefixBytes;
     }
 
     public boolean isCaching() {

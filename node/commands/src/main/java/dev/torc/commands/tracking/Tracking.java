@@ -71,19 +71,21 @@ public final class Tracking {
 
     // ---- who tracks
 
-    /** Begins to track keys for a client. Returns false if all prefixes take too much memory. */
+    /** Begins to track keys for a client, who keeps its prefixes. Returns false if all take too much memory. */
     public boolean begin(Client client, ClientTracking how) {
         ClientTracking before = ClientTracking.of(client);
-        long more = how.prefixBytes() - (before == null ? 0 : before.prefixBytes());
+        long more = how.prefixBytes();
         if (prefixBytes.addAndGet(more) > PREFIX_BYTES_MAX && more > 0) {
             prefixBytes.addAndGet(-more);
             return false;
         }
+        how.prefixes().forEach(prefix -> broadcasts.add(client, prefix));
         if (before == null) {
             tracking.incrementAndGet();
+        } else {
+            how.keepPrefixes(before);
         }
         ClientTracking.set(client, how);
-        how.prefixes.forEach(prefix -> broadcasts.add(client, prefix));
         return true;
     }
 
@@ -94,7 +96,7 @@ public final class Tracking {
             prefixBytes.addAndGet(-how.prefixBytes());
             tracking.decrementAndGet();
             ClientTracking.set(client, null);
-            broadcasts.remove(client);
+            how.prefixes().forEach(prefix -> broadcasts.remove(client, prefix));
         }
     }
 
