@@ -13,10 +13,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FakeConnection implements ClientConnection {
     private static final AtomicInteger PORTS = new AtomicInteger(40_000);
 
+    /** All connections belong to one event loop, which delivers at once. */
+    private static final Mailbox MAILBOX = new Mailbox(Runnable::run, () -> true, new MailBudget());
+
     private final String remoteAddress = "127.0.0.1:" + PORTS.getAndIncrement();
     private final StringBuilder pushed = new StringBuilder();
     private final ArenaPool memory = new ArenaPool();
-    private final Mailbox mailbox = new Mailbox(Runnable::run, () -> true, new MailBudget());
     private boolean killed;
     private boolean resumed;
 
@@ -118,7 +120,7 @@ public final class FakeConnection implements ClientConnection {
 
     @Override
     public Mailbox mailbox() {
-        return mailbox;
+        return MAILBOX;
     }
 
     @Override
