@@ -20,6 +20,8 @@ final class Chunk {
     static final int UNIT_SHIFT = 3;
     /** The smallest chunk has room for two links and its size. */
     static final int MIN_UNITS = 3;
+    /** Bytes of a free chunk's header and links. */
+    static final int FREE_HEAD = 20;
     /** What content is aligned to where that is asked for. */
     static final int ALIGNMENT = 64;
 

@@ -50,6 +50,15 @@ public final class Memory {
     }
 
     public static long getLong(long address) {
+        long word = ALL.get(LONG, address);
+        if (CheckedMode.ON) {
+            Poison.refuse(word, address);
+        }
+        return word;
+    }
+
+    /** Reads a word that another thread may have freed. The caller must not rely on the result. */
+    public static long peekLong(long address) {
         return ALL.get(LONG, address);
     }
 
@@ -97,7 +106,7 @@ public final class Memory {
      */
     public static void copy(long from, long to, long length) {
         if (length > SMALL_COPY) {
-            MemorySegment.copy(ALL, from, ALL, to, length);
+            copyInBulk(from, to, length);
         } else if (length > 16) {
             long first = ALL.get(LONG, from);
             long second = ALL.get(LONG, from + 8);
@@ -127,6 +136,13 @@ public final class Memory {
         }
     }
 
+    private static void copyInBulk(long from, long to, long length) {
+        if (CheckedMode.ON) {
+            Poison.refuseRange(from, length);
+        }
+        MemorySegment.copy(ALL, from, ALL, to, length);
+    }
+
     public static void copy(byte[] from, int offset, long to, int length) {
         MemorySegment.copy(from, offset, ALL, BYTE, to, length);
     }
@@ -139,6 +155,9 @@ public final class Memory {
     }
 
     public static void copy(long from, byte[] to, int offset, int length) {
+        if (CheckedMode.ON) {
+            Poison.refuseRange(from, length);
+        }
         MemorySegment.copy(ALL, BYTE, from, to, offset, length);
     }
 

@@ -31,6 +31,8 @@ final class Page {
     static final int BLOCK = 2;
     static final int BLOCK_TAIL = 3;
     static final int RUN = 4;
+    /** The first page of a buffer that has guard words. */
+    static final int GUARDED = 5;
 
     private static final int KIND = 1;
     private static final int OWNER = 4;

@@ -1,5 +1,7 @@
 package dev.torc.memory;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -57,6 +59,12 @@ public final class PageHeap implements AutoCloseable {
     private long readyAtLastTrim;
     private boolean closed;
 
+    /** The sizes of the buffers that have guard words, by address. */
+    private final Map<Long, Long> guarded = new HashMap<>();
+
+    /** Pages that hold only guard words. They count neither as held nor against the limit. */
+    private long uncountedPages;
+
     private volatile Runnable whenLow = () -> {};
 
     /**
@@ -91,18 +99,42 @@ public final class PageHeap implements AutoCloseable {
      * @throws MemoryExhaustedException when the limit or the range is used up; nothing has changed then
      */
     public long allocate(int pages) {
-        return allocate(pages, Regions.SMALL);
+        return allocate(pages, 0, Regions.SMALL);
     }
 
     /**
-     * Hands out adjoining pages for one large value. Of the last page only the 4 KiB units that the value needs are
-     * backed by memory.
+     * Hands out adjoining pages for a buffer. Of the last page only the 4 KiB units that the buffer needs are backed by
+     * memory. In the {@link CheckedMode}, guard words follow the buffer; {@link #free}, {@link #check} and
+     * {@link #close} verify them.
      *
      * @return as {@link #allocate}; to be freed by {@link #free} with {@link #pages pages(bytes)}
      */
     public long allocateBytes(long bytes) {
+        if (!CheckedMode.ON) {
+            return allocateRun(bytes);
+        }
+        long address = allocateRun(bytes + Guards.BYTES, guardPages(bytes));
+        Guards.placeBehind(address, bytes);
+        Page.state(Page.of(address), Page.GUARDED);
+        synchronized (lock) {
+            guarded.put(address, bytes);
+        }
+        return address;
+    }
+
+    /** Returns 1 if a buffer's guard words need a page of their own, otherwise 0. */
+    private static int guardPages(long bytes) {
+        return pages(bytes + Guards.BYTES) - pages(bytes);
+    }
+
+    /** As {@link #allocateBytes}, for a large chunk of a heap, which has no guard words. */
+    long allocateRun(long bytes) {
+        return allocateRun(bytes, 0);
+    }
+
+    private long allocateRun(long bytes, int uncounted) {
         int pages = pages(bytes);
-        long address = allocate(pages, Regions.PLAIN);
+        long address = allocate(pages, uncounted, Regions.PLAIN);
         long used = (bytes + SYSTEM_PAGE - 1) & -SYSTEM_PAGE;
         long tail = ((long) pages << Reservation.PAGE_SHIFT) - used;
         if (tail > 0) {
@@ -129,14 +161,15 @@ public final class PageHeap implements AutoCloseable {
         return (int) ((bytes + PAGE_SIZE - 1) >>> Reservation.PAGE_SHIFT);
     }
 
-    private long allocate(int pages, int type) {
+    /** @param uncounted how many of the pages hold only guard words */
+    private long allocate(int pages, int uncounted, int type) {
         if (pages <= 0) {
             throw new IllegalArgumentException("pages " + pages + " (expected: at least 1)");
         }
         long address;
         boolean low;
         synchronized (lock) {
-            if (closed || heldPages + pages > limitPages) {
+            if (closed || heldPages + pages - uncounted > limitPages) {
                 throw new MemoryExhaustedException(pages + " pages of " + PAGE_SIZE + " bytes; " + heldPages
                         + " are in use (expected: at most " + limitPages + ")");
             }
@@ -145,8 +178,12 @@ public final class PageHeap implements AutoCloseable {
                 throw new MemoryExhaustedException(pages + " adjoining pages of " + PAGE_SIZE
                         + " bytes (expected: room in the reserved " + RANGE + " bytes)");
             }
-            heldPages += pages;
+            heldPages += pages - uncounted;
+            uncountedPages += uncounted;
             low = regions.readyPages() < reserve() / 2;
+        }
+        if (CheckedMode.ON) {
+            Poison.remove(address, (long) pages << Reservation.PAGE_SHIFT);
         }
         if (low) {
             whenLow.run();
@@ -154,11 +191,38 @@ public final class PageHeap implements AutoCloseable {
         return address;
     }
 
-    /** Takes back pages, all or a part of those that one call of {@link #allocate} gave. */
+    /** Takes back pages, all or a part of those that one call of {@link #allocate} gave, or a whole buffer. */
     public void free(long address, int pages) {
         if (address - BASE < 0 || address - BASE >= RANGE || (address & (PAGE_SIZE - 1)) != 0 || pages <= 0) {
             throw new IllegalArgumentException("no pages: address " + address + ", pages " + pages);
         }
+        if (CheckedMode.ON) {
+            verifyAndPutBack(address, pages);
+        } else {
+            putBack(address, pages);
+        }
+    }
+
+    private void verifyAndPutBack(long address, int pages) {
+        synchronized (lock) {
+            int uncounted = 0;
+            // The page's state saves the look-up, which would allocate on the Java heap for each page of a slab or
+            // block.
+            Long bytes = Page.state(Page.of(address)) == Page.GUARDED ? guarded.remove(address) : null;
+            if (bytes != null) {
+                Page.state(Page.of(address), Page.UNUSED);
+                Guards.verifyBehind(address, bytes);
+                Checks.that(pages == pages(bytes), "%d pages freed of a buffer of %d bytes", pages, bytes);
+                uncounted = guardPages(bytes);
+            }
+            putBack(address, pages + uncounted);
+            heldPages += uncounted;
+            uncountedPages -= uncounted;
+            Poison.spreadOverPages(address, (long) (pages + uncounted) << Reservation.PAGE_SHIFT);
+        }
+    }
+
+    private void putBack(long address, int pages) {
         synchronized (lock) {
             int region = Region.of(address);
             int start = (int) ((address - Region.address(region)) >>> Reservation.PAGE_SHIFT);
@@ -335,8 +399,14 @@ public final class PageHeap implements AutoCloseable {
         synchronized (lock) {
             if (!closed) {
                 closed = true;
-                regions.close();
-                heldPages = 0;
+                try {
+                    guarded.forEach(Guards::verifyBehind);
+                } finally {
+                    guarded.clear();
+                    regions.close();
+                    heldPages = 0;
+                    uncountedPages = 0;
+                }
             }
         }
     }
@@ -348,7 +418,8 @@ public final class PageHeap implements AutoCloseable {
      */
     public void check() {
         synchronized (lock) {
-            regions.check(heldPages);
+            regions.check(heldPages + uncountedPages);
+            guarded.forEach(Guards::verifyBehind);
         }
     }
 

@@ -77,6 +77,9 @@ final class Pool {
         bins.unlink(chunk);
         int available = Chunk.units(chunk);
         int gap = aligned ? Chunk.gap(chunk) : 0;
+        if (CheckedMode.ON) {
+            removePoison(chunk, gap, units);
+        }
         if (gap > 0) {
             addFree(chunk, gap);
             chunk = Chunk.plus(chunk, gap);
@@ -92,6 +95,25 @@ final class Pool {
         Chunk.writeLive(chunk, units, kind, (int) size, gap > 0);
         account(blockOf(chunk), units << Chunk.UNIT_SHIFT);
         return chunk + Chunk.HEADER;
+    }
+
+    /** Takes the poison out of the part of a free chunk that {@link #allocate} hands out. */
+    private static void removePoison(long free, int gap, int units) {
+        boolean takesRest = Chunk.units(free) - gap - units < Chunk.MIN_UNITS;
+        long from = gap > 0 ? Chunk.plus(free, gap) : free + Chunk.FREE_HEAD;
+        long to = takesRest ? Chunk.after(free) - Integer.BYTES : Chunk.plus(free, gap + units);
+        Poison.remove(from, to - from);
+    }
+
+    /**
+     * Poisons a chunk that was just freed, and the links and sizes that merging with its neighbours made needless.
+     *
+     * @param merged the free chunk of which it is now a part
+     */
+    private static void poison(long chunk, int bytes, long merged) {
+        long from = Math.max(chunk - Integer.BYTES, merged + Chunk.FREE_HEAD);
+        long to = Math.min(chunk + bytes + Chunk.FREE_HEAD, Chunk.after(merged) - Integer.BYTES);
+        Poison.spread(from, to - from);
     }
 
     private void addFree(long chunk, int units) {
@@ -130,6 +152,13 @@ final class Pool {
         Chunk.beforeFree(end, true);
         if (linked) {
             bins.link(chunk);
+        }
+        if (CheckedMode.ON) {
+            if (linked) {
+                poison(address - Chunk.HEADER, bytes, chunk);
+            } else {
+                Poison.spread(address, bytes - Chunk.HEADER - Integer.BYTES); // the cursor needs the headers
+            }
         }
         return bytes;
     }
@@ -173,6 +202,9 @@ final class Pool {
             blocks = Arrays.copyOf(blocks, blockCount * 2);
         }
         long page = Page.of(pages.allocate(count));
+        if (CheckedMode.ON) {
+            Poison.spreadOverPages(Page.address(page), (long) count << Reservation.PAGE_SHIFT);
+        }
         Page.initialise(page, Page.BLOCK, 0, owner);
         Memory.putInt(page + Page.BLOCK_PAGES, count);
         Memory.putInt(page + Page.BLOCK_PLACE, blockCount);
@@ -269,6 +301,9 @@ final class Pool {
         for (long chunk = firstOf(block); chunk < end; chunk = Chunk.after(chunk)) {
             if (Chunk.isFree(chunk)) {
                 bins.link(chunk);
+                if (CheckedMode.ON) {
+                    poison(chunk, Chunk.bytes(chunk), chunk);
+                }
             }
         }
     }

@@ -29,7 +29,7 @@ final class Runs {
     }
 
     long allocate(long size, int kind) {
-        long address = pages.allocateBytes(size);
+        long address = pages.allocateRun(size);
         long page = Page.of(address);
         Page.initialise(page, Page.RUN, kind, owner);
         Memory.putLong(page + Page.RUN_BYTES, roundUp(size));

@@ -15,6 +15,9 @@ final class SlabClass {
     /** Being emptied by compaction: nothing is taken from it, and every free is told to the compaction. */
     static final int DRAINING = 6;
 
+    /** A free chunk begins with the offset of the next one. */
+    private static final int LINK_BYTES = Integer.BYTES;
+
     final int index;
     final int kind;
     /** Bytes of a chunk. */
@@ -55,6 +58,9 @@ final class SlabClass {
         int offset = Memory.getInt(page + Page.FREE);
         if (offset >= 0) {
             Memory.putInt(page + Page.FREE, Memory.getInt(currentAddress + offset));
+            if (CheckedMode.ON) {
+                Poison.remove(currentAddress + offset + LINK_BYTES, size - LINK_BYTES);
+            }
         } else {
             offset = Memory.getInt(page + Page.BUMP);
             if (offset > PageHeap.PAGE_SIZE - size) {
@@ -70,6 +76,9 @@ final class SlabClass {
     /** Puts a chunk back; true when its slab has to leave its list: {@link #settle}. */
     boolean putBack(long page, long address) {
         int left = Memory.getInt(page + Page.LIVE) - 1;
+        if (CheckedMode.ON) {
+            Poison.spread(address, size);
+        }
         Memory.putInt(address, Memory.getInt(page + Page.FREE));
         Memory.putInt(page + Page.FREE, (int) (address & (PageHeap.PAGE_SIZE - 1)));
         Memory.putInt(page + Page.LIVE, left);

@@ -33,7 +33,7 @@ class PageHeapTest {
                     pages.prepareBulk();
                 } else if (choice < 55 && held < 18_000) {
                     int n = random.nextInt(10) == 0 ? 1 + random.nextInt(200) : 1 + random.nextInt(16);
-                    long address = random.nextBoolean() ? pages.allocate(n) : pages.allocateBytes((n - 1L) * PAGE + 5);
+                    long address = random.nextBoolean() ? pages.allocate(n) : pages.allocateRun((n - 1L) * PAGE + 5);
                     claim(live, address, n);
                     held += n;
                 } else if (!live.isEmpty()) {
@@ -242,11 +242,9 @@ class PageHeapTest {
             while (pages.trim(1000) > 0) {
                 // until nothing is left
             }
-            long sum = 0;
             for (long i = 0; i < 300L * PAGE; i += 512) {
-                sum += Memory.getByte(address + i);
+                assertThat(Memory.peekLong(address + i)).isIn(0L, Poison.WORD);
             }
-            assertThat(sum).isBetween(0L, 300L * PAGE / 512);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.snapshot;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
@@ -11,7 +12,6 @@ import dev.torc.snapshot.rdb.Scratch;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -278,8 +278,8 @@ public final class SnapshotLoader {
     }
 
     private static boolean hasMore(SnapshotSource source) throws IOException {
-        try (Arena one = Arena.ofConfined()) {
-            return source.read(one.allocate(1).address(), 1) >= 0;
+        try (NativeBuffer one = NativeBuffer.confined(1)) {
+            return source.read(one.address(), 1) >= 0;
         }
     }
 

@@ -1,8 +1,6 @@
 package dev.torc.store;
 
-import dev.torc.memory.Memory;
-import java.lang.foreign.Arena;
-import java.nio.charset.StandardCharsets;
+import dev.torc.memory.NativeBuffer;
 
 /**
  * One effect on the data, as {@link ChangeSink} receives it. Each partition reuses its own object. To replay effects,
@@ -149,14 +147,11 @@ public final class Change {
     /**
      * Describes a note.
      *
-     * @param arena memory for the note's text
+     * @param text a copy of the note's text
      */
-    public Change ofNote(Notes.Note note, Arena arena) {
-        byte[] text = note.text().getBytes(StandardCharsets.ISO_8859_1);
-        long address = arena.allocate(text.length + 1L).address();
-        Memory.copy(text, 0, address, text.length);
+    public Change ofNote(Notes.Note note, NativeBuffer text) {
         return begin(Effect.NOTE, Cause.COMMAND, note.db(), 0)
-                .value(0, 0, address, text.length)
+                .value(0, 0, text.address(), (int) text.size())
                 .number(note.number());
     }
 

@@ -2,10 +2,10 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
-import java.lang.foreign.Arena;
 
 /**
  * Frees fields of hashes whose time has passed. In an {@linkplain Kind#EXPIRING_HASH expiring hash} they come first, so
@@ -55,8 +55,8 @@ final class FieldExpiry {
     long remove(int db, long record, long nowMs) {
         long layout = Record.layout(record);
         int length = Record.keyLength(layout);
-        try (Arena arena = Arena.ofConfined()) {
-            long name = arena.allocate(length + 1L).address(); // the record may be replaced
+        try (NativeBuffer buffer = NativeBuffer.confined(length)) {
+            long name = buffer.address(); // the record may be replaced
             Memory.copy(Record.keyAddress(record, layout), name, length);
             key.set(name, length, partition.hasher());
             remove(db, key, record, nowMs);

@@ -1,8 +1,8 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.values.Collection;
-import java.lang.foreign.Arena;
 
 /**
  * Changes a hash into one whose fields may expire, and back. Files have a hash without any such field as a plain one,
@@ -21,7 +21,7 @@ final class HashTypes {
         long layout = Record.layout(record);
         long extension = Record.extension(record, layout);
         try (CollectionBuffer buffer = new CollectionBuffer(partition.keyspace());
-                Arena arena = Arena.ofConfined()) {
+                NativeBuffer copy = NativeBuffer.confined(extension == 0 ? 0 : Extension.length(extension))) {
             Collection from = new CollectionView().open(partition, record);
             Collection to = buffer.begin(type);
             if (type == Record.EXPIRING_HASH) {
@@ -33,10 +33,8 @@ final class HashTypes {
                 }
             }
             if (extension != 0) {
-                int length = Extension.length(extension);
-                long copy = arena.allocate(length).address(); // the record is about to go
-                Memory.copy(extension, copy, length);
-                extension = copy;
+                Memory.copy(extension, copy.address(), copy.size()); // the record is about to go
+                extension = copy.address();
             }
             long expireAtMs = Record.expireAtMs(record, layout);
             partition.setCollection(db, key, type, Record.encoding(record), to, expireAtMs, extension, nowMs);

@@ -1,9 +1,9 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.values.EncodingLimits;
-import java.lang.foreign.Arena;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -337,8 +337,8 @@ public final class Keyspace {
         }
         ChangeSink to = sink;
         if (to != null) {
-            try (Arena arena = Arena.ofConfined()) {
-                to.changed(new Change().ofNote(new Notes.Note(db, text, number), arena));
+            try (NativeBuffer bytes = NativeBuffer.copyOf(text)) {
+                to.changed(new Change().ofNote(new Notes.Note(db, text, number), bytes));
             }
         }
         return true;

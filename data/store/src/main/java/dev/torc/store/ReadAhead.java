@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 
@@ -71,7 +72,7 @@ public final class ReadAhead {
         int n = locateBuckets(added);
         long sum = 0;
         for (int i = 0; i < n; i++) {
-            sum += Memory.getLong(buckets[i]);
+            sum += Memory.peekLong(buckets[i]);
         }
         int found = 0;
         int missed = 0;
@@ -87,7 +88,7 @@ public final class ReadAhead {
         if (missed > 0) {
             sum += readElsewhere(missed);
         }
-        if (found > 0) {
+        if (found > 0 && !CheckedMode.ON) { // the checked mode refuses to read the head of a freed record
             int bytes = Math.clamp(Record.size(Record.layout(records[found - 1])), CACHE_LINE, RECORD_BYTES_MAX);
             recordBytes = (7 * recordBytes + bytes + 7) >>> 3;
         }
@@ -122,9 +123,9 @@ public final class ReadAhead {
         int last = recordBytes - Long.BYTES;
         for (int i = 0; i < n; i++) {
             long record = records[i];
-            sum += Memory.getLong(record);
-            sum += Memory.getLong(record + CACHE_LINE);
-            sum += Memory.getLong(record + last);
+            sum += Memory.peekLong(record);
+            sum += Memory.peekLong(record + CACHE_LINE);
+            sum += Memory.peekLong(record + last);
         }
         return sum;
     }
@@ -137,7 +138,7 @@ public final class ReadAhead {
         long sum = 0;
         for (int i = 0; i < n; i++) {
             int key = elsewhere[i];
-            sum += Memory.getLong(segments[key]) + Memory.getLong(nextBuckets[key]);
+            sum += Memory.peekLong(segments[key]) + Memory.peekLong(nextBuckets[key]);
         }
         int found = 0;
         for (int i = 0; i < n; i++) {
@@ -158,7 +159,7 @@ public final class ReadAhead {
     private static long recordIn(long bucket, long tag) {
         long match = 0;
         for (int i = 0; i < Segment.SLOTS; i++) {
-            long slot = Memory.getLong(bucket + 8L * i);
+            long slot = Memory.peekLong(bucket + 8L * i);
             long same = ((slot >>> Segment.TAG_SHIFT ^ tag) - 1) >> 63; // all ones if the tags are equal
             match = match & ~same | slot & same;
         }

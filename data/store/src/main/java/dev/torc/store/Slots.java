@@ -1,7 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
-import java.lang.foreign.Arena;
+import dev.torc.memory.NativeBuffer;
 
 /**
  * Computes the hash slots of Redis Cluster: CRC16 of the key, or of its <code>{tag}</code>, modulo 16384. The CRC is
@@ -29,10 +29,8 @@ public final class Slots {
 
     /** Returns the slot of a key on the Java heap. */
     public static int of(byte[] key) {
-        try (Arena arena = Arena.ofConfined()) {
-            long copy = arena.allocate(key.length + 1L).address();
-            Memory.copy(key, 0, copy, key.length);
-            return of(copy, key.length);
+        try (NativeBuffer copy = NativeBuffer.copyOf(key)) {
+            return of(copy.address(), key.length);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.torc.tier;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.util.function.LongSupplier;
 
 /**
@@ -89,7 +89,8 @@ public final class ValueLog implements AutoCloseable {
     private final long memoryBytes;
     private final int writeBytes;
     private final LongSupplier nowMs;
-    private final Arena arena = Arena.ofShared();
+    private final NativeBuffer memoryBuffer;
+    private final NativeBuffer oldestBuffer;
     private final long memory;
     private final long oldest;
     private final WriteBudget budget = new WriteBudget();
@@ -127,8 +128,10 @@ public final class ValueLog implements AutoCloseable {
         this.memoryBytes = (long) IN_MEMORY * segmentBytes;
         this.writeBytes = writeBytes;
         this.nowMs = nowMs;
-        this.memory = arena.allocate(memoryBytes, Drive.BLOCK).address();
-        this.oldest = arena.allocate(segmentBytes, Drive.BLOCK).address();
+        this.memoryBuffer = NativeBuffer.shared(memoryBytes, Drive.BLOCK);
+        this.oldestBuffer = NativeBuffer.shared(segmentBytes, Drive.BLOCK);
+        this.memory = memoryBuffer.address();
+        this.oldest = oldestBuffer.address();
         // The first lap begins at the drive's size, so that zeros on the drive are no position.
         this.head = capacity;
         this.written = head;
@@ -471,6 +474,7 @@ public final class ValueLog implements AutoCloseable {
             closed = true;
             notifyAll();
         }
-        arena.close();
+        memoryBuffer.close();
+        oldestBuffer.close();
     }
 }

@@ -2,7 +2,7 @@ package dev.torc.values;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
-import java.lang.foreign.Arena;
+import dev.torc.memory.NativeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,9 +149,9 @@ public final class Collection extends CollectionCursor {
      */
     public void expireAt(long field, int length, double expireAtMs) {
         long entry = find(field, length);
-        try (Arena arena = Arena.ofConfined()) {
-            int valueLength = valueLength(entry);
-            long copy = arena.allocate(Math.max(1, valueLength)).address(); // the entry is about to move
+        int valueLength = valueLength(entry);
+        try (NativeBuffer buffer = NativeBuffer.confined(valueLength)) {
+            long copy = buffer.address(); // the entry is about to move
             Memory.copy(value(entry), copy, valueLength);
             put(field, length, expireAtMs, copy, valueLength);
         }

@@ -2,8 +2,7 @@ package dev.torc.values;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
+import dev.torc.memory.NativeBuffer;
 import java.util.function.LongSupplier;
 
 /**
@@ -30,7 +29,7 @@ public abstract class CollectionCursor {
     private long hiddenUpTo;
 
     /** Memory for the binary form of one number and for the digits of another. */
-    private MemorySegment scratch = MemorySegment.NULL; // the garbage collector frees it with this object
+    private NativeBuffer scratch = NativeBuffer.EMPTY;
 
     /** Address of the bytes that {@link #code} has encoded. */
     long coded;
@@ -161,8 +160,8 @@ public abstract class CollectionCursor {
     }
 
     private long scratch() {
-        if (scratch.byteSize() == 0) {
-            scratch = Arena.ofAuto().allocate(SCRATCH_BYTES);
+        if (scratch.size() == 0) {
+            scratch = NativeBuffer.automatic(SCRATCH_BYTES);
         }
         return scratch.address();
     }

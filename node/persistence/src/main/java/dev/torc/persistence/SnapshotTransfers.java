@@ -1,11 +1,10 @@
 package dev.torc.persistence;
 
 import dev.torc.commands.client.ClientConnection;
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
@@ -84,17 +83,17 @@ final class SnapshotTransfers {
     /** Sends the file. Fails if it cannot be read, or if the client takes nothing for a minute. */
     private static void send(ClientConnection client, Storage storage, String name) throws IOException {
         try (StorageFile file = storage.open(name);
-                Arena arena = Arena.ofConfined()) {
+                NativeBuffer buffer = NativeBuffer.confined(PIECE_BYTES)) {
             long size = file.size();
-            long buffer = arena.allocate(PIECE_BYTES).address();
+
             client.push(("$" + size + "\r\n").getBytes(StandardCharsets.US_ASCII));
             for (long sent = 0; sent < size; ) {
                 awaitRoom(client);
-                int n = (int) file.read(sent, buffer, Math.min(PIECE_BYTES, size - sent));
+                int n = (int) file.read(sent, buffer.address(), Math.min(PIECE_BYTES, size - sent));
                 if (n == 0) {
                     throw new IOException("file " + name + " ends at " + sent + " (expected: " + size + " bytes)");
                 }
-                client.push(Memory.toArray(buffer, n));
+                client.push(buffer.toArray(0, n));
                 sent += n;
             }
         }

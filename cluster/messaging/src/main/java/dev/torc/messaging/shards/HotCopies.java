@@ -5,6 +5,7 @@ import dev.torc.commands.environment.Cluster;
 import dev.torc.commands.environment.ClusterView;
 import dev.torc.links.Login;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
@@ -12,7 +13,6 @@ import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.Slots;
 import java.io.ByteArrayOutputStream;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -133,10 +133,9 @@ final class HotCopies {
     }
 
     private Seen see(byte[] name, long nowMs) {
-        try (Arena arena = Arena.ofConfined()) {
-            long address = arena.allocate(name.length + 1L).address();
-            Memory.copy(name, 0, address, name.length);
-            Key key = new Key().set(address, name.length, server.keyspace().hasher());
+        try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
+            Key key =
+                    new Key().set(copy.address(), name.length, server.keyspace().hasher());
             Partition partition = server.keyspace().partitionOf(key);
             partition.lock();
             try {

@@ -1,13 +1,13 @@
 package dev.torc.proxy.client;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.memcached.MemcachedParser.Outcome;
 import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.protocol.memcached.Verb;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
-import java.lang.foreign.Arena;
 import java.util.List;
 
 /**
@@ -26,8 +26,7 @@ final class MemcachedDispatcher {
     private final ClientLoop loop;
     private final Encoder encoder;
     private final MemcachedRequest request = new MemcachedRequest();
-    private final long keyLine =
-            Arena.global().allocate(MemcachedRequest.KEY_LINE_MAX, 8).address();
+    private final NativeBuffer keyLine = NativeBuffer.permanent(MemcachedRequest.KEY_LINE_MAX);
 
     MemcachedDispatcher(ClientLoop loop) {
         this.loop = loop;
@@ -162,7 +161,7 @@ final class MemcachedDispatcher {
                 encoder.command(3)
                         .word(request.isReading() ? "MEMCACHED_RO" : "MEMCACHED")
                         .word(request.keyAddress(), request.keyLength())
-                        .word(keyLine, request.putLineOfKey(keyLine));
+                        .word(keyLine.address(), request.putLineOfKey(keyLine.address()));
             }
             send(client, reply, isReading());
             request.nextKey();

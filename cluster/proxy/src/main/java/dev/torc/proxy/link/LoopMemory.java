@@ -1,8 +1,8 @@
 package dev.torc.proxy.link;
 
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.server.session.NetworkMemory;
-import java.lang.foreign.Arena;
 
 /**
  * Memory that the connections of one event loop share: the read buffer, and the budget for bytes that are kept longer.
@@ -11,7 +11,7 @@ public final class LoopMemory {
     /** Size of the read buffer in bytes. */
     public static final int READ_BYTES = 64 << 10;
 
-    private final long readAddress = Arena.global().allocate(READ_BYTES, 64).address();
+    private final NativeBuffer read = NativeBuffer.permanent(READ_BYTES);
     private final NetworkMemory pool;
     private final NetworkMemory.Budget budget;
 
@@ -22,7 +22,7 @@ public final class LoopMemory {
 
     /** Returns the read buffer. Its content is valid until the next connection of the loop has its turn. */
     public long readAddress() {
-        return readAddress;
+        return read.address();
     }
 
     public NetworkMemory pool() {

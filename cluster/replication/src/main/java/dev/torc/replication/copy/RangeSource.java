@@ -3,6 +3,7 @@ package dev.torc.replication.copy;
 import dev.torc.journal.Effects;
 import dev.torc.links.Buffer;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.FrozenCollection;
 import dev.torc.store.Key;
@@ -13,7 +14,6 @@ import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
-import java.lang.foreign.Arena;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -177,9 +177,9 @@ public final class RangeSource implements AutoCloseable {
     }
 
     private void addNotes(Buffer to) {
-        try (Arena arena = Arena.ofConfined()) {
-            for (Notes.Note note : keyspace.notes().all()) {
-                write(to, new Change().ofNote(note, arena));
+        for (Notes.Note note : keyspace.notes().all()) {
+            try (NativeBuffer text = NativeBuffer.copyOf(note.text())) {
+                write(to, new Change().ofNote(note, text));
             }
         }
     }

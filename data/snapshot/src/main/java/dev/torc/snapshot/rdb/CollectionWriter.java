@@ -1,14 +1,13 @@
 package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.Record;
 import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import dev.torc.values.View;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,7 @@ final class CollectionWriter {
     private final View view = new View();
     private final Collection collection = new Collection(view, 0);
     private final ListpackWriter listpack = new ListpackWriter();
-    private MemorySegment memory = MemorySegment.NULL; // the garbage collector frees it with this object
+    private NativeBuffer memory = NativeBuffer.EMPTY;
     private long[] integers = new long[0];
 
     private @Nullable StreamPieces streams;
@@ -144,8 +143,8 @@ final class CollectionWriter {
      * written.
      */
     private int compact(int type) {
-        if (memory.byteSize() == 0) {
-            memory = Arena.ofAuto().allocate(LISTPACK_MAX);
+        if (memory.size() == 0) {
+            memory = NativeBuffer.automatic(LISTPACK_MAX);
         }
         return switch (type) {
             case Record.SET -> integers();

@@ -1,8 +1,8 @@
 package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
-import java.lang.foreign.Arena;
 import java.util.List;
 
 /**
@@ -55,8 +55,8 @@ public final class DumpPayload {
         if (length > Integer.MAX_VALUE - 64) {
             throw new RdbFormatException("a value of " + length + " bytes", entry.offset());
         }
-        try (Arena arena = Arena.ofConfined()) {
-            long start = arena.allocate(1 + length + FOOTER_BYTES).address();
+        try (NativeBuffer buffer = NativeBuffer.confined(1 + length + FOOTER_BYTES)) {
+            long start = buffer.address();
             Memory.putByte(start, entry.code());
             Memory.copy(entry.valueStart(), start + 1, length);
             long footer = start + 1 + length;
@@ -76,8 +76,8 @@ public final class DumpPayload {
         for (String library : libraries) {
             room += library.length() + RdbWriter.ITEM_ROOM;
         }
-        try (Arena arena = Arena.ofConfined()) {
-            long start = arena.allocate(room).address();
+        try (NativeBuffer buffer = NativeBuffer.confined(room)) {
+            long start = buffer.address();
             RdbWriter writer = new RdbWriter(false).to(start);
             libraries.forEach(writer::function);
             long footer = writer.position();

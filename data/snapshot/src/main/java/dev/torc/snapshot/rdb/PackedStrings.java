@@ -1,8 +1,7 @@
 package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
+import dev.torc.memory.NativeBuffer;
 
 /**
  * Iterates over the strings in the packed forms that Redis uses, or once used, for small collections. Every length is
@@ -25,8 +24,7 @@ final class PackedStrings {
     /** The two strings before stay readable: a field and its value while its time is read. */
     private static final int TEXTS = 3;
 
-    private final MemorySegment text =
-            Arena.ofAuto().allocate(TEXTS * TEXT); // the garbage collector frees it with this object
+    private final NativeBuffer text = NativeBuffer.automatic(TEXTS * TEXT);
     private Form form = Form.LISTPACK;
     private long at;
     private long end;

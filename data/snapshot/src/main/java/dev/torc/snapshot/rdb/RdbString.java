@@ -1,7 +1,7 @@
 package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
-import java.lang.foreign.Arena;
+import dev.torc.memory.NativeBuffer;
 
 /**
  * A string as it stands in a reader's window: plain, an integer, or compressed. The reader reuses this object for each
@@ -65,8 +65,8 @@ public final class RdbString {
 
     /** Copies the decoded string to the heap. */
     public byte[] toArray() {
-        try (Arena arena = Arena.ofConfined()) {
-            long copy = arena.allocate(length + 1L).address();
+        try (NativeBuffer buffer = NativeBuffer.confined(length)) {
+            long copy = buffer.address();
             copyTo(copy);
             return Memory.toArray(copy, length);
         }

@@ -1,13 +1,12 @@
 package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 
 /**
  * Encodes a stream's value as redis-server 7.0 writes it, in pieces. This object's memory holds one piece at a time.
@@ -51,7 +50,7 @@ public final class StreamPieces {
     private final Group group = new Group(stream);
     private final StreamBlock block = new StreamBlock();
     private final RdbWriter out = new RdbWriter(false);
-    private MemorySegment memory = MemorySegment.NULL; // the garbage collector frees it with this object
+    private NativeBuffer memory = NativeBuffer.EMPTY;
     private long length;
     private boolean isString;
     private Step step = Step.END;
@@ -120,8 +119,8 @@ public final class StreamPieces {
     }
 
     private void to(long bytes) {
-        if (memory.byteSize() < bytes) {
-            memory = Arena.ofAuto().allocate(bytes + bytes / 2);
+        if (memory.size() < bytes) {
+            memory = NativeBuffer.automatic(bytes + bytes / 2);
         }
         out.to(memory.address());
         isString = false;

@@ -1,11 +1,10 @@
 package dev.torc.values.stream;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.values.Collection;
 import dev.torc.values.Strings;
 import dev.torc.values.Varints;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 
 /**
  * Reads an entry: its id, and then its fields one by one. {@link Stream} reuses this object, so it is valid only until
@@ -24,7 +23,7 @@ public final class Entry {
 
     private static final int DIGITS_MAX = 24;
 
-    private final MemorySegment digits = Arena.ofAuto().allocate(DIGITS_MAX);
+    private final NativeBuffer digits = NativeBuffer.automatic(DIGITS_MAX);
     private StreamId id = StreamId.MIN;
     private long names;
     private int fields;

@@ -1,11 +1,10 @@
 package dev.torc.values.stream;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.values.Strings;
 import dev.torc.values.Varints;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
 /** Memory in which the name or value of a row is assembled. */
@@ -14,7 +13,7 @@ final class RowBytes implements AutoCloseable {
     private static final int SMALL = 64;
 
     private final @Nullable PageHeap pages;
-    private final MemorySegment small = Arena.ofAuto().allocate(SMALL);
+    private final NativeBuffer small = NativeBuffer.automatic(SMALL);
     private long address = small.address();
     private long capacity = SMALL;
     private long end = address;

@@ -2,11 +2,11 @@ package dev.torc.commands.bitmap;
 
 import dev.torc.commands.call.Call;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
-import java.lang.foreign.Arena;
 
 /** BITOP: combines strings bit by bit. Shorter strings count as if they ended in zeros. */
 final class BitOperation {
@@ -55,8 +55,8 @@ final class BitOperation {
                 call.partition(target).delete(call.db(), target);
             }
         } else {
-            try (Arena arena = Arena.ofConfined()) {
-                long result = arena.allocate(longest).address();
+            try (NativeBuffer buffer = NativeBuffer.confined(longest)) {
+                long result = buffer.address();
                 combine(operation, records, result, longest);
                 call.partition(target)
                         .set(call.db(), target, Record.STRING, Record.RAW, result, longest, Record.NEVER, call.nowMs());

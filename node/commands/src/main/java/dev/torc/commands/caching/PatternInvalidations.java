@@ -4,13 +4,13 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.interest.Leases;
 import dev.torc.commands.state.StateKey;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -212,10 +212,8 @@ public final class PatternInvalidations {
     }
 
     private boolean delete(Keyspace keyspace, int db, Key key, byte[] name, long nowMs) {
-        try (Arena arena = Arena.ofConfined()) {
-            long copy = arena.allocate(name.length + 1L).address();
-            Memory.copy(name, 0, copy, name.length);
-            key.set(copy, name.length, keyspace.hasher());
+        try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
+            key.set(copy.address(), name.length, keyspace.hasher());
             Partition partition = keyspace.partitionOf(key);
             partition.lock();
             try {

@@ -2,13 +2,13 @@ package dev.torc.commands.events;
 
 import dev.torc.commands.spec.Arguments;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Hasher;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import java.lang.foreign.Arena;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -63,12 +63,10 @@ final class CommandEvents {
 
     /** Returns the key's record, or 0. */
     private long find(ChangedKey changedKey) {
-        try (Arena arena = Arena.ofConfined()) {
-            byte[] name = changedKey.name();
-            long copy = arena.allocate(name.length + 1L).address();
-            Memory.copy(name, 0, copy, name.length);
+        byte[] name = changedKey.name();
+        try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
             Hasher hasher = run.keyspace().hasher();
-            Key key = new Key().set(copy, name.length, hasher);
+            Key key = new Key().set(copy.address(), name.length, hasher);
             return run.keyspace().partitionOf(key).find(changedKey.db(), key, run.nowMs(), Partition.Access.OBSERVE);
         }
     }

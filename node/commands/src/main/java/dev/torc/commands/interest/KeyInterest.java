@@ -1,11 +1,10 @@
 package dev.torc.commands.interest;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import java.lang.foreign.Arena;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -122,10 +121,8 @@ public final class KeyInterest {
     }
 
     private long onKey(ToLongFunction<Key> question) {
-        try (Arena arena = Arena.ofConfined()) {
-            long copy = arena.allocate(name.length + 1L).address();
-            Memory.copy(name, 0, copy, name.length);
-            return question.applyAsLong(new Key().set(copy, name.length, hash));
+        try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
+            return question.applyAsLong(new Key().set(copy.address(), name.length, hash));
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.torc.commands.interest;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Output;
-import java.lang.foreign.Arena;
 import org.jspecify.annotations.Nullable;
 
 /** A reply on its way to another event loop, whose network memory must not be shared. */
@@ -13,27 +13,28 @@ public final class ReplyCopy implements AutoCloseable {
     private final byte[] small;
     private final long address;
     private final long length;
-    private final @Nullable Arena arena;
+    private final @Nullable NativeBuffer large;
 
     private ReplyCopy(byte[] small) {
         this.small = small;
         this.address = 0;
         this.length = 0;
-        this.arena = null;
+        this.large = null;
     }
 
-    private ReplyCopy(Arena arena, long length) {
+    private ReplyCopy(NativeBuffer large) {
         this.small = new byte[0];
-        this.address = arena.allocate(length).address();
-        this.length = length;
-        this.arena = arena;
+        this.address = large.address();
+        this.length = large.size();
+        this.large = large;
     }
 
     /** Takes everything that was written to an output. */
     public static ReplyCopy of(Output output) {
         long bytes = output.pendingBytes();
         boolean isSmall = bytes <= HEAP_BYTES_MAX;
-        ReplyCopy copy = isSmall ? new ReplyCopy(new byte[(int) bytes]) : new ReplyCopy(Arena.ofShared(), bytes);
+        ReplyCopy copy =
+                isSmall ? new ReplyCopy(new byte[(int) bytes]) : new ReplyCopy(NativeBuffer.shared(bytes, Long.BYTES));
         long at = 0;
         while (output.pieceLength() > 0) {
             int n = output.pieceLength();
@@ -55,8 +56,8 @@ public final class ReplyCopy implements AutoCloseable {
 
     @Override
     public void close() {
-        if (arena != null) {
-            arena.close();
+        if (large != null) {
+            large.close();
         }
     }
 }

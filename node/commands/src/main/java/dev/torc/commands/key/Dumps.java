@@ -1,6 +1,7 @@
 package dev.torc.commands.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.DumpPayload;
@@ -14,7 +15,6 @@ import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
-import java.lang.foreign.Arena;
 import org.jspecify.annotations.Nullable;
 
 /** DUMP and RESTORE: values in the format of RDB files. */
@@ -64,8 +64,8 @@ final class Dumps {
         if (room <= Call.SCRATCH_BYTES) {
             reply(call, call.rdbWriter().to(call.scratch()), type, encoding, value, extension);
         } else {
-            try (Arena arena = Arena.ofConfined()) {
-                long to = arena.allocate(room).address();
+            try (NativeBuffer buffer = NativeBuffer.confined(room)) {
+                long to = buffer.address();
                 reply(call, call.rdbWriter().to(to), type, encoding, value, extension);
             }
         }
@@ -199,8 +199,8 @@ final class Dumps {
             reader.value().copyTo(call.scratch());
             store(call, key, null, call.scratch(), length, reader.extension(), options, expireAtMs);
         } else {
-            try (Arena arena = Arena.ofConfined()) {
-                long value = arena.allocate(length).address();
+            try (NativeBuffer buffer = NativeBuffer.confined(length)) {
+                long value = buffer.address();
                 reader.value().copyTo(value);
                 store(call, key, null, value, length, reader.extension(), options, expireAtMs);
             }

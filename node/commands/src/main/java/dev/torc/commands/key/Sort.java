@@ -3,6 +3,7 @@ package dev.torc.commands.key;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.collection.Stores;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionBuffer;
@@ -12,8 +13,6 @@ import dev.torc.store.Record;
 import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,8 +52,8 @@ final class Sort {
     private int store;
     private boolean sorts = true;
 
-    /** Text of an element that is stored as a number. Freed with this object. */
-    private MemorySegment digits = MemorySegment.NULL;
+    /** Text of an element that is stored as a number. */
+    private @Nullable NativeBuffer digits;
 
     /** The numbers that BY leads to, by position, if they were looked up so that the sorting needs no locks. */
     private double @Nullable [] weights;
@@ -77,8 +76,12 @@ final class Sort {
 
     static void sort(Call call) {
         Sort sort = new Sort(call);
-        if (sort.readOptions()) {
-            sort.run();
+        try {
+            if (sort.readOptions()) {
+                sort.run();
+            }
+        } finally {
+            sort.freeDigits();
         }
     }
 
@@ -218,8 +221,15 @@ final class Sort {
         return elements;
     }
 
+    private void freeDigits() {
+        if (digits != null) {
+            digits.close();
+        }
+    }
+
     private long numbersFor(int elements) {
-        digits = Arena.ofAuto().allocate((long) elements * Numbers.MAX_LONG_LENGTH);
+        freeDigits();
+        digits = NativeBuffer.confined((long) elements * Numbers.MAX_LONG_LENGTH);
         return digits.address();
     }
 

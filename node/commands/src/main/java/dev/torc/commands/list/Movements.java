@@ -4,12 +4,12 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.KeyWaiter;
 import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
-import java.lang.foreign.Arena;
 
 /** LMOVE, RPOPLPUSH, BLMOVE and BRPOPLPUSH: move an element between lists; the last two wait for one. */
 final class Movements {
@@ -100,8 +100,8 @@ final class Movements {
         if (length <= Call.SCRATCH_BYTES) {
             rotate(list, position, toLeft, call.scratch(), length);
         } else {
-            try (Arena arena = Arena.ofConfined()) {
-                rotate(list, position, toLeft, arena.allocate(length).address(), length);
+            try (NativeBuffer copy = NativeBuffer.confined(length)) {
+                rotate(list, position, toLeft, copy.address(), length);
             }
         }
     }

@@ -1,9 +1,9 @@
 package dev.torc.commands.memcached;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Numbers;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -12,7 +12,7 @@ final class Answer {
     private static final int LINE_BYTES = 4 << 10;
     private static final byte[] LINE_END = {'\r', '\n'};
 
-    private final long line = Arena.global().allocate(LINE_BYTES, 64).address();
+    private final NativeBuffer line = NativeBuffer.permanent(LINE_BYTES);
     private long at;
     private Reply reply;
 
@@ -22,7 +22,7 @@ final class Answer {
 
     Answer begin(Reply to) {
         reply = to;
-        at = line;
+        at = line.address();
         return this;
     }
 
@@ -68,15 +68,15 @@ final class Answer {
 
     /** Sends the line. */
     void send() {
-        reply.beginBulk(at - line);
-        reply.output().write(line, at - line);
+        reply.beginBulk(at - line.address());
+        reply.output().write(line.address(), at - line.address());
         reply.endBulk();
     }
 
     /** Sends the line, a value with its line end, and a last line. */
     void send(long value, int length, byte[] last) {
-        reply.beginBulk(at - line + length + LINE_END.length + last.length);
-        reply.output().write(line, at - line);
+        reply.beginBulk(at - line.address() + length + LINE_END.length + last.length);
+        reply.output().write(line.address(), at - line.address());
         reply.output().write(value, length);
         reply.output().write(LINE_END, 0, LINE_END.length);
         reply.output().write(last, 0, last.length);

@@ -5,6 +5,7 @@ import dev.torc.commands.interest.Leases;
 import dev.torc.commands.memcached.MemcachedState.Counter;
 import dev.torc.commands.state.StateKey;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Extension;
@@ -12,7 +13,6 @@ import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
-import java.lang.foreign.Arena;
 
 /**
  * One running request with its entry and its reply. There is one object per event loop, reused for each request, so
@@ -34,8 +34,7 @@ final class Exchange {
     final MemcachedRequest request = new MemcachedRequest();
     final Answer answer;
     private final Extension extension = new Extension();
-    private final long extensionBytes =
-            Arena.global().allocate(Extension.BYTES_MAX, 8).address();
+    private final NativeBuffer extensionBytes = NativeBuffer.permanent(Extension.BYTES_MAX);
     private final Call call;
     private final MemcachedState state;
     private final Leases leases;
@@ -127,7 +126,7 @@ final class Exchange {
     /** Gives the value a number. The entry exists, and may have moved afterwards. */
     void number(long unique) {
         extension.read(extension()).unique(unique);
-        record = partition().extensions().number(call().db(), key(), record, extension.write(extensionBytes));
+        record = partition().extensions().number(call().db(), key(), record, extension.write(extensionBytes.address()));
     }
 
     /** Returns the value's number, or 0 if it has none. */
@@ -174,7 +173,7 @@ final class Exchange {
     /** Marks the entry as read, in this server's memory only. */
     void askedFor() {
         extension.read(extension()).mark();
-        record = partition().extensions().mark(call().db(), key(), record, extension.write(extensionBytes));
+        record = partition().extensions().mark(call().db(), key(), record, extension.write(extensionBytes.address()));
     }
 
     // ---- who loads the value anew
@@ -227,7 +226,7 @@ final class Exchange {
                         value,
                         length,
                         expireAtMs,
-                        extension.write(extensionBytes),
+                        extension.write(extensionBytes.address()),
                         nowMs());
     }
 
@@ -254,7 +253,7 @@ final class Exchange {
     /** Marks the value as old, so that the next client that reads it loads it anew. It gets another number. */
     void markStale() {
         extension.read(extension()).freshUntilMs(nowMs() - 1).unique(0);
-        partition().extensions().set(call().db(), key(), record, extension.write(extensionBytes));
+        partition().extensions().set(call().db(), key(), record, extension.write(extensionBytes.address()));
         record = call().find(key(), Access.PEEK);
     }
 
@@ -272,14 +271,14 @@ final class Exchange {
         }
         if (isStale() || isVacant()) {
             extension.read(extension()).freshUntilMs(Extension.ALWAYS);
-            record = partition().extensions().number(c.db(), key(), record, extension.write(extensionBytes));
+            record = partition().extensions().number(c.db(), key(), record, extension.write(extensionBytes.address()));
         }
         if (!before) {
             record = partition().strings().setRange(c.db(), key(), record, length, c.address(3), more, c.nowMs());
             return true;
         }
-        try (Arena arena = Arena.ofConfined()) {
-            long joined = arena.allocate(length + more + 1L).address();
+        try (NativeBuffer buffer = NativeBuffer.confined((long) length + more)) {
+            long joined = buffer.address();
             Memory.copy(c.address(3), joined, more);
             Memory.copy(value(), joined + more, length);
             replaceValue(joined, length + more);

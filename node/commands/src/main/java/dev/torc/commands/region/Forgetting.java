@@ -2,6 +2,7 @@ package dev.torc.commands.region;
 
 import dev.torc.commands.call.Call;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.Invalidations;
 import dev.torc.store.Key;
@@ -11,7 +12,6 @@ import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
-import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -71,10 +71,8 @@ final class Forgetting {
         });
         Key key = new Key();
         for (byte[] name : names) {
-            try (Arena arena = Arena.ofConfined()) {
-                long copy = arena.allocate(name.length + 1L).address();
-                Memory.copy(name, 0, copy, name.length);
-                key.set(copy, name.length, keyspace.hasher());
+            try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
+                key.set(copy.address(), name.length, keyspace.hasher());
                 keyspace.partitionOf(key).forget(RegionCommands.DB, key);
             }
         }

@@ -1,11 +1,11 @@
 package dev.torc.commands.scripting;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.NumberText;
-import java.lang.foreign.Arena;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CommandWords {
     private static final int OWN_BYTES = 32 << 10;
 
-    private final long own = Arena.global().allocate(OWN_BYTES, 8).address();
+    private final NativeBuffer own = NativeBuffer.permanent(OWN_BYTES);
     private long chunk;
     private @Nullable BufferPool lender;
 
@@ -48,7 +48,7 @@ final class CommandWords {
             };
             bytes += words[i].length();
         }
-        long to = bytes <= OWN_BYTES ? own : borrow(bytes, pool);
+        long to = bytes <= OWN_BYTES ? own.address() : borrow(bytes, pool);
         for (int i = 0; i < count; i++) {
             addresses[i] = to;
             lengths[i] = words[i].length();

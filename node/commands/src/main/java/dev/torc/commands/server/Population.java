@@ -1,12 +1,11 @@
 package dev.torc.commands.server;
 
 import dev.torc.commands.call.Call;
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -28,30 +27,32 @@ final class Population {
     }
 
     void create(long count) {
-        try (Arena arena = Arena.ofConfined()) {
-            long name = arena.allocate(prefix.length + NAME_ROOM).address();
-            long value = arena.allocate(Math.max(size, NAME_ROOM)).address();
-            Memory.copy(prefix, 0, name, prefix.length);
+        try (NativeBuffer name = NativeBuffer.confined((long) prefix.length + NAME_ROOM);
+                NativeBuffer value = NativeBuffer.confined(Math.max(size, NAME_ROOM))) {
+            name.put(0, prefix);
             Key key = new Key();
             for (long n = 0; n < count; n++) {
                 byte[] number = Long.toString(n).getBytes(StandardCharsets.US_ASCII);
-                Memory.copy(number, 0, name + prefix.length, number.length);
-                key.set(name, prefix.length + number.length, call.keyspace().hasher());
+                name.put(prefix.length, number);
+                key.set(
+                        name.address(),
+                        prefix.length + number.length,
+                        call.keyspace().hasher());
                 createOne(key, value, number);
             }
         }
     }
 
-    private void createOne(Key key, long value, byte[] number) {
+    private void createOne(Key key, NativeBuffer value, byte[] number) {
         Partition partition = call.partition(key);
         partition.lock();
         try {
             if (partition.find(call.db(), key, call.nowMs(), Access.PEEK) == 0) {
                 byte[] text =
                         ("value:" + new String(number, StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
-                Memory.copy(text, 0, value, size == 0 ? text.length : Math.min(size, text.length));
+                value.put(0, text);
                 int length = size == 0 ? text.length : size;
-                partition.set(call.db(), key, Record.STRING, 0, value, length, Record.NEVER, call.nowMs());
+                partition.set(call.db(), key, Record.STRING, 0, value.address(), length, Record.NEVER, call.nowMs());
             }
         } finally {
             partition.unlock();

@@ -5,7 +5,7 @@ import dev.torc.commands.stats.BigKeys;
 import dev.torc.commands.stats.CommandStats;
 import dev.torc.commands.stats.HotKeys;
 import dev.torc.commands.stats.LoopStats;
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Key;
@@ -13,7 +13,6 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Slots;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -111,16 +110,7 @@ final class TorcCommand {
     }
 
     private static int slot(String key) {
-        try (Arena arena = Arena.ofConfined()) {
-            return Slots.of(copy(key, arena), key.length());
-        }
-    }
-
-    private static long copy(String key, Arena arena) {
-        byte[] bytes = key.getBytes(StandardCharsets.ISO_8859_1);
-        long address = arena.allocate(bytes.length + 1L).address();
-        Memory.copy(bytes, 0, address, bytes.length);
-        return address;
+        return Slots.of(key.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     // ---- BIGKEYS
@@ -168,9 +158,9 @@ final class TorcCommand {
 
     /** Returns the bytes of the entry's chunk now, or 0 if the entry has gone. */
     private static long bytesNow(Call call, BigKeys.Entry entry) {
-        try (Arena arena = Arena.ofConfined()) {
+        try (NativeBuffer name = NativeBuffer.copyOf(entry.key())) {
             Keyspace keyspace = call.keyspace();
-            Key key = new Key().set(copy(entry.key(), arena), entry.key().length(), keyspace.hasher());
+            Key key = new Key().set(name.address(), entry.key().length(), keyspace.hasher());
             Partition partition = keyspace.partitionOf(key);
             partition.lock();
             try {

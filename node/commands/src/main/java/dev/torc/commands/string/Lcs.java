@@ -6,7 +6,6 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Key;
 import dev.torc.store.Record;
-import java.lang.foreign.Arena;
 
 /** LCS: the longest common subsequence of two strings, as text, as its length, or as the ranges that match. */
 final class Lcs {
@@ -61,8 +60,7 @@ final class Lcs {
         }
         long addressA = a == 0 ? 0 : Record.valueAddress(a, layoutA);
         long addressB = b == 0 ? 0 : Record.valueAddress(b, layoutB);
-        try (Arena arena = Arena.ofConfined()) {
-            LcsTable table = new LcsTable(arena, addressA, lengthA, addressB, lengthB, !onlyLength);
+        try (LcsTable table = new LcsTable(addressA, lengthA, addressB, lengthB, !onlyLength)) {
             if (onlyLength) {
                 call.reply().integer(table.length());
             } else if (ranges) {

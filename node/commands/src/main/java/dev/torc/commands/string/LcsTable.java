@@ -1,7 +1,9 @@
 package dev.torc.commands.string;
 
 import dev.torc.memory.Memory;
-import java.lang.foreign.Arena;
+import dev.torc.memory.NativeBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The table of dynamic programming that a longest common subsequence is read from, with one bit a cell instead of
@@ -19,7 +21,7 @@ import java.lang.foreign.Arena;
  * larger of the two is {@code L(i, j)}, so that is to say: if there is a step at j in row i, which is the very bit that
  * is kept. The path, and with it the answer among several of one length, is Redis's.
  */
-final class LcsTable {
+final class LcsTable implements AutoCloseable {
     /** Receives runs of equal bytes. */
     interface Match {
         /** Receives a run of {@code length} bytes from {@code startA} on in a and from {@code startB} on in b. */
@@ -28,7 +30,7 @@ final class LcsTable {
 
     private static final int BYTE_VALUES = 256;
 
-    private final Arena arena;
+    private final List<NativeBuffer> buffers = new ArrayList<>();
     private final long a;
     private final long b;
     private final int lengthA;
@@ -43,22 +45,35 @@ final class LcsTable {
     private final int length;
 
     /**
-     * Computes the table.
+     * Computes the table. It takes at most a quarter of {@code lengthA * lengthB} bytes until it is closed.
      *
-     * @param arena holds at most a quarter of {@code lengthA * lengthB} bytes
      * @param whole whether to keep all rows, which {@link #subsequence} and {@link #forEachMatch} need; {@link #length}
      *     does not
      */
-    LcsTable(Arena arena, long a, int lengthA, long b, int lengthB, boolean whole) {
-        this.arena = arena;
+    LcsTable(long a, int lengthA, long b, int lengthB, boolean whole) {
+
         this.a = a;
         this.b = b;
         this.lengthA = lengthA;
         this.lengthB = lengthB;
         this.rowBytes = (lengthB + 63L) / 64 * 8;
-        this.rows = arena.allocate((whole ? lengthA + 1L : 1) * rowBytes + 8, 8).address();
-        long last = compute(whole ? rowBytes : 0);
-        this.length = steps(last);
+        this.rows = allocate((whole ? lengthA + 1L : 1) * rowBytes + 8);
+        try {
+            this.length = steps(compute(whole ? rowBytes : 0));
+        } catch (OutOfMemoryError e) {
+            close();
+            throw e;
+        }
+    }
+
+    private long allocate(long bytes) {
+        buffers.add(NativeBuffer.confined(bytes));
+        return buffers.getLast().address();
+    }
+
+    @Override
+    public void close() {
+        buffers.forEach(NativeBuffer::close);
     }
 
     /** Returns the length of the longest common subsequence. */
@@ -101,7 +116,7 @@ final class LcsTable {
      * no larger than the table.
      */
     private long mask(int value) {
-        long mask = arena.allocate(rowBytes + 8, 8).address();
+        long mask = allocate(rowBytes + 8);
         for (int j = 0; j < lengthB; j += 64) {
             long bits = 0;
             int n = Math.min(64, lengthB - j);
@@ -123,7 +138,7 @@ final class LcsTable {
 
     /** Returns the address of the subsequence, which has {@link #length} bytes. */
     long subsequence() {
-        long text = arena.allocate(length + 1L).address();
+        long text = allocate(length);
         int[] left = {length};
         forEachMatch((startA, startB, n) -> {
             left[0] -= n;

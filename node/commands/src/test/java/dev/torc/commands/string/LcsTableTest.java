@@ -48,21 +48,22 @@ class LcsTableTest {
             long addressB = arena.allocate(b.length + 1L).address();
             Memory.copy(a, 0, addressA, a.length);
             Memory.copy(b, 0, addressB, b.length);
-            LcsTable table = new LcsTable(arena, addressA, a.length, addressB, b.length, true);
-            List<String> found = new ArrayList<>();
-            StringBuilder backward = new StringBuilder();
-            table.forEachMatch((startA, startB, n) -> {
-                found.add(startA + " " + startB + " " + n);
-                for (int k = n - 1; k >= 0; k--) {
-                    backward.append((char) (a[startA + k] & 0xFF));
-                }
-            });
-            assertThat(Memory.toLatin1(table.subsequence(), table.length()))
-                    .isEqualTo(backward.reverse().toString());
-            assertThat(new LcsTable(arena, addressA, a.length, addressB, b.length, false).length())
-                    .isEqualTo(table.length());
-            found.add(Integer.toString(table.length()));
-            return found;
+            try (LcsTable table = new LcsTable(addressA, a.length, addressB, b.length, true);
+                    LcsTable lastRow = new LcsTable(addressA, a.length, addressB, b.length, false)) {
+                List<String> found = new ArrayList<>();
+                StringBuilder backward = new StringBuilder();
+                table.forEachMatch((startA, startB, n) -> {
+                    found.add(startA + " " + startB + " " + n);
+                    for (int k = n - 1; k >= 0; k--) {
+                        backward.append((char) (a[startA + k] & 0xFF));
+                    }
+                });
+                assertThat(Memory.toLatin1(table.subsequence(), table.length()))
+                        .isEqualTo(backward.reverse().toString());
+                assertThat(lastRow.length()).isEqualTo(table.length());
+                found.add(Integer.toString(table.length()));
+                return found;
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import dev.torc.commands.interest.WatchedKeys;
 import dev.torc.commands.scripting.RunningScripts;
 import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.stats.LoopStats;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
@@ -20,7 +21,6 @@ import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.ConnectionHandler;
-import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +41,7 @@ final class BusyDesk implements Attendant {
     private final Call call;
     private final Reply reply;
     private final Dispatcher dispatcher;
-    private final long replies = Arena.global().allocate(REPLY_BYTES, 64).address();
+    private final NativeBuffer replies = NativeBuffer.permanent(REPLY_BYTES);
 
     /** Watches that clients have ended. Removing them from their keys needs locks that the script may hold. */
     private final List<WatchedKeys> endedWatches = new ArrayList<>();
@@ -64,7 +64,7 @@ final class BusyDesk implements Attendant {
         }
         Client client = session.client();
         Output output = new Output(session.memory());
-        output.attach(replies, REPLY_BYTES);
+        output.attach(replies.address(), REPLY_BYTES);
         reply.begin(output, client.protocol());
         int done = 0;
         while (done < length && !client.closeAfterReply()) {

@@ -12,13 +12,13 @@ import dev.torc.commands.memcached.Statistics;
 import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.stats.CommandStats;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.memcached.MemcachedParser.Outcome;
 import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.protocol.memcached.Verb;
 import dev.torc.protocol.reply.Output;
 import dev.torc.store.Hasher;
 import dev.torc.store.ReadAhead;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -64,8 +64,7 @@ final class MemcachedRunner {
     private final long configuringName = text(CONFIGURING);
     private final long settingName = text(SETTING);
     private final long deleteLine = text(DELETE);
-    private final long keyLine =
-            Arena.global().allocate(MemcachedRequest.KEY_LINE_MAX, 8).address();
+    private final NativeBuffer keyLine = NativeBuffer.permanent(MemcachedRequest.KEY_LINE_MAX);
 
     private @Nullable Client client;
     private long nowMs;
@@ -94,9 +93,7 @@ final class MemcachedRunner {
 
     private static long text(String ascii) {
         byte[] bytes = ascii.getBytes(StandardCharsets.US_ASCII);
-        long address = Arena.global().allocate(bytes.length, 8).address();
-        Memory.copy(bytes, 0, address, bytes.length);
-        return address;
+        return NativeBuffer.permanent(bytes.length).put(0, bytes).address();
     }
 
     private static byte[] line(String text) {
@@ -219,7 +216,8 @@ final class MemcachedRunner {
         }
         long begin = output().mark();
         long errors = stats.errorsSoFar();
-        while (output().mark() - begin < Session.TURN_REPLY_BYTES && runOnKey(keyLine, request.putLineOfKey(keyLine))) {
+        while (output().mark() - begin < Session.TURN_REPLY_BYTES
+                && runOnKey(keyLine.address(), request.putLineOfKey(keyLine.address()))) {
             boolean failed = stats.errorsSoFar() != errors;
             if (failed || !request.hasNextKey() || output().discarding()) {
                 return true;

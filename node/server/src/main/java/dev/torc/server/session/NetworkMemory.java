@@ -1,6 +1,8 @@
 package dev.torc.server.session;
 
 import dev.torc.commands.client.Client;
+import dev.torc.memory.CheckedMode;
+import dev.torc.memory.Guards;
 import dev.torc.memory.Heap;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
@@ -114,26 +116,37 @@ public final class NetworkMemory implements BufferPool {
         }
         long address = 0;
         try {
-            address = heap.allocate(minBytes, KIND);
+            address = CheckedMode.ON ? allocateGuarded(bytes) : heap.allocate(minBytes, KIND);
         } catch (MemoryExhaustedException e) {
             budget.give(bytes);
             return 0;
         }
-        long surplus = heap.capacity(address) - bytes;
+        long surplus = size(address) - bytes;
         if (surplus != 0) {
             budget.give(-surplus);
         }
         return address;
     }
 
+    /** The guards count neither in the chunk's capacity nor in the budget. */
+    private long allocateGuarded(long bytes) {
+        long address = heap.allocate(bytes + 2 * Guards.BYTES, KIND) + Guards.BYTES;
+        Guards.surround(address, bytes);
+        return address;
+    }
+
+    private long size(long address) {
+        return CheckedMode.ON ? Guards.verify(address) : heap.capacity(address);
+    }
+
     @Override
     public int capacity(long address) {
-        return (int) Math.min(heap.capacity(address), Integer.MAX_VALUE);
+        return (int) Math.min(size(address), Integer.MAX_VALUE);
     }
 
     @Override
     public void release(long address) {
-        budget.give(heap.capacity(address));
-        heap.free(address, KIND);
+        budget.give(size(address));
+        heap.free(CheckedMode.ON ? address - Guards.BYTES : address, KIND);
     }
 }

@@ -114,7 +114,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public long readAddress() {
-        return own == 0 ? context.readAddress : own + waiting;
+        return own == 0 ? context.readBuffer.address() : own + waiting;
     }
 
     @Override
@@ -156,10 +156,10 @@ class Session implements ConnectionHandler, ClientConnection {
         client.active(context.nowMs());
         if (own == 0) {
             executing = bytes;
-            int done = run(context.readAddress, bytes);
+            int done = run(context.readBuffer.address(), bytes);
             executing = 0;
             understood = partial.position();
-            keep(context.readAddress + done, bytes - done);
+            keep(context.readBuffer.address() + done, bytes - done);
         } else {
             waiting += bytes;
             long unread = argumentBytes();
@@ -309,7 +309,7 @@ class Session implements ConnectionHandler, ClientConnection {
      */
     private long goOn() {
         context.mailbox.deliverWaiting();
-        output.attach(context.replyAddress, context.replyCapacity);
+        output.attach(context.replyBuffer.address(), context.replyCapacity);
         output.limitPending(outputLimit());
         context.reply.begin(output, client.protocol());
         heldFrom = output.mark();

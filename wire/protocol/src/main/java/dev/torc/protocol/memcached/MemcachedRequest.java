@@ -1,7 +1,7 @@
 package dev.torc.protocol.memcached;
 
 import dev.torc.memory.Memory;
-import java.lang.foreign.Arena;
+import dev.torc.memory.NativeBuffer;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public final class MemcachedRequest {
     private final MetaFlags flags = new MetaFlags(words);
 
     /** Memory for a key that was sent in base64. */
-    private final long decoded = Arena.global().allocate(KEY_MAX, 8).address();
+    private final NativeBuffer decoded = NativeBuffer.permanent(KEY_MAX);
 
     private Verb verb = Verb.UNKNOWN;
     private @Nullable String error;
@@ -271,8 +271,8 @@ public final class MemcachedRequest {
         }
         try {
             byte[] bytes = Base64.getDecoder().decode(Memory.toArray(key, keyLength));
-            Memory.copy(bytes, 0, decoded, bytes.length);
-            key = decoded;
+            decoded.put(0, bytes);
+            key = decoded.address();
             keyLength = bytes.length;
             return keyLength > 0;
         } catch (IllegalArgumentException e) {

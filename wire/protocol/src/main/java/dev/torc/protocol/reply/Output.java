@@ -1,7 +1,7 @@
 package dev.torc.protocol.reply;
 
 import dev.torc.memory.Memory;
-import java.lang.foreign.Arena;
+import dev.torc.memory.NativeBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,10 +63,9 @@ public final class Output {
     private static final int MAX_CHUNK = 256 << 10;
 
     /** Memory for bytes that are dropped. All event loops write there, and nobody reads. */
-    private static final long SINK =
-            Arena.global().allocate(2 * MAX_RESERVE, 64).address();
+    private static final NativeBuffer SINK = NativeBuffer.permanent(2 * MAX_RESERVE);
 
-    private static final long SINK_LIMIT = SINK + 2 * MAX_RESERVE;
+    private static final long SINK_LIMIT = SINK.address() + 2 * MAX_RESERVE;
 
     /** Address of the next byte to write. Equals {@link #limit} while there is no chunk. */
     long position;
@@ -380,7 +379,7 @@ public final class Output {
             suppressedPosition = position;
             suppressedLimit = limit;
             discarding = true;
-            position = SINK;
+            position = SINK.address();
             limit = SINK_LIMIT;
         }
     }
@@ -552,7 +551,7 @@ public final class Output {
     /** Adds a chunk for the next {@code wanted} bytes, or for as many of them as a chunk can hold. */
     private void grow(long wanted) {
         if (discarding) {
-            position = SINK;
+            position = SINK.address();
             return;
         }
         long step = Math.clamp(pendingBytes() / 2, MIN_CHUNK, MAX_CHUNK);
@@ -616,7 +615,7 @@ public final class Output {
         dropLongRepliesBehind(-1);
         ended = true;
         discarding = true;
-        position = SINK;
+        position = SINK.address();
         limit = SINK_LIMIT;
     }
 

@@ -1,9 +1,7 @@
 package dev.torc.protocol.request;
 
 import dev.torc.memory.Memory;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import org.jspecify.annotations.Nullable;
+import dev.torc.memory.NativeBuffer;
 
 /**
  * Parses commands typed as a line of words, the way telnet and netcat send them. Words without quotes stay where they
@@ -19,7 +17,7 @@ final class InlineRequest {
      */
     private static final int AREA = RequestLimits.MAX_LINE + 1;
 
-    private @Nullable MemorySegment area;
+    private NativeBuffer area = NativeBuffer.EMPTY;
     private int used;
 
     /** Forgets the words of earlier requests. */
@@ -125,12 +123,10 @@ final class InlineRequest {
     }
 
     private long area() {
-        MemorySegment memory = area;
-        if (memory == null) {
-            memory = Arena.ofAuto().allocate(AREA);
-            area = memory;
+        if (area.size() == 0) {
+            area = NativeBuffer.automatic(AREA);
         }
-        return memory.address();
+        return area.address();
     }
 
     /** Returns the byte at {@code p}, 0 to 255, or -1 at the line's end. */

@@ -1,11 +1,10 @@
 package dev.torc.transport.epoll;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
-import java.lang.foreign.Arena;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -399,10 +398,8 @@ final class EpollConnection implements Connection {
 
     @Override
     public void farewell(byte[] bytes) {
-        try (Arena arena = Arena.ofConfined()) {
-            long address = arena.allocate(Math.max(1, bytes.length)).address();
-            Memory.copy(bytes, 0, address, bytes.length);
-            loop.libc().send(fd, address, bytes.length);
+        try (NativeBuffer copy = NativeBuffer.copyOf(bytes)) {
+            loop.libc().send(fd, copy.address(), bytes.length);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.transport.epoll;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.AddressText;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.ConnectionHandler;
@@ -10,7 +11,6 @@ import dev.torc.transport.LoopTask;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.Queue;
@@ -77,9 +77,7 @@ final class EpollLoop implements EventLoop, Runnable {
 
     private final int epollFd;
     private final int wakeFd;
-    private final long events = Arena.global()
-            .allocate((long) EVENTS_PER_TURN * Libc.EVENT_BYTES, 8)
-            .address();
+    private final NativeBuffer events = NativeBuffer.permanent((long) EVENTS_PER_TURN * Libc.EVENT_BYTES);
     private LoopTask task = _ -> 0;
 
     /** Connections, indexed by file descriptor. */
@@ -168,8 +166,9 @@ final class EpollLoop implements EventLoop, Runnable {
         turnStartNs = System.nanoTime();
         coalescer.turn(ready, turnStartNs);
         boolean accepting = false;
-        long end = events + (long) ready * Libc.EVENT_BYTES;
-        for (long at = events; at < end; at += Libc.EVENT_BYTES) {
+        long first = events.address();
+        long end = first + (long) ready * Libc.EVENT_BYTES;
+        for (long at = first; at < end; at += Libc.EVENT_BYTES) {
             long data = Memory.getLong(at + Libc.EVENT_DATA);
             if ((data & LISTENER) != 0) {
                 accepting = true;
@@ -203,14 +202,14 @@ final class EpollLoop implements EventLoop, Runnable {
     private int await() {
         int n;
         if (queueSize > 0 || turnStartNs - taskDueNs >= 0 || !tasks.isEmpty()) {
-            n = libc.pollNow(epollFd, events, EVENTS_PER_TURN);
+            n = libc.pollNow(epollFd, events.address(), EVENTS_PER_TURN);
         } else if (coalescer.pauses()) {
             libc.sleep(PAUSE_NS); // the loop wakes by itself soon, so other threads need not wake it for a task
-            n = libc.pollNow(epollFd, events, EVENTS_PER_TURN);
+            n = libc.pollNow(epollFd, events.address(), EVENTS_PER_TURN);
         } else {
             asleep = true;
             long timeoutNs = tasks.isEmpty() && !stopping ? sleepNs() : 0;
-            n = libc.poll(epollFd, events, EVENTS_PER_TURN, timeoutNs);
+            n = libc.poll(epollFd, events.address(), EVENTS_PER_TURN, timeoutNs);
             asleep = false;
         }
         if (n < 0 && n != -Libc.EINTR) {

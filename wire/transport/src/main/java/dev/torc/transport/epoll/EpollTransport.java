@@ -1,5 +1,6 @@
 package dev.torc.transport.epoll;
 
+import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.EventLoop;
@@ -7,7 +8,6 @@ import dev.torc.transport.Listener;
 import dev.torc.transport.Transport;
 import dev.torc.transport.TransportConfig;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,7 +23,7 @@ public final class EpollTransport implements Transport {
     private static final int ATTENDED_BYTES = 16 << 10;
 
     private @Nullable Libc attendantsLibc;
-    private long attendantsBuffer;
+    private NativeBuffer attendantsBuffer = NativeBuffer.EMPTY;
 
     private final List<EpollLoop> loops;
     private final List<EpollListener> listeners = new CopyOnWriteArrayList<>();
@@ -129,13 +129,13 @@ public final class EpollTransport implements Transport {
         }
         if (attendantsLibc == null) {
             attendantsLibc = new Libc();
-            attendantsBuffer = Arena.global().allocate(ATTENDED_BYTES, 64).address();
+            attendantsBuffer = NativeBuffer.permanent(ATTENDED_BYTES);
         }
         if (loops.getFirst().isHandedOver()) {
             acceptInItsPlace();
         }
         for (EpollLoop loop : loops) {
-            loop.attend(attendant, attendantsLibc, attendantsBuffer, ATTENDED_BYTES);
+            loop.attend(attendant, attendantsLibc, attendantsBuffer.address(), ATTENDED_BYTES);
         }
         return true;
     }

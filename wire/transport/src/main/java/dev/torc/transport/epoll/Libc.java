@@ -3,6 +3,7 @@ package dev.torc.transport.epoll;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.NativeCall;
 import java.lang.foreign.Arena;
 import java.lang.foreign.Linker;
@@ -116,7 +117,7 @@ final class Libc {
 
     private final MemorySegment errno = Arena.global().allocate(JAVA_INT);
     private boolean preciseWait = waitsPrecisely();
-    private final long scratch = Arena.global().allocate(SCRATCH_BYTES, 8).address();
+    private final NativeBuffer scratch = NativeBuffer.permanent(SCRATCH_BYTES);
 
     private static boolean isX86() {
         return System.getProperty("os.arch", "").equals("amd64");
@@ -129,7 +130,7 @@ final class Libc {
 
     /** Returns memory for the arguments of one call: {@value #SCRATCH_BYTES} bytes, which other calls overwrite. */
     long scratch() {
-        return scratch;
+        return scratch.address();
     }
 
     int recv(int fd, long address, int capacity) {
@@ -160,9 +161,9 @@ final class Libc {
      */
     int poll(int epollFd, long events, int capacity, long timeoutNs) {
         if (timeoutNs < COARSE_NS && preciseWait) {
-            Memory.putLong(scratch, 0);
-            Memory.putLong(scratch + 8, timeoutNs);
-            int n = call(EPOLL_PWAIT2, epollFd, events, capacity, scratch, 0);
+            Memory.putLong(scratch.address(), 0);
+            Memory.putLong(scratch.address() + 8, timeoutNs);
+            int n = call(EPOLL_PWAIT2, epollFd, events, capacity, scratch.address(), 0);
             if (n != -ENOSYS && n != -EPERM) { // containers answer so to calls that they do not know
                 return n;
             }
@@ -179,9 +180,9 @@ final class Libc {
 
     /** Sleeps for less than a second. Nothing ends the sleep early, and safepoints do not wait for it. */
     void sleep(long ns) {
-        Memory.putLong(scratch, 0);
-        Memory.putLong(scratch + 8, ns);
-        call(NANOSLEEP, scratch, 0, 0, 0, 0);
+        Memory.putLong(scratch.address(), 0);
+        Memory.putLong(scratch.address() + 8, ns);
+        call(NANOSLEEP, scratch.address(), 0, 0, 0, 0);
     }
 
     int epollCreate() {
@@ -189,9 +190,9 @@ final class Libc {
     }
 
     int epollControl(int epollFd, int operation, int fd, int events, long data) {
-        Memory.putInt(scratch, events);
-        Memory.putLong(scratch + EVENT_DATA, data);
-        return call(EPOLL_CTL, epollFd, operation, fd, scratch, 0);
+        Memory.putInt(scratch.address(), events);
+        Memory.putLong(scratch.address() + EVENT_DATA, data);
+        return call(EPOLL_CTL, epollFd, operation, fd, scratch.address(), 0);
     }
 
     int eventFd() {
@@ -200,8 +201,8 @@ final class Libc {
 
     /** Adds one to an event descriptor. That wakes the thread that polls it. */
     int signal(int eventFd) {
-        Memory.putLong(scratch, 1);
-        return call(WRITE, eventFd, scratch, 8, 0, 0);
+        Memory.putLong(scratch.address(), 1);
+        return call(WRITE, eventFd, scratch.address(), 8, 0, 0);
     }
 
     /** Creates a socket that does not block. */
@@ -227,26 +228,26 @@ final class Libc {
      * length at {@link #scratch()}.
      */
     int accept(int fd) {
-        Memory.putInt(scratch, SCRATCH_BYTES - 8);
-        return call(ACCEPT4, fd, scratch + 8, scratch, NONBLOCK | CLOEXEC, 0);
+        Memory.putInt(scratch.address(), SCRATCH_BYTES - 8);
+        return call(ACCEPT4, fd, scratch.address() + 8, scratch.address(), NONBLOCK | CLOEXEC, 0);
     }
 
     /** Writes the socket's own address to {@link #scratch()} + 8. */
     int socketName(int fd) {
-        Memory.putInt(scratch, SCRATCH_BYTES - 8);
-        return call(GETSOCKNAME, fd, scratch + 8, scratch, 0, 0);
+        Memory.putInt(scratch.address(), SCRATCH_BYTES - 8);
+        return call(GETSOCKNAME, fd, scratch.address() + 8, scratch.address(), 0, 0);
     }
 
     int setOption(int fd, int level, int option, int value) {
-        Memory.putInt(scratch, value);
-        return call(SETSOCKOPT, fd, level, option, scratch, 4);
+        Memory.putInt(scratch.address(), value);
+        return call(SETSOCKOPT, fd, level, option, scratch.address(), 4);
     }
 
     /** Returns the value of an {@code int} option of a socket, or {@code -errno}. */
     int option(int fd, int level, int option) {
-        Memory.putInt(scratch + 4, 4);
-        int result = call(GETSOCKOPT, fd, level, option, scratch, scratch + 4);
-        return result < 0 ? result : Memory.getInt(scratch);
+        Memory.putInt(scratch.address() + 4, 4);
+        int result = call(GETSOCKOPT, fd, level, option, scratch.address(), scratch.address() + 4);
+        return result < 0 ? result : Memory.getInt(scratch.address());
     }
 
     int endOutput(int fd) {

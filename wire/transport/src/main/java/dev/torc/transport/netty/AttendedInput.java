@@ -1,13 +1,13 @@
 package dev.torc.transport.netty;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.ConnectionHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.IoOps;
 import io.netty.channel.IoRegistration;
-import java.lang.foreign.Arena;
 import org.jspecify.annotations.Nullable;
 
 /** Passes input that Netty has read to an {@link Attendant}, and its replies to Netty. */
@@ -39,7 +39,7 @@ final class AttendedInput {
     private static final int BYTES = 64 << 10;
 
     private final Attendant attendant;
-    private final long buffer = Arena.global().allocate(BYTES, 64).address();
+    private final NativeBuffer buffer = NativeBuffer.permanent(BYTES);
 
     AttendedInput(Attendant attendant) {
         this.attendant = attendant;
@@ -54,8 +54,8 @@ final class AttendedInput {
         int length = Math.min(input.readableBytes(), BYTES);
         byte[] copy = new byte[length];
         input.getBytes(input.readerIndex(), copy);
-        Memory.copy(copy, 0, buffer, length);
-        int answered = attendant.answer(handler, buffer, length);
+        Memory.copy(copy, 0, buffer.address(), length);
+        int answered = attendant.answer(handler, buffer.address(), length);
         input.skipBytes(answered);
         if (answered == 0 || attendant.replyLength() == 0) {
             return null;
