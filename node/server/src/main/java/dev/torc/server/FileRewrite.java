@@ -25,7 +25,8 @@ final class FileRewrite {
      *
      * @param text one byte a character
      */
-    static void replace(Path file, String text) throws IOException {
+    static void replace(Path name, String text) throws IOException {
+        Path file = Files.exists(name) ? name.toRealPath() : name; // a symbolic link stays one
         Path temporary = file.resolveSibling(
                 file.getFileName() + "." + ProcessHandle.current().pid() + ".tmp");
         Set<PosixFilePermission> permissions = Files.exists(file)
@@ -34,7 +35,9 @@ final class FileRewrite {
         try {
             // Only who may read the old file may read the new one at any time.
             Files.createFile(temporary, PosixFilePermissions.asFileAttribute(permissions));
-            Files.writeString(temporary, text, StandardCharsets.ISO_8859_1);
+            try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+                write(channel, text.getBytes(StandardCharsets.ISO_8859_1), text.length());
+            }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (FileSystemException e) {
             Files.deleteIfExists(temporary);

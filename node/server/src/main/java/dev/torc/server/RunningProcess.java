@@ -1,10 +1,12 @@
 package dev.torc.server;
 
+import dev.torc.commands.acl.UserLine;
 import dev.torc.commands.acl.Users;
 import dev.torc.commands.environment.ServerProcess;
 import dev.torc.server.session.NetworkMemory;
 import dev.torc.settings.EditedText;
 import dev.torc.settings.Settings;
+import dev.torc.settings.SettingsException;
 import dev.torc.storage.FileNames;
 import dev.torc.transport.TransportConfig;
 import java.io.IOException;
@@ -177,11 +179,36 @@ final class RunningProcess implements ServerProcess {
                     !server.state().settings().security.aclFile.value().isEmpty();
             List<String> users =
                     usersApart ? List.of() : Users.of(server.state()).lines();
-            FileRewrite.replace(file, server.state().settings().rewrite(text, users));
+            if (usersApart && !Files.exists(usersFile())) {
+                throw new IOException(
+                        "aclfile " + usersFile() + " is missing, and a start needs it (ACL SAVE writes it)");
+            }
+            requireReadable(users);
+            FileRewrite.replace(file, server.state().settings().rewrite(text, users, this::asListed));
             return null;
         } catch (IOException e) {
-            server.state().log().warn("CONFIG REWRITE failed: {}", e.toString());
-            return "ERR Rewriting config file: " + e.getMessage();
+            return rewriteFailed(String.valueOf(e.getMessage()));
+        } catch (SettingsException e) {
+            return rewriteFailed(e.reason());
+        }
+    }
+
+    private String rewriteFailed(String reason) {
+        server.state().log().warn("CONFIG REWRITE failed: {}", reason);
+        return "ERR Rewriting config file: " + reason.replace('\r', ' ').replace('\n', ' ');
+    }
+
+    private String asListed(String userLine) {
+        return UserLine.asListed(server.state(), userLine);
+    }
+
+    /** Refuses lines of users that a start would not read, or would read as other users. */
+    private void requireReadable(List<String> userLines) throws IOException {
+        for (String line : userLines) {
+            if (!asListed(line).equals(line)) {
+                throw new IOException("no line of a file can hold user '" + line.split(" ", 3)[1]
+                        + "' (delete the user, or change its rules)");
+            }
         }
     }
 
@@ -198,6 +225,7 @@ final class RunningProcess implements ServerProcess {
 
     @Override
     public void writeUsers(String text) throws IOException {
+        requireReadable(text.lines().toList());
         FileRewrite.replace(usersFile(), text);
     }
 

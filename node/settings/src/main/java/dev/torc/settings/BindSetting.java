@@ -40,7 +40,7 @@ public final class BindSetting extends Setting<List<String>> {
         if (isDefault()) {
             rewriter.without(name());
         } else {
-            rewriter.line(name(), value().isEmpty() ? "\"\"" : text(), true);
+            rewriter.line(name(), ConfigText.joinValue(value()), true);
         }
     }
 }

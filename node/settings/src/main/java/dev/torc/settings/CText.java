@@ -90,9 +90,9 @@ final class CText {
     static String memoryText(long bytes) {
         for (int shift = 30; shift > 0 && bytes != 0; shift -= 10) {
             if (bytes % (1L << shift) == 0) {
-                return (bytes >> shift) + (shift == 30 ? "gb" : shift == 20 ? "mb" : "kb");
+                return (bytes >>> shift) + (shift == 30 ? "gb" : shift == 20 ? "mb" : "kb");
             }
         }
-        return Long.toString(bytes);
+        return Long.toUnsignedString(bytes);
     }
 }

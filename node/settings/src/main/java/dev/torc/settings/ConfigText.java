@@ -2,6 +2,7 @@ package dev.torc.settings;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Splits and quotes lines of redis.conf as Redis's {@code sdssplitargs} does. */
@@ -106,6 +107,23 @@ final class ConfigText {
             }
         }
         return quoted.append('"').toString();
+    }
+
+    /** Returns words as a line of a file. Only those that need it are quoted. */
+    static String join(List<String> words) {
+        return words.stream().map(word -> isPlain(word) ? word : quote(word)).collect(Collectors.joining(" "));
+    }
+
+    /** Returns the value of a setting that takes many words. {@link Setting#load} splits a single word once more. */
+    static String joinValue(List<String> words) {
+        if (words.isEmpty()) {
+            return quote("");
+        }
+        return words.size() == 1 ? join(List.of(join(words))) : join(words);
+    }
+
+    private static boolean isPlain(String word) {
+        return !word.isEmpty() && word.chars().allMatch(c -> c > ' ' && c <= '~' && c != '"' && c != '\'');
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.torc.settings;
 
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Glob patterns, as KEYS has them, with blanks between. */
 public final class PatternsSetting extends Setting<List<String>> {
@@ -39,7 +38,7 @@ public final class PatternsSetting extends Setting<List<String>> {
         if (isDefault()) {
             rewriter.without(name());
         } else {
-            rewriter.line(name(), value().stream().map(ConfigText::quote).collect(Collectors.joining(" ")), true);
+            rewriter.line(name(), ConfigText.joinValue(value()), true);
         }
     }
 }

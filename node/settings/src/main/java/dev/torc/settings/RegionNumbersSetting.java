@@ -1,5 +1,6 @@
 package dev.torc.settings;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,7 +62,9 @@ public final class RegionNumbersSetting extends Setting<Map<String, Integer>> {
         if (isDefault()) {
             rewriter.without(name());
         } else {
-            rewriter.line(name(), text(), true);
+            List<String> words = new ArrayList<>();
+            value().forEach((region, number) -> words.add(region + "=" + number));
+            rewriter.line(name(), ConfigText.joinValue(words), true);
         }
     }
 }

@@ -41,7 +41,7 @@ public final class ReplicaOfSetting extends Setting<ReplicaOfSetting.Primary> {
         if (port == null || port < 0 || port > LARGEST_PORT) {
             throw new InvalidValueException("Invalid master port (expected: 0 to 65535)");
         }
-        return new Primary(words.get(0), port.intValue());
+        return words.get(0).isEmpty() ? Primary.NONE : new Primary(words.get(0), port.intValue());
     }
 
     @Override
@@ -55,11 +55,16 @@ public final class ReplicaOfSetting extends Setting<ReplicaOfSetting.Primary> {
     }
 
     @Override
+    String defaultInFile() {
+        return "no one";
+    }
+
+    @Override
     void rewrite(Rewriter rewriter) {
         if (isDefault()) {
             rewriter.without(name());
         } else {
-            rewriter.line(name(), text(), true);
+            rewriter.line(name(), ConfigText.join(List.of(value().host(), Integer.toString(value().port()))), true);
         }
     }
 }

@@ -23,13 +23,17 @@ final class Rewriter {
     private final List<String> lines = new ArrayList<>();
     private final Map<String, Deque<Integer>> linesOf = new HashMap<>();
     private final Set<String> rewritten = new HashSet<>();
+    private final Set<String> last;
+    private final Set<String> written = new HashSet<>();
     private boolean needsHeader = true;
 
     /**
      * @param original the file's text, "" when there is none yet
+     * @param last names of the settings whose lines must stand at the end, so that they win over included files
      * @param mainName returns a setting's main name for any of its names in lower case, or null
      */
-    Rewriter(String original, UnaryOperator<@Nullable String> mainName) {
+    Rewriter(String original, Set<String> last, UnaryOperator<@Nullable String> mainName) {
+        this.last = last;
         if (original.isEmpty()) {
             return;
         }
@@ -45,6 +49,9 @@ final class Rewriter {
             if (name == null && !DIRECTIVES.contains(word)) {
                 lines.add("# ??? " + line);
                 continue;
+            }
+            if (word.equals("include")) {
+                linesOf.remove("dir"); // these lines stay, because the paths of included files start there
             }
             if (name != null || word.equals("user")) {
                 linesOf.computeIfAbsent(name == null ? word : name, _ -> new ArrayDeque<>())
@@ -64,15 +71,26 @@ final class Rewriter {
         rewritten.add(name);
         String line = name + " " + value;
         Deque<Integer> places = linesOf.get(name);
-        if (places != null && !places.isEmpty()) {
+        if (places != null && !places.isEmpty() && !last.contains(name)) {
             lines.set(places.remove(), line);
-        } else if (needed) {
+        } else if (needed || last.contains(name)) {
+            written.add(name);
             if (needsHeader) {
                 lines.add(HEADER);
                 needsHeader = false;
             }
             lines.add(line);
         }
+    }
+
+    /** Returns whether a setting's lines go to the end, behind those of included files. */
+    boolean isLast(String name) {
+        return last.contains(name);
+    }
+
+    /** Returns whether a line of a setting was appended. */
+    boolean hasWritten(String name) {
+        return written.contains(name);
     }
 
     /** Empties the lines that are left of a setting. */

@@ -69,7 +69,7 @@ public final class SaveSetting extends Setting<List<SaveSetting.Point>> {
 
     @Override
     void rewrite(Rewriter rewriter) {
-        if (value().isEmpty()) {
+        if (value().isEmpty() || rewriter.isLast(name())) { // the empty value removes the points of included files
             rewriter.line(name(), "\"\"", true);
         }
         for (Point point : value()) {

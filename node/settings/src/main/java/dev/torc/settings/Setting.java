@@ -70,6 +70,10 @@ public abstract class Setting<V> {
         return value.equals(defaultValue);
     }
 
+    final boolean isGiven() {
+        return given;
+    }
+
     /** Replaces the default by one that fits this machine. A value that was given stays. */
     final void changeDefault(V to) {
         defaultValue = to;
@@ -140,6 +144,11 @@ public abstract class Setting<V> {
 
     /** Returns the kind of value in a few words, for the manual. */
     abstract String typeName();
+
+    /** Returns the words that restore the default in a file, for settings that {@link #rewrite} leaves out then. */
+    String defaultInFile() {
+        return ConfigText.quote(text(defaultValue));
+    }
 
     /** Writes this setting's lines into a rewritten file. */
     abstract void rewrite(Rewriter rewriter);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,7 @@ public final class Settings {
     private List<String> warnings = List.of();
     private Map<String, String> renamedCommands = Map.of();
     private List<String> users = List.of();
+    private ConfigRewrite.Start start;
 
     /**
      * Creates settings at their defaults.
@@ -51,6 +53,7 @@ public final class Settings {
      * @param workingDirectory the process's, absolute: the default of {@code dir}
      */
     public Settings(String workingDirectory) {
+        start = new ConfigRewrite.Start(workingDirectory, "", _ -> "", _ -> true);
         persistence = new PersistenceSettings(workingDirectory);
         groups = List.of(
                 network,
@@ -121,6 +124,7 @@ public final class Settings {
     public synchronized void load(String text, String options, Includes includes, Predicate<String> isCommand) {
         SettingsLoader loader = new SettingsLoader(this, includes, isCommand);
         loader.load(text, options);
+        start = new ConfigRewrite.Start(start.workingDirectory(), options, includes, isCommand);
         warnings = loader.warnings();
         renamedCommands = Map.copyOf(loader.renamedCommands());
         users = List.copyOf(loader.users());
@@ -224,24 +228,19 @@ public final class Settings {
      * @param original the text as it is, "" for a file that does not exist yet
      */
     public synchronized String rewrite(String original) {
-        return rewrite(original, users);
+        return rewrite(original, users, UnaryOperator.identity());
     }
 
-    /** @param userLines what replaces the lines that declare users */
-    public synchronized String rewrite(String original, List<String> userLines) {
-        Rewriter rewriter = new Rewriter(original, name -> {
-            Setting<?> setting = find(name);
-            return setting == null ? null : setting.name();
-        });
+    /**
+     * CONFIG REWRITE: returns the file's text with the current values and users.
+     *
+     * @param userLines the server's users, as ACL LIST shows them
+     * @param asListed returns what ACL LIST would show for a line that declares a user
+     * @throws SettingsException if no text would give the next start the same settings and users
+     */
+    public synchronized String rewrite(String original, List<String> userLines, UnaryOperator<String> asListed) {
         memory.beforeRewrite();
-        for (SettingGroup group : groups) {
-            for (Setting<?> setting : group.settings()) {
-                setting.rewrite(rewriter);
-            }
-        }
-        rewriter.without("user");
-        userLines.forEach(line -> rewriter.line("user", line.substring("user ".length()), true));
-        return rewriter.text();
+        return new ConfigRewrite(this, start, original).text(userLines, asListed);
     }
 
     private @Nullable Named named(String name) {

@@ -12,6 +12,8 @@ final class SettingsPage {
             Settings have redis.conf's names, values and syntax. They are given in a file, as options (`--name value`), or both, where
             options win: `./torc server my.conf --port 7000 --maxmemory 2gb`. `CONFIG GET`, `CONFIG SET` and `CONFIG REWRITE` work on
             all of them. A file or option with a name that is not listed here is refused.
+            `CONFIG REWRITE` changes only the main file. It writes a setting behind an `include` that would override it, and fails if
+            the next start would refuse the file or have other values.
 
             - **used**: Torc does what Redis does. **own**: Torc's own, unknown to Redis.
             - **not needed**, **not yet**, **newer**: accepted, kept and shown, but without effect; the log says so once at the start. *Not needed* is

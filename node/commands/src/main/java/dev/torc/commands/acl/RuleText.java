@@ -15,7 +15,31 @@ public final class RuleText {
         while (tokens.hasMoreTokens()) {
             words.add(tokens.nextToken());
         }
+        for (int i = 0; i < words.size(); i++) {
+            int end = words.get(i).startsWith("(") ? endOfWrittenSelector(words, i) : i;
+            if (end > i) {
+                List<String> selector = words.subList(i, end + 1);
+                String joined = String.join(" ", selector);
+                selector.clear();
+                words.add(i, joined);
+            }
+        }
         return join(words);
+    }
+
+    /**
+     * Returns the index of the last word of a selector as ACL LIST writes it, or {@code start} if it has another form.
+     * Such a selector ends with a rule for commands, at the end of the line or before the next selector. So its
+     * patterns may end with a parenthesis.
+     */
+    private static int endOfWrittenSelector(List<String> words, int start) {
+        int end = start;
+        while (end + 1 < words.size() && !words.get(end + 1).startsWith("(")) {
+            end++;
+        }
+        String last = words.get(end);
+        boolean endsWithCommand = last.endsWith(")") && (last.startsWith("+") || last.startsWith("-"));
+        return endsWithCommand ? end : start;
     }
 
     /**
