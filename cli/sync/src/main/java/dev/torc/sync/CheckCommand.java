@@ -2,6 +2,7 @@ package dev.torc.sync;
 
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Terminal;
+import dev.torc.terminal.VisibleText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -82,10 +83,6 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private static String printable(DatabaseKey key) {
-        StringBuilder text = new StringBuilder();
-        new String(key.bytes(), StandardCharsets.UTF_8)
-                .codePoints()
-                .forEach(c -> text.appendCodePoint(Character.isISOControl(c) ? '?' : c));
-        return text.toString();
+        return VisibleText.of(new String(key.bytes(), StandardCharsets.UTF_8));
     }
 }

@@ -6,6 +6,7 @@ import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.Terminal;
+import dev.torc.terminal.VisibleText;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -132,7 +133,7 @@ public final class SyncCommand implements Callable<Integer> {
                             + URLEncoder.encode(pattern, StandardCharsets.UTF_8));
             Preflight found = Preflight.of(from, to, filter);
             if (!json) {
-                found.lines().forEach(terminal.out()::println);
+                found.lines().forEach(line -> terminal.out().println(VisibleText.ofLines(line)));
                 terminal.out().flush();
             }
             if (!found.problem().isEmpty()) {

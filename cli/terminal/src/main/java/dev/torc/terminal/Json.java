@@ -3,6 +3,8 @@ package dev.torc.terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Json {
     private static final int ONE_LINE = -1;
+
+    private static final Pattern ESCAPED = Pattern.compile("[\"\\\\" + VisibleText.STEERING + "]");
 
     private final Map<String, Object> members = new LinkedHashMap<>();
 
@@ -55,7 +59,8 @@ public final class Json {
                 end(map.isEmpty() ? "{}" : "}", map.isEmpty(), depth, to);
             }
             case List<?> list
-            when depth != ONE_LINE && list.stream().allMatch(Number.class::isInstance) -> to.append(list);
+            when depth != ONE_LINE && list.stream().allMatch(Number.class::isInstance) ->
+                to.append(list.stream().map(Json::line).toList());
             case List<?> list -> {
                 String before = "[";
                 for (Object item : list) {
@@ -66,6 +71,7 @@ public final class Json {
                 end(list.isEmpty() ? "[]" : "]", list.isEmpty(), depth, to);
             }
             case Double number when !Double.isFinite(number) -> to.append("null");
+            case Float number when !Float.isFinite(number) -> to.append("null");
             case Number number -> to.append(number);
             case Boolean truth -> to.append(truth);
             default -> quote(value.toString(), to);
@@ -91,17 +97,13 @@ public final class Json {
     }
 
     private static void quote(String text, StringBuilder to) {
-        to.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                to.append('\\').append(c);
-            } else if (c < ' ') {
-                to.append(String.format("\\u%04x", (int) c));
-            } else {
-                to.append(c);
-            }
+        Matcher found = ESCAPED.matcher(text);
+        int done = 0;
+        for (to.append('"'); found.find(); done = found.end()) {
+            char c = text.charAt(found.start());
+            to.append(text, done, found.start())
+                    .append(c == '"' || c == '\\' ? "\\" + c : "\\u%04x".formatted((int) c));
         }
-        to.append('"');
+        to.append(text, done, text.length()).append('"');
     }
 }

@@ -54,7 +54,7 @@ public final class Terminal {
     /** Prints why the command failed. */
     public void fail(String message) {
         PrintWriter err = command.commandLine().getErr();
-        err.println(command.qualifiedName() + ": " + message);
+        err.println(command.qualifiedName() + ": " + VisibleText.ofLines(message));
         err.flush();
     }
 

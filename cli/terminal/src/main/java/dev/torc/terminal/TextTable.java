@@ -2,6 +2,7 @@ package dev.torc.terminal;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Formats rows of text in aligned columns. */
 public final class TextTable {
@@ -22,9 +23,9 @@ public final class TextTable {
         return new TextTable(true).row(heads);
     }
 
-    /** Adds a row. It may have fewer cells than others. */
+    /** Adds a row. It may have fewer cells than others. Control characters are escaped. */
     public TextTable row(String... cells) {
-        rows.add(List.of(cells));
+        rows.add(Stream.of(cells).map(VisibleText::of).toList());
         return this;
     }
 
