@@ -2,11 +2,11 @@ package dev.torc.sql;
 
 import dev.torc.sql.process.Result;
 import dev.torc.terminal.Json;
+import dev.torc.terminal.VisibleText;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +20,13 @@ enum Format {
     /** Longer cells are printed whole, but do not widen their column. */
     private static final int WIDTH_MAX = 80;
 
-    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
-    private static final Pattern NEEDS_QUOTES = Pattern.compile("[,\"\r\n]|^$");
+    /** Spreadsheets of some countries also end a cell at a semicolon or a tab. */
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[,;\t\"\r\n]|^$");
+
+    /** How a formula begins in a spreadsheet, also in the wide characters of East Asia. */
+    private static final Pattern FORMULA = Pattern.compile("[\t\r\n]|[\\p{Z}\\p{C}]*+[=+\\-@＝＋－＠]");
+
+    private static final Pattern NUMBER = Pattern.compile("-[0-9]++(\\.[0-9]++)?([eE][+-]?[0-9]++)?");
 
     void print(Result result, PrintWriter out) {
         switch (this) {
@@ -63,16 +68,19 @@ enum Format {
         }
     }
 
-    /** Escapes control characters, so that a stored value cannot steer the terminal. */
     private static String visible(@Nullable Object cell) {
-        return CONTROL.matcher(text(cell))
-                .replaceAll(found -> "\\\\x%02x".formatted((int) found.group().charAt(0)));
+        return VisibleText.of(text(cell));
     }
 
     private static String csv(List<?> cells) {
         return cells.stream()
-                .map(cell -> cell == null ? "" : quoted(text(cell)))
+                .map(cell -> cell == null ? "" : quoted(withoutFormula(text(cell))))
                 .collect(Collectors.joining(","));
+    }
+
+    /** Spreadsheets take a cell that begins with an apostrophe as text. */
+    private static String withoutFormula(String text) {
+        return FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches() ? "'" + text : text;
     }
 
     private static String quoted(String text) {
@@ -80,8 +88,12 @@ enum Format {
     }
 
     private static String text(@Nullable Object cell) {
-        return cell instanceof Double number && Double.isFinite(number)
-                ? BigDecimal.valueOf(number).toPlainString()
-                : Objects.toString(cell, "NULL");
+        return switch (cell) {
+            case null -> "NULL";
+            case Double number
+            when Double.isFinite(number) -> BigDecimal.valueOf(number).toPlainString();
+            case BigDecimal number -> number.toPlainString();
+            default -> cell.toString();
+        };
     }
 }

@@ -41,7 +41,10 @@ public final class TorcDriver implements Driver {
     }
 
     @Override
-    public boolean acceptsURL(String url) {
+    public boolean acceptsURL(@Nullable String url) throws SQLException {
+        if (url == null) {
+            throw new SQLException("no URL (expected: " + PREFIX + "HOST:PORT)", CANNOT_CONNECT);
+        }
         return url.startsWith(PREFIX);
     }
 
@@ -66,7 +69,7 @@ public final class TorcDriver implements Driver {
             shards.owners(); // reports a wrong address or password at once
             return Engine.connect(
                     PREFIX + parts[0], () -> new ShardReader(shards, limits), limits, () -> close(shards));
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | RuntimeException e) {
             throw new SQLException(e.getMessage(), CANNOT_CONNECT, e);
         }
     }

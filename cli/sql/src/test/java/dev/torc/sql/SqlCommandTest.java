@@ -69,6 +69,14 @@ class SqlCommandTest {
         assertThat(printed(Format.JSON)).contains("[[\"\\u001b,\\\"\",null]]");
     }
 
+    @Test
+    void csvHasNoFormulasAndKeepsItsNumbers() {
+        List<Object> cells = List.of("=1+1", "+a", "-1+1", "@a", " =1", "\t=1", "＝1", "a;=1", "a=1", "-5", -5L, -0.5);
+        StringWriter text = new StringWriter();
+        Format.CSV.print(new Result(List.of("=a"), List.of(cells), false), new PrintWriter(text));
+        assertThat(text.toString()).isEqualTo("'=a\n'=1+1,'+a,'-1+1,'@a,' =1,\"'\t=1\",'＝1,\"a;=1\",a=1,-5,-5,-0.5\n");
+    }
+
     private static String printed(Format format) {
         StringWriter text = new StringWriter();
         format.print(

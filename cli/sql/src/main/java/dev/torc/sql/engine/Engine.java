@@ -72,7 +72,7 @@ public final class Engine {
         Connection connection = factory.newConnection(driver, factory, url, properties, root, new TypeFactory());
         connection.setSchema(SCHEMA);
         connection.setReadOnly(true);
-        return connection;
+        return JdbcGuard.of(connection);
     }
 
     /** Returns the reason why a query failed, without Calcite's wrappers and lists of tokens. */

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import dev.torc.sql.keys.Entry;
 import dev.torc.sql.keys.KeyPattern;
 import dev.torc.sql.keys.Selection;
+import java.math.BigDecimal;
 import java.sql.SQLDataException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -27,9 +29,29 @@ import org.jspecify.annotations.Nullable;
 /** The hashes and JSON objects whose keys match a pattern. The fields in a sample of them become columns. */
 final class PatternTable extends CacheTable {
     private static final int COLUMNS_MAX = 200;
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
-    private record Column(String name, String field, FieldType type) {}
+    /** @param scale the decimal places of a DECIMAL */
+    private record Column(String name, String field, FieldType type, int scale) {
+        RelDataType sql(RelDataTypeFactory types) {
+            return type == FieldType.DECIMAL
+                    ? types.createSqlType(SqlTypeName.DECIMAL, FieldType.WHOLE_DIGITS_MAX + scale, scale)
+                    : types.createSqlType(SqlTypeName.valueOf(type.name()));
+        }
+
+        Object convert(JsonNode value, Entry entry) {
+            Object cell = type.holds(value, isHash(entry)) ? type.convert(value) : null;
+            if (cell == null || (cell instanceof BigDecimal number && number.scale() > scale)) {
+                throw Execution.fail(new SQLDataException("the field " + field + " of " + entry.key()
+                        + " has another type than in the sampled keys: raise the sample, or use JSON_VALUE on the"
+                        + " table keys"));
+            }
+            return cell;
+        }
+    }
 
     private final KeyPattern pattern;
     private final List<Column> columns = new ArrayList<>();
@@ -37,7 +59,7 @@ final class PatternTable extends CacheTable {
     PatternTable(Function<DataContext, Execution> executions, KeyPattern pattern, Execution sampling, int sampleSize) {
         super(executions);
         this.pattern = pattern;
-        Map<String, FieldType> fields = new TreeMap<>();
+        Map<String, FieldSample> fields = new TreeMap<>();
         Iterator<Entry> sample =
                 sampling.entries(selection(ImmutableBitSet.of(), new Conditions(List.of(), DataContexts.EMPTY)));
         for (int i = 0; i < sampleSize && sample.hasNext(); i++) {
@@ -45,18 +67,18 @@ final class PatternTable extends CacheTable {
         }
         Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         taken.add("key");
-        fields.forEach((field, type) -> {
+        fields.forEach((field, values) -> {
             String name = field.replaceAll("[^\\p{L}\\p{N}_]|^$", "_");
             while (!taken.add(name)) {
                 name += "_";
             }
-            columns.add(new Column(name, field, type));
+            columns.add(new Column(name, field, values.type(), values.scale()));
         });
     }
 
-    private static void addFields(Entry entry, Map<String, FieldType> fields) {
+    private static void addFields(Entry entry, Map<String, FieldSample> fields) {
         for (Map.Entry<String, JsonNode> field : parsed(entry).properties()) {
-            fields.merge(field.getKey(), FieldType.of(field.getValue(), isHash(entry)), FieldType::common);
+            fields.computeIfAbsent(field.getKey(), _ -> new FieldSample()).add(field.getValue(), isHash(entry));
         }
         if (fields.size() > COLUMNS_MAX) {
             throw new IllegalArgumentException("keys like " + entry.key() + " have more than " + COLUMNS_MAX
@@ -79,7 +101,7 @@ final class PatternTable extends CacheTable {
     @Override
     public RelDataType getRowType(RelDataTypeFactory types) {
         RelDataTypeFactory.Builder row = types.builder().add("key", SqlTypeName.VARCHAR);
-        columns.forEach(column -> row.add(column.name, column.type.sql()).nullable(true));
+        columns.forEach(column -> row.add(column.name, column.sql(types)).nullable(true));
         return row.build();
     }
 
@@ -102,14 +124,7 @@ final class PatternTable extends CacheTable {
         for (int index : used.clear(KEY)) {
             Column column = columns.get(index - 1);
             JsonNode value = object.path(column.field);
-            FieldType type = FieldType.of(value, isHash(entry));
-            if (column.type.common(type) != column.type) {
-                throw Execution.fail(
-                        new SQLDataException(
-                                "the field " + column.field + " of " + entry.key()
-                                        + " has another type than in the sampled keys: raise the sample, or use JSON_VALUE on the table keys"));
-            }
-            row[index] = type == FieldType.NULL ? null : column.type.convert(value);
+            row[index] = value.isNull() || value.isMissingNode() ? null : column.convert(value, entry);
         }
         return row;
     }

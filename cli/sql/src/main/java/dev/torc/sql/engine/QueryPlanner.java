@@ -3,6 +3,7 @@ package dev.torc.sql.engine;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.apache.calcite.adapter.enumerable.EnumerableConvention;
 import org.apache.calcite.adapter.enumerable.EnumerableRel;
@@ -88,6 +89,12 @@ final class QueryPlanner extends CalcitePrepareImpl {
             }
 
             @Override
+            protected SqlValidator createSqlValidator(CatalogReader reader, UnaryOperator<SqlValidator.Config> change) {
+                return super.createSqlValidator(
+                        reader, config -> change.apply(config).withTypeCoercionFactory(TextCoercion::new));
+            }
+
+            @Override
             protected Program getProgram() {
                 return program();
             }
@@ -103,6 +110,7 @@ final class QueryPlanner extends CalcitePrepareImpl {
                 CoreRules.FILTER_MERGE);
         return Programs.sequence(
                 Programs.subQuery(DefaultRelMetadataProvider.INSTANCE),
+                (_, plan, _, _, _) -> NumberTexts.in(plan),
                 Programs.decorrelate(),
                 Programs.of(
                         HepProgram.builder().addRuleCollection(downward).build(),

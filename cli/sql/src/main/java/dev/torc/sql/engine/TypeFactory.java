@@ -26,21 +26,33 @@ final class TypeFactory extends JavaTypeFactoryImpl {
             }
 
             @Override
+            @SuppressWarnings("deprecation") // Calcite still asks this method, and getMaxPrecision follows it.
+            public int getMaxNumericPrecision() {
+                return FieldType.WHOLE_DIGITS_MAX + FieldType.PLACES_MAX;
+            }
+
+            @Override
+            @SuppressWarnings("deprecation") // Calcite still asks this method, and getMaxScale follows it.
+            public int getMaxNumericScale() {
+                return FieldType.PLACES_MAX;
+            }
+
+            @Override
             public RelDataType deriveAvgAggType(RelDataTypeFactory types, RelDataType argument) {
-                return widened(types, argument, SqlTypeName.DOUBLE);
+                return SqlTypeUtil.isExactNumeric(argument) ? retyped(types, argument, SqlTypeName.DOUBLE) : argument;
             }
 
             @Override
             public RelDataType deriveSumType(RelDataTypeFactory types, RelDataType argument) {
-                return widened(types, super.deriveSumType(types, argument), SqlTypeName.BIGINT);
+                return SqlTypeUtil.isIntType(argument)
+                        ? retyped(types, argument, SqlTypeName.BIGINT)
+                        : super.deriveSumType(types, argument);
             }
         });
     }
 
-    private static RelDataType widened(RelDataTypeFactory types, RelDataType type, SqlTypeName forIntegers) {
-        return SqlTypeUtil.isIntType(type)
-                ? types.createTypeWithNullability(types.createSqlType(forIntegers), type.isNullable())
-                : type;
+    private static RelDataType retyped(RelDataTypeFactory types, RelDataType type, SqlTypeName name) {
+        return types.createTypeWithNullability(types.createSqlType(name), type.isNullable());
     }
 
     @Override

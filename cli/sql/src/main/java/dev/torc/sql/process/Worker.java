@@ -41,12 +41,7 @@ final class Worker implements KeySource {
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(query.sql())) {
             return collect(rows, query.limits().rows());
-        } catch (SQLException
-                | RuntimeException
-                | AssertionError
-                | StackOverflowError
-                | ExceptionInInitializerError e) {
-            // Calcite computes constants, such as 1 / 0, in the initializers of the classes that it generates.
+        } catch (SQLException e) {
             return new Pipe.Failure(Engine.reason(e));
         }
     }

@@ -1,0 +1,101 @@
+package dev.torc.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Fields of hashes that look like numbers count as numbers, and stay the texts that were stored. */
+class NumbersAndTextTest {
+    private static Shop shop;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        shop = new Shop(directory);
+        shop.ask("HSET a:1 ver 1.1 was 1.1 nxt 1.10 price 12.50 n 1 whole 1 id 123456789012345678 tiny 0.0 f 0.0");
+        shop.ask(
+                "HSET a:2 ver 1.10 was 1.2 nxt 1.9 price 9.00 n 2 whole 1.0 id 123456789012345679 tiny 0.00000001 f 0.5");
+        shop.ask("HSET a:3 ver 1.9 was 2.0 nxt 2 price 0.50 n 10 whole 2 id 0.5 tiny 0.30000000000000004 f 7.0");
+        shop.ask("HSET b:1 ver 1.10 n 01");
+        shop.ask("HSET b:2 ver beta");
+        shop.ask("HSET c:1 ver 1.1 n 1");
+        shop.ask("SET j:1 {\"ver\":1.10,\"deep\":{\"x\":1.10},\"id\":1234567890123456789,\"n\":7}");
+        shop.ask("SET j:2 {\"ver\":\"1.1\",\"id\":0.5,\"n\":7.0}");
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+            select key from "a:*" where ver = '1.10' => a:2
+            select key from "a:*" where ver <> '1.10' order by 1 => a:1; a:3
+            select key from "a:*" where ver in ('1.10', '1.90') => a:2
+            select key from "a:*" where key in ('a:1', 'a:2') and ver = '1.1' => a:1
+            select ver, count(*) from "a:*" group by ver order by ver => 1.1 1; 1.10 1; 1.9 1
+            select count(distinct whole), count(distinct id) from "a:*" => 3 3
+            select count(*) from "a:*" x join "a:*" y on x.ver = y.ver => 3
+            select count(*) from "a:*" where was = '1.10' or '2' = was or n = '01' or n = '1.0' or nxt = '1.1' => 0
+            select count(*) from "a:*" where was in ('1.10', '1.20') or n in ('01', '+2') or nxt in ('1.1', 'x') => 0
+            select count(*) from "a:*" where was not in ('1.10') and was <> 'beta' and was is distinct from '1.10' => 3
+            select count(*) from "a:*" where (was, n) in (('1.10', '1'), ('1.2', '2')) => 1
+            select case was when '1.10' then 'a' else 'b' end, nullif(was, '1.10') from "a:*" where n = '1' => b 1.1
+            select count(*) from (select was v from "a:*") where v = '1.10' => 0
+            select key from "a:*" where nxt = '1.10' and was = '1.1' and price in ('12.50', '1') => a:1
+            select count(*) from "a:*" where tiny in ('0.0', '0.00000001') and f in ('0.0', '0.5') => 2
+            select count(*) from "a:*" where price = '0.50' and f = '7.0' and nxt = '2' => 1
+            select count(*) from "b:*" b join "c:*" c on b.ver = c.ver or b.n = c.n => 0
+            select count(*) from "b:*" join "c:*" using (ver) => 0
+            select count(*) from "c:*" where ver in (select ver from "b:*") => 0
+            select count(*) from "b:*" where ver in (select ver from "c:*") => 0
+            select count(*) from (select ver from "b:*" intersect select ver from "c:*") => 0
+            select count(*) from "a:*" a join "b:*" b on a.nxt = b.ver => 1
+            select 'v' || nxt, price, id from "a:*" where nxt like '%.10' => v1.10 12.50 123456789012345678
+            select price from "a:*" order by price => 0.50; 9.00; 12.50
+            select nxt from "a:*" group by nxt order by nxt => 1.10; 1.9; 2
+            select sum(price), max(price), round(avg(price), 4) from "a:*" => 22.00 12.50 7.3333
+            select sum(price), sum(price * price), sum(ver) from "a:*" => 22.00 237.5000 4.100000000
+            select price * n, cast(price / 3 as decimal(6, 4)) from "a:*" where price = 12.5 => 12.50 4.1666
+            select count(*) from "a:*" where price > 0.499 and price < '10' and n > '1' and n between '2' and '10' => 2
+            select count(*) from "a:*" where price in (9, 12.5) and was in (1.10, 1.2) => 2
+            select count(*) from "a:*" where ver > 1 and ver = 1.1 => 2
+            select count(*) from "a:*" where ver in (1.1, 5) and whole = 1 => 2
+            select count(*) from "user:*" where zip = 815 => 1
+            select ver, deep, id from "j:*" where ver = '1.10' => 1.10 {"x":1.10} 1234567890123456789
+            select n, count(*) from "j:*" group by n => 7.0 2
+            """)
+    void aQueryHasItsResult(String sql, String expected) throws SQLException {
+        assertThat(shop.query("", sql)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ver, 1.10, a:2", "was, 1.10, ''", "was, 1.1, a:1", "nxt, 1.1, ''", "nxt, 1.10, a:1", "n, 01, ''"})
+    void aParameterFindsOnlyItsText(String column, String text, String key) throws SQLException {
+        try (Connection connection = shop.connect("");
+                PreparedStatement query =
+                        connection.prepareStatement("select key from \"a:*\" where " + column + " = ?")) {
+            query.setString(1, text);
+            assertThat(Shop.text(query.executeQuery())).isEqualTo(key);
+        }
+    }
+
+    @Test
+    void aValueBeyondTheSampleIsNotChangedToFit() throws IOException {
+        shop.ask("HSET d:1 x 1.1 y 1.10");
+        shop.ask("HSET d:2 x 1.10 y 1.1");
+        assertThatThrownBy(() -> shop.query("?sample=1", "select x, y from \"d:*\""))
+                .hasMessageContaining("raise the sample");
+    }
+}
