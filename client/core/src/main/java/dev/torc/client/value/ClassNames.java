@@ -15,6 +15,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import tools.jackson.databind.DatabindContext;
 import tools.jackson.databind.DefaultTyping;
 import tools.jackson.databind.JavaType;
@@ -26,7 +28,8 @@ import tools.jackson.databind.jsontype.impl.DefaultTypeResolverBuilder;
 
 /**
  * Writes the name of each value's class. Some collections can only be created by another object, for example a
- * {@code subList} or a {@code keySet}. They get the name of a collection that is equal to them.
+ * {@code subList} or a {@code keySet}. They get the name of a collection with the same elements. {@link Difference}
+ * notices if that is not enough.
  */
 final class ClassNames extends DefaultTypeResolverBuilder {
     private static final long serialVersionUID = 1;
@@ -71,20 +74,22 @@ final class ClassNames extends DefaultTypeResolverBuilder {
         }
 
         private Class<?> equal(Object value, Class<?> type) {
-            if (value instanceof SortedMap<?, ?> map && map.comparator() != null) {
-                return LinkedHashMap.class;
+            boolean isSorted = value instanceof SortedMap<?, ?> || value instanceof SortedSet<?>;
+            if (isSorted && type.getName().startsWith("java.util.Collections$")) {
+                return value instanceof Map<?, ?> ? TreeMap.class : TreeSet.class; // Jackson would make an unsorted one
             }
-            if (value instanceof SortedSet<?> set && set.comparator() != null) {
-                return LinkedHashSet.class;
-            }
-            if (value instanceof EnumSet<?> || value instanceof EnumMap<?, ?> || canBeMade(type)) {
+            // Callers may cast to a subclass that has a name, also if it adds nothing.
+            boolean isNamedSubclass = !ClassFacts.isOfJdk(type)
+                    && !type.isAnonymousClass()
+                    && ClassFacts.isOfJdk(ClassFacts.of(value).essence());
+            if (value instanceof EnumSet<?> || value instanceof EnumMap<?, ?> || isNamedSubclass || canBeMade(type)) {
                 return type;
             }
             if (value instanceof Map<?, ?>) {
-                return LinkedHashMap.class;
+                return value instanceof SortedMap<?, ?> ? TreeMap.class : LinkedHashMap.class;
             }
             if (value instanceof Set<?>) {
-                return LinkedHashSet.class;
+                return value instanceof SortedSet<?> ? TreeSet.class : LinkedHashSet.class;
             }
             return value instanceof Queue<?> && !(value instanceof List<?>) ? ArrayDeque.class : ArrayList.class;
         }

@@ -1,158 +1,216 @@
 package dev.torc.client.value;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what a value has lost by a codec. It also compares what {@code equals} ignores: arrays, the order of
- * collections, and classes without their own {@code equals}. Transient fields and those with {@code @JsonIgnore} may be
- * lost.
+ * Finds what a value has lost by a codec. It also compares what {@code equals} ignores: arrays, the order and the
+ * {@link Behaviour} of collections, classes, and objects without their own {@code equals}. Transient fields and those
+ * with {@code @JsonIgnore} may be lost.
+ *
+ * <p>A class whose own {@code equals} finds no difference may lose data, such as a cached hash code. Below such an
+ * object the comparison is <em>lenient</em>: it only looks for lost behaviour.
  */
 final class Difference {
-    private static final int DEPTH_MAX = 100;
     private static final int TEXT_MAX = 100;
+    private static final Behaviour PLAIN = Behaviour.of(List.of());
+
+    /** What each object was compared with. Objects may refer to each other in a circle. */
+    private final IdentityHashMap<Object, Object> compared = new IdentityHashMap<>();
+
+    /** The steps from the root to the difference, added on the way back. */
+    private final Deque<String> path = new ArrayDeque<>();
+
+    private String found = "";
 
     private Difference() {}
 
     /** Describes the first difference between two values, or returns null if there is none. */
     static @Nullable String of(@Nullable Object was, @Nullable Object is) {
-        return of("", was, is, 0);
+        Difference difference = new Difference();
+        if (!difference.differ(was, is, false)) {
+            return null;
+        }
+        String at = String.join("", difference.path);
+        return (at.isEmpty() ? "it" : at.startsWith(".") ? at.substring(1) : at) + difference.found;
     }
 
     @SuppressWarnings("ReferenceEquality") // Saves looking into what is the same object.
-    private static @Nullable String of(String at, @Nullable Object was, @Nullable Object is, int depth) {
-        if (was == is || depth > DEPTH_MAX) {
-            return null;
-        }
-        if (was == null || is == null) {
-            return text(at, was, is);
-        }
-        if (was instanceof Map<?, ?> a && is instanceof Map<?, ?> b) {
-            return a.size() != b.size() ? text(at, was, is) : ofMaps(at, a, b, depth);
-        }
-        if (was instanceof Collection<?> a && is instanceof Collection<?> b) {
-            return a.size() != b.size() ? text(at, was, is) : ofCollections(at, a, b, depth);
-        }
-        if (was.getClass().isArray() && was.getClass() == is.getClass()) {
-            return ofArrays(at, was, is, depth);
-        }
-        if (was.equals(is)) {
-            return null;
-        }
-        if (was.getClass() != is.getClass()) {
-            return text(at, was, is);
-        }
-        if (was instanceof Optional<?> a && is instanceof Optional<?> b) {
-            return of(at, a.orElse(null), b.orElse(null), depth + 1);
-        }
-        if (was instanceof AtomicReference<?> a && is instanceof AtomicReference<?> b) {
-            return of(at, a.get(), b.get(), depth + 1);
-        }
-        if (was instanceof Throwable || was.getClass().getName().startsWith("java.")) {
-            boolean same = was.toString().equals(is.toString())
-                    && !(was instanceof Pattern a && is instanceof Pattern b && a.flags() != b.flags())
-                    && (isWithoutEquals(was.getClass()) || was instanceof Throwable);
-            return same ? null : text(at, was, is);
-        }
-        return ofFields(at, was, is, depth);
-    }
-
-    private static boolean isWithoutEquals(Class<?> type) {
-        try {
-            return type.getMethod("equals", Object.class).getDeclaringClass() == Object.class;
-        } catch (NoSuchMethodException e) {
+    private boolean differ(@Nullable Object was, @Nullable Object is, boolean lenient) {
+        if (was == is || ((was instanceof String || was instanceof Number) && was.equals(is))) {
             return false;
         }
+        if (was == null || is == null) {
+            return (!lenient || (was != null && hasBehaviour(was))) && report(shorten(was), shorten(is));
+        }
+        if (compared.put(was, is) == is) {
+            return false;
+        }
+        return (was instanceof Map<?, ?> && is instanceof Map<?, ?>)
+                        || (was instanceof Collection<?> && is instanceof Collection<?>)
+                ? collectionsDiffer(was, is, lenient)
+                : objectsDiffer(was, is, lenient && !hasBehaviour(was));
     }
 
-    private static @Nullable String ofMaps(String at, Map<?, ?> was, Map<?, ?> is, int depth) {
-        boolean anyOrder = was.getClass() == java.util.HashMap.class
-                || !isOrdered(was.getClass().getName());
-        Iterator<? extends Map.Entry<?, ?>> others = is.entrySet().iterator();
-        for (Map.Entry<?, ?> entry : was.entrySet()) {
-            Map.Entry<?, ?> other = others.next();
-            boolean found = anyOrder && is.containsKey(entry.getKey());
-            String difference = found ? null : of(at + ".key", entry.getKey(), other.getKey(), depth + 1);
-            if (difference == null) {
-                Object value = found ? is.get(entry.getKey()) : other.getValue();
-                difference = of(at + "[" + shorten(entry.getKey()) + "]", entry.getValue(), value, depth + 1);
-            }
-            if (difference != null) {
-                return difference;
+    private boolean differAt(Supplier<String> step, @Nullable Object was, @Nullable Object is, boolean lenient) {
+        boolean differ = differ(was, is, lenient);
+        if (differ) {
+            path.addFirst(step.get());
+        }
+        return differ;
+    }
+
+    private static boolean hasBehaviour(Object value) {
+        return value instanceof Map<?, ?> || value instanceof Collection<?>
+                ? !Behaviour.of(SerialForm.unwrapped(value)).equals(PLAIN)
+                : ClassFacts.of(value).isFunction();
+    }
+
+    private boolean objectsDiffer(Object was, Object is, boolean lenient) {
+        if (was instanceof Optional<?> a && is instanceof Optional<?> b) {
+            return differ(a.orElse(null), b.orElse(null), lenient);
+        }
+        if (was instanceof AtomicReference<?> a && is instanceof AtomicReference<?> b) {
+            return differ(a.get(), b.get(), lenient);
+        }
+        if (was instanceof Map.Entry<?, ?> a && is instanceof Map.Entry<?, ?> b) {
+            return differAt(() -> ".key", a.getKey(), b.getKey(), lenient)
+                    || differAt(() -> ".value", a.getValue(), b.getValue(), lenient);
+        }
+        if (was instanceof Object[] a && is instanceof Object[] b && a.getClass() == b.getClass()) {
+            return elementsDiffer(Arrays.asList(a), Arrays.asList(b), lenient);
+        }
+        boolean isEqual = !(was instanceof Record) && Objects.deepEquals(was, is);
+        if (was.getClass().isArray() || isOfRuntime(was)) {
+            return !isEqual && !lenient && !looksEqual(was, is) && report(shorten(was), shorten(is));
+        }
+        if (was.getClass() != is.getClass()) {
+            boolean addsNothing = ClassFacts.of(was).essence() == is.getClass();
+            return addsNothing
+                    ? fieldsDiffer(is, was, is, lenient || isEqual)
+                    : (isEqual || !lenient) && report(shorten(was), shorten(is));
+        }
+        if (was instanceof Throwable && !lenient && !looksEqual(was, is)) {
+            return report(shorten(was), shorten(is));
+        }
+        return fieldsDiffer(was, was, is, lenient || isEqual);
+    }
+
+    /** Returns whether a value is of the JDK, also of its inner classes such as those that implement Path. */
+    private static boolean isOfRuntime(Object value) {
+        return ClassFacts.isOfJdk(value.getClass()) || value.getClass().getClassLoader() == null;
+    }
+
+    /** Compares by their text objects of the JDK that have no {@code equals}. */
+    private static boolean looksEqual(Object was, Object is) {
+        return was.getClass() == is.getClass()
+                && (!ClassFacts.of(was).hasEquals() || was instanceof Throwable)
+                && was.toString().equals(is.toString())
+                && !(was instanceof Pattern a && is instanceof Pattern b && a.flags() != b.flags());
+    }
+
+    /** @param model has the fields that are compared */
+    private boolean fieldsDiffer(Object model, Object was, Object is, boolean lenient) {
+        for (Field field : ClassFacts.of(model).fields()) {
+            try {
+                if (differAt(() -> "." + field.getName(), field.get(was), field.get(is), lenient)) {
+                    return true;
+                }
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(e);
             }
         }
-        return null;
+        return false;
     }
 
-    private static @Nullable String ofCollections(String at, Collection<?> was, Collection<?> is, int depth) {
-        if (was instanceof Set<?> && !isOrdered(was.getClass().getName()) && is.containsAll(was)) {
-            return null;
+    private boolean collectionsDiffer(Object was, Object is, boolean lenient) {
+        Object inner = SerialForm.unwrapped(was);
+        Object innerNow = SerialForm.unwrapped(is);
+        Behaviour before = Behaviour.of(inner);
+        // JSON's own maps keep the order of insertion, and to ask one costs microseconds.
+        Behaviour after =
+                innerNow.getClass() == LinkedHashMap.class && before.equals(PLAIN) ? PLAIN : Behaviour.of(innerNow);
+        if (before.needsItsOwnKeys()) {
+            return report(before.kind(), "one with copies of its keys");
+        }
+        if (!before.kind().equals(after.kind())) {
+            return report(before.kind(), after.kind());
+        }
+        if (differAt(() -> ".comparator", before.comparator(), after.comparator(), false)) {
+            return true;
+        }
+        if (!ClassFacts.of(inner).isPlainCollection()) {
+            if (inner.getClass() != innerNow.getClass()) {
+                return report(
+                        "a " + inner.getClass().getName(),
+                        "a " + innerNow.getClass().getName());
+            }
+            if (fieldsDiffer(inner, inner, innerNow, false)) {
+                return true;
+            }
+        }
+        if (was instanceof Map<?, ?> a && is instanceof Map<?, ?> b) {
+            return elementsDiffer(
+                    a.entrySet(), ClassFacts.of(inner).isOrdered() ? b.entrySet() : alike(a.keySet(), b), lenient);
+        }
+        if (was instanceof Set<?> a && !ClassFacts.of(inner).isOrdered()) {
+            Map<Object, Object> elements = new LinkedHashMap<>();
+            ((Collection<?>) is).forEach(element -> elements.put(element, element));
+            return elementsDiffer(
+                    a, alike(a, elements).stream().map(Map.Entry::getKey).toList(), lenient);
+        }
+        return elementsDiffer((Collection<?>) was, (Collection<?>) is, lenient);
+    }
+
+    /** Returns a map's entries in the order of these keys. Keys that it lacks get the other entries, in their order. */
+    private static List<Map.Entry<?, ?>> alike(Set<?> keys, Map<?, ?> map) {
+        Map<Object, Map.Entry<?, ?>> rest = new LinkedHashMap<>();
+        map.entrySet().forEach(entry -> rest.put(entry.getKey(), entry));
+        List<Map.Entry<?, ?>> entries = new ArrayList<>();
+        keys.forEach(key -> entries.add(rest.remove(key)));
+        Iterator<Map.Entry<?, ?>> others = rest.values().iterator();
+        entries.replaceAll(entry -> entry == null && others.hasNext() ? others.next() : entry);
+        entries.removeIf(Objects::isNull);
+        others.forEachRemaining(entries::add);
+        return entries;
+    }
+
+    private boolean elementsDiffer(Collection<?> was, Collection<?> is, boolean lenient) {
+        if (was.size() != is.size() && !lenient) {
+            return report(shorten(was), shorten(is));
         }
         Iterator<?> others = is.iterator();
-        int i = 0;
+        int count = 0;
         for (Object element : was) {
-            String difference = of(at + "[" + i++ + "]", element, others.next(), depth + 1);
-            if (difference != null) {
-                return difference;
+            int index = count++;
+            Supplier<String> step =
+                    () -> "[" + (element instanceof Map.Entry<?, ?> entry ? shorten(entry.getKey()) : index) + "]";
+            if (differAt(step, element, others.hasNext() ? others.next() : null, lenient)) {
+                return true;
             }
         }
-        return null;
+        return false;
     }
 
-    /** Returns whether callers may rely on the order of this map or set. */
-    private static boolean isOrdered(String className) {
-        return className.contains("Linked") || className.contains("Tree") || className.contains("SkipList");
-    }
-
-    private static @Nullable String ofArrays(String at, Object was, Object is, int depth) {
-        int length = Array.getLength(was);
-        if (length != Array.getLength(is)) {
-            return text(at, was, is);
-        }
-        for (int i = 0; i < length; i++) {
-            String difference = of(at + "[" + i + "]", Array.get(was, i), Array.get(is, i), depth + 1);
-            if (difference != null) {
-                return difference;
-            }
-        }
-        return null;
-    }
-
-    private static @Nullable String ofFields(String at, Object was, Object is, int depth) {
-        for (Class<?> type = was.getClass(); type != null && type != Object.class; type = type.getSuperclass()) {
-            for (Field field : type.getDeclaredFields()) {
-                if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) != 0
-                        || field.isSynthetic()
-                        || field.isAnnotationPresent(JsonIgnore.class)) {
-                    continue;
-                }
-                try {
-                    field.setAccessible(true);
-                    String difference = of(at + "." + field.getName(), field.get(was), field.get(is), depth + 1);
-                    if (difference != null) {
-                        return difference;
-                    }
-                } catch (IllegalAccessException | RuntimeException e) {
-                    // The field belongs to a module that is closed to this one, so it cannot be compared.
-                }
-            }
-        }
-        return null;
-    }
-
-    private static String text(String at, @Nullable Object was, @Nullable Object is) {
-        String where = at.isEmpty() ? "it" : at.startsWith(".") ? at.substring(1) : at;
-        return where + " was " + shorten(was) + ", and comes back as " + shorten(is);
+    private boolean report(String was, String is) {
+        found = " was " + was + ", and comes back as " + is;
+        return true;
     }
 
     private static String shorten(@Nullable Object value) {

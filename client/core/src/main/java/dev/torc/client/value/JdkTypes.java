@@ -7,6 +7,8 @@ import java.util.Base64;
 import java.util.BitSet;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.function.Function;
 import tools.jackson.core.JsonGenerator;
@@ -36,6 +38,7 @@ final class JdkTypes {
                 BitSet.class,
                 bits -> Base64.getEncoder().encodeToString(bits.toByteArray()),
                 text -> BitSet.valueOf(Base64.getDecoder().decode(text)));
+        module.addAbstractTypeMapping(Set.class, LinkedHashSet.class); // keeps the order that was stored
         add(module, GregorianCalendar.class, JdkTypes::text, JdkTypes::calendar);
         add(module, Calendar.class, JdkTypes::text, JdkTypes::calendar);
         try {

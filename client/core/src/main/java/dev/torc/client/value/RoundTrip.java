@@ -1,26 +1,15 @@
 package dev.torc.client.value;
 
 import dev.torc.client.error.ValueException;
-import java.util.Collection;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A codec that tests itself. It reads the first values of each type back, and refuses them if they have changed. So a
- * type that JSON cannot represent is noticed when it is stored, and not when it is used.
+ * A codec that tests itself. It reads each value back, and refuses it if it has changed. So what JSON cannot represent
+ * is noticed when it is stored, and not when it is used. No value vouches for the next one of its type: any field may
+ * hold a map with a comparator.
  */
 final class RoundTrip<V> implements ValueCodec<V> {
-    /** Number of values that are tested for each type. The first ones may have empty fields. */
-    private static final int PROOFS = 8;
-
-    private static final int TYPES_MAX = 10_000;
-    private static final int DEPTH_MAX = 4;
-
     private final ValueCodec<V> codec;
-
-    /** Number of successfully tested values for each {@link #typeOf}. */
-    private final Map<Integer, Integer> proofs = new ConcurrentHashMap<>();
 
     RoundTrip(ValueCodec<V> codec) {
         this.codec = codec;
@@ -34,26 +23,16 @@ final class RoundTrip<V> implements ValueCodec<V> {
         } catch (RuntimeException | StackOverflowError e) {
             throw refused(value, reason(e), e);
         }
-        int type = typeOf(value, 0);
-        int proven = proofs.getOrDefault(type, 0);
-        if (proven < PROOFS && (proven > 0 || proofs.size() < TYPES_MAX)) {
-            prove(value, bytes);
-            proofs.put(type, proven + 1);
-        }
-        return bytes;
-    }
-
-    private void prove(V value, byte[] bytes) {
-        V back;
+        String difference;
         try {
-            back = codec.decode(bytes);
-        } catch (RuntimeException e) {
+            difference = Difference.of(value, codec.decode(bytes));
+        } catch (RuntimeException | StackOverflowError e) {
             throw refused(value, "it cannot be read back: " + reason(e), e);
         }
-        String difference = Difference.of(value, back);
         if (difference != null) {
             throw refused(value, difference, null);
         }
+        return bytes;
     }
 
     private static ValueException refused(Object value, String why, @Nullable Throwable cause) {
@@ -69,25 +48,6 @@ final class RoundTrip<V> implements ValueCodec<V> {
         return message == null
                 ? failure.getClass().getSimpleName()
                 : message.lines().findFirst().orElse("");
-    }
-
-    /** Returns a number for the class of a value and the classes of its first elements. */
-    private static int typeOf(@Nullable Object value, int depth) {
-        if (value == null || depth == DEPTH_MAX) {
-            return 0;
-        }
-        int type = System.identityHashCode(value.getClass());
-        if (value instanceof Collection<?> some && !some.isEmpty()) {
-            return 31 * type + typeOf(some.iterator().next(), depth + 1);
-        }
-        if (value instanceof Map<?, ?> map && !map.isEmpty()) {
-            Map.Entry<?, ?> first = map.entrySet().iterator().next();
-            return 31 * (31 * type + typeOf(first.getKey(), depth + 1)) + typeOf(first.getValue(), depth + 1);
-        }
-        if (value instanceof Object[] array && array.length > 0) {
-            return 31 * type + typeOf(array[0], depth + 1);
-        }
-        return type;
     }
 
     @Override

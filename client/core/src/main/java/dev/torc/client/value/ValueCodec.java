@@ -2,6 +2,7 @@ package dev.torc.client.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.client.error.ValueException;
 import java.lang.reflect.Type;
 
 /**
@@ -100,6 +101,12 @@ public interface ValueCodec<V> {
         return new ValueCodec<>() {
             @Override
             public byte[] encode(String value) {
+                if (value.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
+                    throw new ValueException(
+                            "a text with half of a surrogate pair is not stored, as UTF-8 would change it."
+                                    + " Cut texts between characters, or give the cache a codec of your own (ValueCodec.of)",
+                            null);
+                }
                 return value.getBytes(UTF_8);
             }
 

@@ -43,6 +43,7 @@ import java.util.EnumSet;
 import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -61,6 +62,7 @@ import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -415,6 +417,11 @@ final class CachedTypes {
         add("Thread", Thread.class, Thread.currentThread());
         add("lambda", Comparator.class, (Comparator<String>) (a, b) -> 0);
         add("InputStream", java.io.InputStream.class, new java.io.ByteArrayInputStream(new byte[] {1}));
+        add("IdentityHashMap", IdentityHashMap.class, new IdentityHashMap<>(ordered));
+        add("WeakHashMap", WeakHashMap.class, new WeakHashMap<>(ordered));
+        add("LinkedHashMap in access order", LinkedHashMap.class, new LinkedHashMap<>(4, 1, true));
+        add("TreeSet with a comparator", TreeSet.class, new TreeSet<>(String.CASE_INSENSITIVE_ORDER));
+        add("PriorityQueue with a comparator", PriorityQueue.class, new PriorityQueue<>(String.CASE_INSENSITIVE_ORDER));
         add("TreeMap with a comparator", new TypeReference<TreeMap<String, Integer>>() {}.getType(), reversed(ordered));
     }
 
