@@ -74,7 +74,9 @@ class ReplayTest {
             for (int i = 0; i < 20; i++) {
                 Memory.copy(("k" + i).getBytes(ISO_8859_1), 0, memory, ("k" + i).length());
                 Key k = key.set(memory, ("k" + i).length(), copy.hasher());
+                copy.partitionOf(k).lock();
                 long record = copy.partitionOf(k).find(0, k, NOW_MS, Partition.Access.PEEK);
+                copy.partitionOf(k).unlock();
                 long layout = Record.layout(record);
                 assertThat(Memory.toLatin1(Record.valueAddress(record, layout), Record.valueLength(layout)))
                         .isEqualTo(values.get(i));

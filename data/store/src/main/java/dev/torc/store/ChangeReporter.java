@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.CheckedMode;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Change.Effect;
 import dev.torc.values.Operations;
@@ -112,6 +113,9 @@ final class ChangeReporter {
     }
 
     private void tell(int db, long hash, long key, int length, Cause reason) {
+        if (CheckedMode.ON) {
+            keyspace.partitionOf(hash).assertHeld();
+        }
         Cause cause = actual(reason);
         KeyListener to = listener;
         if (to != null) {

@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
@@ -236,13 +237,32 @@ public final class Partition extends PartitionLock {
 
     // ---- reading
 
+    /** Returns the address of a key's slot in the index, or 0. */
+    private long locate(int db, Key key) {
+        if (CheckedMode.ON && db != keyspace.hidden()) {
+            KeyGuard.ask(key);
+        }
+        return observe(db, key);
+    }
+
+    /** Finds a slot like {@link #locate} for the server itself, which needs no rights. */
+    private long observe(int db, Key key) {
+        if (CheckedMode.ON) {
+            assertHeld();
+            if (keyspace.partitionOf(key).number != number) {
+                throw new AssertionError("a key of slot " + key.slot() + " does not belong to partition " + number);
+            }
+        }
+        Index index = databases.index(db);
+        return index == null ? 0 : index.locate(key.hash(), key.address(), key.length());
+    }
+
     /**
      * Returns a key's record even if it has expired, or 0 if there is none or one of its tags was invalidated. Serves
      * to examine what is in memory.
      */
     public long findDeadOrAlive(int db, Key key) {
-        Index index = databases.index(db);
-        long slot = index == null ? 0 : index.locate(key.hash(), key.address(), key.length());
+        long slot = observe(db, key);
         long record = slot == 0 ? 0 : Index.record(Memory.getLong(slot));
         return record == 0 || keyspace.invalidations().coversRecord(record) ? 0 : record;
     }
@@ -260,8 +280,7 @@ public final class Partition extends PartitionLock {
 
     /** Returns the record of a live key, or 0. Its value may be on the SSD: {@link Record#isAway}. */
     public long find(int db, Key key, long nowMs, Access access) {
-        Index index = databases.index(db);
-        long slot = index == null ? 0 : index.locate(key.hash(), key.address(), key.length());
+        long slot = access == Access.OBSERVE ? observe(db, key) : locate(db, key);
         if (slot == 0) {
             if (access == Access.READ || access == Access.INSPECT) {
                 reporter.missed(db, key);
@@ -305,8 +324,7 @@ public final class Partition extends PartitionLock {
 
     /** Returns a key's eviction state, or -1 if the key is absent. */
     public int evictionState(int db, Key key) {
-        Index index = databases.index(db);
-        long slot = index == null ? 0 : index.locate(key.hash(), key.address(), key.length());
+        long slot = locate(db, key);
         return slot == 0 ? -1 : Index.state(Memory.getLong(slot));
     }
 
@@ -315,7 +333,7 @@ public final class Partition extends PartitionLock {
      * if the key is absent.
      */
     public void evictionState(int db, Key key, int state) {
-        long slot = databases.indexForWriting(db).locate(key.hash(), key.address(), key.length());
+        long slot = locate(db, key);
         if (slot != 0) {
             Index.setState(slot, Memory.getLong(slot), state);
         }
@@ -462,7 +480,7 @@ public final class Partition extends PartitionLock {
     /** Creates the key's new record like the other method of this name, with an {@link Extension}. */
     long place(int db, Key key, int type, int encoding, int valueLength, long expireAtMs, long extension, long nowMs) {
         Index index = databases.indexForWriting(db);
-        long slot = index.locate(key.hash(), key.address(), key.length());
+        long slot = locate(db, key);
         long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
         long record;
         if (slot == 0) {
@@ -628,8 +646,7 @@ public final class Partition extends PartitionLock {
     }
 
     private boolean delete(int db, Key key, Cause cause) {
-        Index index = databases.index(db);
-        long slot = index == null ? 0 : index.locate(key.hash(), key.address(), key.length());
+        long slot = locate(db, key);
         if (slot == 0) {
             return false;
         }

@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.CheckedMode;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
@@ -44,6 +45,9 @@ abstract class PartitionLock {
     /** Number of additional locks that {@link #keeper} holds. */
     private int again;
 
+    /** The thread that holds the lock. Only the {@link CheckedMode} sets it. */
+    private @Nullable Thread holder;
+
     /** Whether a thread sleeps because the lock is taken. */
     private volatile boolean wanted;
 
@@ -60,17 +64,35 @@ abstract class PartitionLock {
         if (!HELD.compareAndSet(this, 0, 1)) {
             await();
         }
+        if (CheckedMode.ON) {
+            holder = Thread.currentThread();
+        }
     }
 
     /** Takes the lock if it is free, and returns whether it was. */
     public final boolean tryLock() {
-        return HELD.compareAndSet(this, 0, 1);
+        boolean taken = HELD.compareAndSet(this, 0, 1);
+        if (CheckedMode.ON && taken) {
+            holder = Thread.currentThread();
+        }
+        return taken;
+    }
+
+    /** Asserts that the calling thread holds the lock. Only for the {@link CheckedMode}. */
+    @SuppressWarnings("ReferenceEquality") // threads have no other equality
+    final void assertHeld() {
+        if (holder != Thread.currentThread()) {
+            throw new AssertionError(Thread.currentThread().getName() + " uses a key without its partition's lock");
+        }
     }
 
     public final void unlock() {
         if (again != 0) {
             again--;
         } else {
+            if (CheckedMode.ON) {
+                holder = null;
+            }
             HELD.setRelease(this, 0);
         }
     }

@@ -121,8 +121,10 @@ class FieldExpiryTest {
         other.check();
         key.set(store.put(StoreFixture.bytes("hash")), 4, other.hasher());
         Partition partition = other.partitionOf(key);
+        partition.lock();
         long record = partition.find(0, key, NOW, Partition.Access.READ);
         assertThat(new CollectionView().open(partition, record).count()).isEqualTo(fields);
+        partition.unlock();
         assertThat(count("hash", NOW, Partition.Access.READ)).isEqualTo(fields);
     }
 

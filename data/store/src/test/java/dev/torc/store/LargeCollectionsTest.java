@@ -196,7 +196,7 @@ class LargeCollectionsTest {
     }
 
     private long record(byte[] name) {
-        return store.keyspace.partitionOf(store.key(name)).find(0, store.key(name), NOW, Partition.Access.PEEK);
+        return store.locked(name, (partition, key) -> partition.find(0, key, NOW, Partition.Access.PEEK));
     }
 
     /** The name of another key of this partition. */

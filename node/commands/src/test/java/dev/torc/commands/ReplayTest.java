@@ -6,6 +6,7 @@ import dev.torc.commands.server.DataDigest;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
+import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.util.ArrayList;
@@ -42,7 +43,9 @@ class ReplayTest {
             origin.keyspace().sink(change -> {
                 heard.merge(change.cause(), 1, Integer::sum);
                 ungrouped += change.cause() == Change.Cause.COMMAND && !origin.isGrouping() ? 1 : 0;
+                KeyGuard guard = KeyGuard.replace(null); // the running command's rights do not apply to the copy
                 ChangeReplay.apply(replica.keyspace(), change, new Key(), 0);
+                KeyGuard.replace(guard);
             });
             origin.run("config", "set", "regions", "eu=1", "region", "eu");
             for (int i = 1; i <= COMMANDS; i++) {

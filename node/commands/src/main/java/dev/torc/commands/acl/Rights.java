@@ -59,7 +59,7 @@ final class Rights {
                                 case KEY -> "touch the specified keys";
                                 default -> "access one of the channels used as arguments";
                             };
-                case COMMAND, QUESTION ->
+                case COMMAND, WAITED, QUESTION ->
                     "NOPERM this user has no permissions to "
                             + switch (this) {
                                 case COMMAND -> "run the '" + spec.fullName() + "' command";

@@ -6,8 +6,7 @@ import dev.torc.commands.client.Client;
 import dev.torc.commands.environment.Cluster;
 import dev.torc.commands.spec.Arguments;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
-import dev.torc.commands.spec.KeyPositions;
+import dev.torc.commands.spec.SortOptions;
 import dev.torc.memory.Memory;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,6 @@ public final class RightsCheck implements AdmissionCheck {
     private final ServerState server;
     private final Users users;
     private final Function<Client, String> describe;
-    private final KeyPositions keys = new KeyPositions();
     private final int[] wrong = {0};
 
     /** @param describe returns a client's description for the log */
@@ -74,8 +72,8 @@ public final class RightsCheck implements AdmissionCheck {
     }
 
     private @Nullable String refusalOfPatterns(User user, CommandSpec spec, Arguments arguments, int db) {
-        String option = SortPatterns.first(spec, arguments);
-        return option == null || user.readsAllKeys(spec, arguments, keys, db)
+        String option = spec.mayTouchUnnamedKeys() ? SortOptions.firstWithPattern(arguments) : null;
+        return option == null || user.readsAllKeys(spec, arguments, arguments.keys(spec), db)
                 ? null
                 : "ERR " + option + " option of SORT denied due to insufficient ACL permissions.";
     }
@@ -88,8 +86,7 @@ public final class RightsCheck implements AdmissionCheck {
         if (user == null) {
             return Rights.Verdict.COMMAND;
         }
-        KeyFinder.find(spec, arguments, keys);
-        return user.verdict(spec, arguments, keys, db, wrong);
+        return user.verdict(spec, arguments, arguments.keys(spec), db, wrong);
     }
 
     /**

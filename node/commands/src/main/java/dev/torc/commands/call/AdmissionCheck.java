@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides for a feature whether a client may run a command. Asked before each command runs or is queued by MULTI, again
- * when EXEC runs it, and for each command of a script. There is one per event loop, so it may reuse objects.
+ * when EXEC runs it or its wait ends, and for each command of a script. There is one per event loop, so it may reuse
+ * objects.
  */
 @FunctionalInterface
 public interface AdmissionCheck {
@@ -17,6 +18,8 @@ public interface AdmissionCheck {
         /** EXEC runs what was allowed when it was queued. */
         EXEC("multi"),
         SCRIPT("lua"),
+        /** A command that has waited for a key goes on, possibly on the thread of the client that wrote the key. */
+        WAITED("toplevel"),
         /** Somebody only wants to know. */
         QUESTION("");
 
@@ -36,7 +39,7 @@ public interface AdmissionCheck {
      * Returns the error to reply, or null if the command may run. Partitions may be locked or not; it must not lock.
      *
      * @param spec the command, or the subcommand if it has any
-     * @param arguments the command's words; {@link dev.torc.commands.spec.KeyFinder} tells which are keys
+     * @param arguments the command's words; {@link Arguments#keys} tells which are keys
      */
     @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context);
 }

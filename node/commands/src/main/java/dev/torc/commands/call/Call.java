@@ -4,6 +4,8 @@ import dev.torc.commands.client.Client;
 import dev.torc.commands.client.KeptRequest;
 import dev.torc.commands.spec.Arguments;
 import dev.torc.commands.spec.CommandSpec;
+import dev.torc.commands.spec.KeyFinder;
+import dev.torc.commands.spec.KeyPositions;
 import dev.torc.commands.state.States;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
@@ -47,6 +49,11 @@ public final class Call implements Arguments {
     private final UnlockedRest rest;
     private final long[] queuedAddresses = new long[QUEUED_ARGUMENTS];
     private final int[] queuedLengths = new int[QUEUED_ARGUMENTS];
+    private final KeyPositions keys = new KeyPositions();
+
+    /** The command for which {@link #keys} were found among the current arguments, or null. */
+    private @Nullable CommandSpec keysOf;
+
     private long[] addresses = new long[0];
     private int[] lengths = new int[0];
     private int first;
@@ -86,6 +93,7 @@ public final class Call implements Arguments {
         this.lengths = lengths;
         this.first = first;
         this.count = count;
+        this.keysOf = null;
         this.textLeft = TextTooLongException.TEXT_BYTES_MAX;
     }
 
@@ -329,20 +337,57 @@ public final class Call implements Arguments {
 
     // ---- keys
 
-    /** Returns argument {@code i} as a key. Each call returns the same object. */
-    public Key key(int i) {
-        return key.set(address(i), length(i), server.keyspace().hasher());
+    /**
+     * Returns the command's keys. They are found once: rights, slots and locks go by this list, and {@link #key(int)}
+     * gives a handler no other key.
+     */
+    public KeyPositions keys() {
+        return keys(spec());
     }
 
-    public void placeKey(int i, long hash) {
-        key.set(address(i), length(i), hash);
+    @Override
+    @SuppressWarnings("ReferenceEquality") // a command has one spec
+    public KeyPositions keys(CommandSpec of) {
+        if (keysOf != of) {
+            KeyFinder.find(of, this, keys);
+            keysOf = of;
+        }
+        return keys;
+    }
+
+    /** Returns the hash that argument {@code i} has as a key. */
+    public long hash(int i) {
+        return server.keyspace().hasher().hash(address(i), length(i));
     }
 
     /**
-     * Returns argument {@code i} as a key in an object of the caller's, for commands that use several keys at a time.
+     * Returns argument {@code i} as a key. Each call returns the same object.
+     *
+     * @throws IllegalStateException if the argument is not one of {@link #keys()}
      */
+    public Key key(int i) {
+        return key(i, key);
+    }
+
+    /** Returns a key like {@link #key(int)} in an object of the caller's, for commands that use several at a time. */
     public Key key(int i, Key into) {
-        return into.set(address(i), length(i), server.keyspace().hasher());
+        if (!keys().contains(i)) {
+            throw new IllegalStateException("argument " + i + " of " + spec() + " was not checked as a key");
+        }
+        return into.set(address(i), length(i), hash(i));
+    }
+
+    /** Returns any argument as a key, for an administrator's command that names no keys and takes its own locks. */
+    public Key anyKey(int i) {
+        if (!spec().isAdmin()) {
+            throw new IllegalStateException(spec() + " is not for administrators, so it must name its keys");
+        }
+        return new Key().set(address(i), length(i), hash(i));
+    }
+
+    /** Makes argument {@code i} the result of {@link #key()}. Called before the handler runs. */
+    public void placeKey(int i, long hash) {
+        key.set(address(i), length(i), hash);
     }
 
     /** Returns the command's only key, which was hashed before its partition was locked. For {@link Locking#KEY}. */

@@ -8,6 +8,7 @@ import dev.torc.commands.environment.ClusterView;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.store.Hasher;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -38,10 +39,7 @@ public final class ClusterCommands {
                 .on("cluster|count-failure-reports", inCluster(NodeLines::failureReports))
                 // Torc's nodes have no links to each other, only to managers.
                 .on("cluster|links", inCluster((call, view) -> call.reply().array(0)))
-                .on(
-                        "cluster|keyslot",
-                        inCluster(
-                                (call, view) -> call.reply().integer(call.key(2).slot())))
+                .on("cluster|keyslot", inCluster((call, view) -> call.reply().integer(Hasher.slot(call.hash(2)))))
                 .on("cluster|countkeysinslot", inCluster(SlotKeys::count))
                 .on("cluster|getkeysinslot", inCluster(SlotKeys::list))
                 .on("cluster|failover", inCluster(ClusterCommands::failOver))

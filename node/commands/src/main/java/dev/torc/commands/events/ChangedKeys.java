@@ -3,7 +3,6 @@ package dev.torc.commands.events;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.interest.KeyInterests;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyPositions;
 import dev.torc.commands.tracking.Tracking;
 import dev.torc.memory.Memory;
 import java.util.ArrayList;
@@ -23,9 +22,6 @@ public final class ChangedKeys {
 
     private final List<ChangedKey> keys = new ArrayList<>();
     private final SortedMap<byte[], @Nullable Client> toBroadcast = new TreeMap<>(Arrays::compareUnsigned);
-
-    /** Reused by {@link KeyWatch} for the positions of keys that a command has read. */
-    final KeyPositions read = new KeyPositions();
 
     private @Nullable Client client;
     private @Nullable CommandSpec command;

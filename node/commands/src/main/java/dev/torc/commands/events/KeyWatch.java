@@ -5,7 +5,6 @@ import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.channels.PubSub;
 import dev.torc.commands.client.Client;
-import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyPositions;
 import dev.torc.commands.state.StateKey;
 import dev.torc.commands.tracking.ClientTracking;
@@ -160,20 +159,18 @@ public final class KeyWatch {
         ClientTracking how = ClientTracking.of(client);
         if (how != null) {
             if (call.spec().isReadonly() && how.remembersReads()) {
-                remember(call, changed.read);
+                remember(call);
             }
             how.ran(call.spec(), client.queuedCommands() >= 0 || client.inExec());
         }
     }
 
     /** Remembers that the client has read the command's keys, which are locked. */
-    private void remember(Call call, KeyPositions keys) {
-        if (!KeyFinder.find(call.spec(), call, keys)) {
-            return;
-        }
+    private void remember(Call call) {
+        KeyPositions keys = call.keys();
         for (int i = 0; i < keys.count(); i++) {
             int at = keys.position(i);
-            long hash = keyspace.hasher().hash(call.address(at), call.length(at));
+            long hash = call.hash(at);
             PartitionWatch watch = partitions[keyspace.partitionOf(hash).number()];
             if (watch != null) {
                 watch.remember(call.client(), hash, call.address(at), call.length(at));

@@ -210,6 +210,7 @@ final class Admission {
         for (long at = transaction.first(); at != 0 && refusal == null; at = KeptRequest.next(at)) {
             CommandSpec spec = registry.spec(KeptRequest.specIndex(at));
             call.queuedArguments(at);
+            call.begin(client, spec, nowMs);
             long hash = KeptRequest.keyHash(at);
             String elsewhere = elsewhere(client, spec, hash);
             Cluster cluster = server.cluster();
@@ -265,8 +266,7 @@ final class Admission {
 
     /** Returns the hash of the call's key if the command has exactly one, else 0. */
     long hashOfKey(CommandSpec spec) {
-        int key = spec.firstKey();
-        return registry.locking(spec) == Locking.KEY ? keyspace.hasher().hash(call.address(key), call.length(key)) : 0;
+        return registry.locking(spec) == Locking.KEY ? call.hash(spec.firstKey()) : 0;
     }
 
     /**
@@ -362,6 +362,13 @@ final class Admission {
         // While its slots are frozen nobody changes its keys. It is checked again afterwards.
         Cluster cluster = Objects.requireNonNull(server.cluster());
         return slots.refusal(cluster.view(), command.client, command.spec, call, hashOfKey(command.spec));
+    }
+
+    /** Returns why a command that has waited may no longer use its keys here, or null. Called on the client's loop. */
+    @Nullable String refusalAfterWaiting(BlockedCommand command) {
+        call.arguments(command.request);
+        String denied = checks.refusal(command.client, command.spec, AdmissionCheck.Context.WAITED);
+        return denied != null || server.cluster() == null ? denied : elsewhere(command);
     }
 
     /** Whether a subscribed client may send the command in RESP2, where only some replies can be told from messages. */

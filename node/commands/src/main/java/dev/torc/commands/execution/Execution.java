@@ -16,16 +16,17 @@ import dev.torc.commands.interest.WaitQueue;
 import dev.torc.commands.region.Regions;
 import dev.torc.commands.region.WriteStamps;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyPositions;
 import dev.torc.commands.stats.CommandStats;
 import dev.torc.commands.stats.KeySampler;
 import dev.torc.commands.stats.LatencyMonitor;
 import dev.torc.commands.stats.Monitors;
 import dev.torc.commands.stats.SlowLog;
+import dev.torc.memory.CheckedMode;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.ReadAhead;
@@ -60,7 +61,6 @@ final class Execution {
     private final WriteLog log;
     private final KeyWatch watch;
     private final Regions regions;
-    private final KeyPositions positions = new KeyPositions();
     private final LockSet locks;
     private final ReadAhead ahead;
     private final ReadyKeys ready;
@@ -89,7 +89,7 @@ final class Execution {
         this.monitors = Monitors.of(server);
         this.locks = new LockSet(keyspace);
         this.ahead = new ReadAhead(keyspace);
-        this.ready = new ReadyKeys(server, call, this, log);
+        this.ready = new ReadyKeys(server, call, this, log, new Checks(server, call));
     }
 
     ReadyKeys ready() {
@@ -129,6 +129,9 @@ final class Execution {
     /** Begins another command. */
     void begin() {
         timedAlone = true;
+        if (CheckedMode.ON) {
+            Clearances.of(call).clear();
+        }
     }
 
     /**
@@ -146,7 +149,7 @@ final class Execution {
      */
     void runLocked(CommandSpec spec, CommandHandler handler, long nowMs) {
         if (registry.locking(spec) == Locking.KEY) {
-            call.key(spec.firstKey());
+            call.placeKey(spec.firstKey(), call.hash(spec.firstKey()));
         }
         runNested(spec, handler, nowMs);
     }
@@ -178,9 +181,8 @@ final class Execution {
     void resume(BlockedCommand command, long nowMs) {
         call.arguments(command.request);
         call.resume(command.client, command.spec, nowMs);
-        int key = command.spec.firstKey();
         Locking locking = registry.locking(command.spec, call);
-        long hash = locking == Locking.KEY ? keyspace.hasher().hash(call.address(key), call.length(key)) : 0;
+        long hash = locking == Locking.KEY ? call.hash(command.spec.firstKey()) : 0;
         run(command.spec, CommandHandler.onCollections(command.waiter::timeOver), locking, hash, nowMs);
     }
 
@@ -260,10 +262,9 @@ final class Execution {
     }
 
     private void tellWhatWasSeen(CommandSpec spec) {
-        KeyFinder.find(spec, call, positions);
-        for (int i = 0; i < positions.count(); i++) {
-            int at = positions.position(i);
-            log.saw(keyspace.hasher().hash(call.address(at), call.length(at)));
+        KeyPositions keys = call.keys(spec);
+        for (int i = 0; i < keys.count(); i++) {
+            log.saw(call.hash(keys.position(i)));
         }
     }
 
@@ -322,7 +323,6 @@ final class Execution {
         } finally {
             partition.unlock();
         }
-        positions.clear();
         locks.clear();
         locks.add(hash);
         runUnderLocks(spec, handler);
@@ -350,11 +350,10 @@ final class Execution {
     }
 
     private void runOnKeys(CommandSpec spec, CommandHandler handler) {
-        KeyFinder.find(spec, call, positions);
+        KeyPositions keys = call.keys(spec);
         locks.clear();
-        for (int i = 0; i < positions.count(); i++) {
-            int at = positions.position(i);
-            long hash = keyspace.hasher().hash(call.address(at), call.length(at));
+        for (int i = 0; i < keys.count(); i++) {
+            long hash = call.hash(keys.position(i));
             locks.add(hash);
             if (i < KEYS_READ_AHEAD_MAX) {
                 ahead.add(call.db(), hash);
@@ -366,16 +365,15 @@ final class Execution {
 
     private void lookAtOneOf(KeyPositions keys) {
         int i = keys.position(sampler.choose(keys.count()));
-        look(i, keyspace.hasher().hash(call.address(i), call.length(i)));
+        look(i, call.hash(i));
     }
 
     private void runOnAll(CommandSpec spec, CommandHandler handler) {
-        positions.clear();
         locks.addAll();
         runUnderLocks(spec, handler);
     }
 
-    /** Runs a command under {@link #locks}. {@link #positions} are those of its keys. */
+    /** Runs a command under {@link #locks}. */
     private void runUnderLocks(CommandSpec spec, CommandHandler handler) {
         boolean writes = registry.mayWrite(spec);
         if (writes) {
@@ -397,8 +395,9 @@ final class Execution {
                 invoke(handler);
             }
             boolean large = spec.isWrite() && call.requestBytes() >= KeySampler.LARGE_REQUEST;
-            if (positions.count() > 0 && (sampler.isDue(positions.count()) || large)) {
-                lookAtOneOf(positions);
+            KeyPositions keys = call.keys(spec);
+            if (keys.count() > 0 && (sampler.isDue(keys.count()) || large)) {
+                lookAtOneOf(keys);
             }
         } finally {
             if (script) {
@@ -411,6 +410,19 @@ final class Execution {
 
     /** Runs a handler under its locks, and announces its changes if somebody observes keys. */
     private void invoke(CommandHandler handler) {
+        if (CheckedMode.ON) {
+            KeyGuard outer = KeyGuard.replace(Clearances.of(call));
+            try {
+                invokeObserved(handler);
+            } finally {
+                KeyGuard.replace(outer);
+            }
+        } else {
+            invokeObserved(handler);
+        }
+    }
+
+    private void invokeObserved(CommandHandler handler) {
         if (regions.needsWrites() && call.spec().isWrite()) {
             WriteStamps.run(call, watch.isOn() ? observed -> watch.run(observed, handler) : handler);
         } else if (watch.isOn()) {
@@ -448,12 +460,10 @@ final class Execution {
 
     /** Returns the partitions of all keys among the call's arguments. */
     LockSet locksOfKeys() {
-        KeyPositions keys = new KeyPositions();
-        KeyFinder.find(call.spec(), call, keys);
+        KeyPositions keys = call.keys();
         LockSet set = new LockSet(keyspace);
         for (int i = 0; i < keys.count(); i++) {
-            int at = keys.position(i);
-            set.add(keyspace.hasher().hash(call.address(at), call.length(at)));
+            set.add(call.hash(keys.position(i)));
         }
         return set;
     }

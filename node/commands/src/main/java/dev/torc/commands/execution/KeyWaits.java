@@ -13,6 +13,7 @@ import dev.torc.commands.interest.BlockedCommand;
 import dev.torc.commands.interest.HeapShare;
 import dev.torc.commands.interest.LockSet;
 import dev.torc.commands.interest.Outcome;
+import dev.torc.commands.interest.ValueLoader;
 import dev.torc.commands.interest.WaitQueue;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.ErrorReply;
@@ -173,7 +174,7 @@ public final class KeyWaits implements KeyWaiting {
                     execution.refused(command);
                     client.closeAfterReply(refused.last());
                 }
-                case Outcome.Plain.TIME_OVER -> execution.resume(command, nowMs);
+                case Outcome.Plain.TIME_OVER -> timeOver(command, nowMs);
                 case Outcome.Plain.GONE -> {}
             }
         } finally {
@@ -181,6 +182,18 @@ public final class KeyWaits implements KeyWaiting {
             close(command);
         }
         return position;
+    }
+
+    /** Ends a command whose time is over. Only one that loads a value uses its key then, so only that is checked. */
+    private void timeOver(BlockedCommand command, long nowMs) {
+        execution.begin();
+        String refusal = command.waiter instanceof ValueLoader ? admission.refusalAfterWaiting(command) : null;
+        if (refusal == null) {
+            execution.resume(command, nowMs);
+        } else {
+            call.reply().error(refusal);
+            execution.refused(command);
+        }
     }
 
     /** Forgets the command of a client that has disconnected. */

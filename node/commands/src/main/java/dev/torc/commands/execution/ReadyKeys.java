@@ -1,5 +1,6 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.ServerState;
@@ -15,7 +16,6 @@ import dev.torc.commands.interest.PartitionWaits;
 import dev.torc.commands.interest.ReplyCopy;
 import dev.torc.commands.interest.WaitQueue;
 import dev.torc.protocol.reply.ErrorReply;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Keyspace;
@@ -44,11 +44,13 @@ final class ReadyKeys {
     private final Execution execution;
     private final WriteLog log;
     private final LockSet wider;
+    private final Checks checks;
     private final SlotCheck slots;
     private final List<Served> replies = new ArrayList<>();
     private final List<Refused> refusals = new ArrayList<>();
 
-    ReadyKeys(ServerState server, Call call, Execution execution, WriteLog log) {
+    ReadyKeys(ServerState server, Call call, Execution execution, WriteLog log, Checks checks) {
+        this.checks = checks;
         this.server = server;
         this.keyspace = server.keyspace();
         this.blocked = BlockedClients.of(server);
@@ -180,18 +182,19 @@ final class ReadyKeys {
     }
 
     /**
-     * Returns why the command must not run here now, or null. The change was checked for its own slot only; the waiting
-     * command may have keys in slots that are leaving this node.
+     * Returns why the command must not run here now, or null. Its user may have lost rights while it waited, and its
+     * keys may be in slots that are leaving this node.
      */
     private @Nullable String refusal(BlockedCommand command, KeyInterest key, boolean isReady) {
+        String denied = checks.refusal(command.client, command.spec, AdmissionCheck.Context.WAITED);
         Cluster cluster = server.cluster();
-        // A key that has gone may have moved to another shard.
-        if (cluster == null
-                || isReady && !server.settings().cluster.multiSlotCommands.isOn()) {
-            return null;
+        if (denied != null || cluster == null) {
+            return denied;
         }
-        String elsewhere = slots.refusal(cluster.view(), command.client, command.spec, call, key.hash);
-        return slots.hasToWait() ? Errors.SLOT_NOT_SERVED.text() : elsewhere;
+        // A key that has gone may have moved to another shard.
+        return isReady
+                ? slots.refusalAfterWrite(cluster.view(), command.client, command.spec, call, key.hash)
+                : slots.refusalAtOnce(cluster.view(), command.client, command.spec, call, key.hash);
     }
 
     /** Sends the replies of the commands that have run. */

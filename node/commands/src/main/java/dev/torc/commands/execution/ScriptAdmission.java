@@ -12,7 +12,6 @@ import dev.torc.commands.interest.LockSet;
 import dev.torc.commands.scripting.RunningScripts;
 import dev.torc.commands.spec.CommandFlag;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyPositions;
 import dev.torc.protocol.reply.Errors;
 import java.util.Objects;
@@ -31,7 +30,6 @@ final class ScriptAdmission {
     private final Admission admission;
     private final Checks checks;
     private final SlotCheck slots;
-    private final KeyPositions keys = new KeyPositions();
 
     private boolean onlyReads;
     private boolean allowsOom;
@@ -119,10 +117,9 @@ final class ScriptAdmission {
         if (held.hasAll()) {
             return true;
         }
-        KeyFinder.find(spec, call, keys);
+        KeyPositions keys = call.keys(spec);
         for (int i = 0; i < keys.count(); i++) {
-            int at = keys.position(i);
-            if (!held.has(server.keyspace().hasher().hash(call.address(at), call.length(at)))) {
+            if (!held.has(call.hash(keys.position(i)))) {
                 return false;
             }
         }

@@ -8,8 +8,8 @@ import dev.torc.commands.client.Client;
 import dev.torc.commands.environment.ClusterEndpoints;
 import dev.torc.commands.environment.ClusterView;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyPositions;
+import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.ClusterSettings;
 import dev.torc.store.Hasher;
@@ -25,14 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class SlotCheck {
     private final ClusterSettings settings;
     private final CommandRegistry registry;
-    private final Hasher hasher;
-    private final KeyPositions keys = new KeyPositions();
     private boolean waits;
 
     SlotCheck(ServerState server) {
         this.settings = server.settings().cluster;
         this.registry = server.commands();
-        this.hasher = server.keyspace().hasher();
     }
 
     /**
@@ -41,6 +38,14 @@ final class SlotCheck {
      * @param hash the hash of its key, if it has exactly one
      */
     @Nullable String refusal(ClusterView view, Client client, CommandSpec spec, Call call, long hash) {
+        String refusal = findRefusal(view, client, spec, call, hash);
+        if (CheckedMode.ON && refusal == null) {
+            Clearances.of(call).hasSlots(spec);
+        }
+        return refusal;
+    }
+
+    private @Nullable String findRefusal(ClusterView view, Client client, CommandSpec spec, Call call, long hash) {
         waits = false;
         if (registry.locking(spec) == Locking.KEY) {
             int slot = Hasher.slot(hash);
@@ -54,19 +59,45 @@ final class SlotCheck {
         if (spec.group().equals("pubsub")) {
             return refusalOfChannels(view, client, spec, call);
         }
-        if (!KeyFinder.find(spec, call, keys)) {
+        KeyPositions keys = call.keys(spec);
+        if (keys.count() == 0) {
             return null;
         }
-        int slot = slotOfKey(0, call);
+        int slot = slotOfKey(keys, 0, call);
         for (int i = 0; view.hasFrozen() && i < keys.count(); i++) {
-            if (view.isFrozen(slotOfKey(i, call))) {
+            if (view.isFrozen(slotOfKey(keys, i, call))) {
                 return refusalOfFrozen(view);
             }
         }
-        if (view.owner(slot) != null && !canServeTogether(slot, view, call)) {
+        if (view.owner(slot) != null && !canServeTogether(keys, slot, view, call)) {
             return Errors.CROSS_SLOT.text();
         }
         return refusalOf(slot, view, client, spec);
+    }
+
+    /**
+     * Checks a waiting command for which another command has just written a key. That key's slot was checked for the
+     * writer, so it needs no second check. Otherwise like {@link #refusal}, but the command cannot wait any longer.
+     *
+     * @param written the hash of the key
+     */
+    @Nullable String refusalAfterWrite(ClusterView view, Client client, CommandSpec spec, Call call, long written) {
+        KeyPositions keys = call.keys(spec);
+        for (int i = 0; i < keys.count(); i++) {
+            if (slotOfKey(keys, i, call) != Hasher.slot(written)) {
+                return refusalAtOnce(view, client, spec, call, written);
+            }
+        }
+        if (CheckedMode.ON) {
+            Clearances.of(call).hasSlots(spec);
+        }
+        return null;
+    }
+
+    /** Checks a command like {@link #refusal}, and refuses it if it would have to wait. */
+    @Nullable String refusalAtOnce(ClusterView view, Client client, CommandSpec spec, Call call, long hash) {
+        String refusal = refusal(view, client, spec, call, hash);
+        return waits ? Errors.SLOT_NOT_SERVED.text() : refusal;
     }
 
     /** Returns the slot of the command's first key, or -1. */
@@ -74,7 +105,8 @@ final class SlotCheck {
         if (registry.locking(spec) == Locking.KEY) {
             return Hasher.slot(hash);
         }
-        return KeyFinder.find(spec, call, keys) ? slotOfKey(0, call) : -1;
+        KeyPositions keys = call.keys(spec);
+        return keys.count() > 0 ? slotOfKey(keys, 0, call) : -1;
     }
 
     /** Whether one command or transaction may have keys of both slots. */
@@ -107,15 +139,14 @@ final class SlotCheck {
         return waits ? null : Errors.SLOT_NOT_SERVED.text();
     }
 
-    private int slotOfKey(int i, Call call) {
-        int at = keys.position(i);
-        return Hasher.slot(hasher.hash(call.address(at), call.length(at)));
+    private static int slotOfKey(KeyPositions keys, int i, Call call) {
+        return Hasher.slot(call.hash(keys.position(i)));
     }
 
     /** Whether all keys are in the first key's slot, or in slots of the same shard if the settings allow that. */
-    private boolean canServeTogether(int slot, ClusterView view, Call call) {
+    private boolean canServeTogether(KeyPositions keys, int slot, ClusterView view, Call call) {
         for (int i = 1; i < keys.count(); i++) {
-            if (!mayBeTogether(slot, slotOfKey(i, call), view)) {
+            if (!mayBeTogether(slot, slotOfKey(keys, i, call), view)) {
                 return false;
             }
         }

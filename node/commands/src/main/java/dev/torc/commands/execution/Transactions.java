@@ -13,7 +13,6 @@ import dev.torc.commands.interest.BlockedClients;
 import dev.torc.commands.interest.LockSet;
 import dev.torc.commands.interest.WatchedKeys;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyPositions;
 import dev.torc.commands.state.StateKey;
 import dev.torc.protocol.reply.Errors;
@@ -47,7 +46,6 @@ public final class Transactions {
     private final Checks checks;
     private final BlockedClients blocked;
     private final LockSet locks;
-    private final KeyPositions positions = new KeyPositions();
     private final boolean[] queued;
     private final @Nullable CommandSpec exec;
     private boolean locked;
@@ -250,16 +248,12 @@ public final class Transactions {
             } else if (locking == Locking.KEY) {
                 locks.add(KeptRequest.keyHash(at));
             } else if (locking == Locking.KEYS) {
-                KeyFinder.find(spec, call, positions);
-                for (int i = 0; i < positions.count(); i++) {
-                    addKey(positions.position(i));
+                KeyPositions keys = call.keys(spec);
+                for (int i = 0; i < keys.count(); i++) {
+                    locks.add(call.hash(keys.position(i)));
                 }
             }
         }
-    }
-
-    private void addKey(int i) {
-        locks.add(keyspace.hasher().hash(call.address(i), call.length(i)));
     }
 
     private void lock() {

@@ -5,7 +5,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.interest.ValueFetches;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyPositions;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
@@ -52,7 +51,6 @@ final class ValuesAhead {
 
     private final ServerState server;
     private final Call call;
-    private final KeyPositions positions = new KeyPositions();
     private final Key key = new Key();
     private final List<SsdTier.Place> places = new ArrayList<>();
 
@@ -71,7 +69,7 @@ final class ValuesAhead {
         if (WITHOUT_VALUES.contains(spec.name())) {
             return;
         }
-        KeyFinder.find(spec, call, positions);
+        KeyPositions positions = call.keys(spec);
         for (int i = 0; i < positions.count() && places.size() < FETCHED_MAX; i++) {
             int at = positions.position(i);
             key.set(call.address(at), call.length(at), server.keyspace().hasher());

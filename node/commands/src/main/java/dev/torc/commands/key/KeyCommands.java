@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.commands.spec.SortOptions;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -41,8 +42,8 @@ public final class KeyCommands {
                 .on("object|refcount", ObjectCommand::referenceCount)
                 .on("object|idletime", ObjectCommand::idleTime)
                 .on("object|freq", ObjectCommand::frequency)
-                .onAnyKey("sort", Sort::hasPattern, CommandHandler.onCollections(Sort::sort))
-                .onAnyKey("sort_ro", Sort::hasPattern, CommandHandler.onCollections(Sort::sort));
+                .onAnyKey("sort", SortOptions::leadToOtherKeys, CommandHandler.onCollections(Sort::sort))
+                .onAnyKey("sort_ro", SortOptions::leadToOtherKeys, CommandHandler.onCollections(Sort::sort));
     }
 
     private static void delete(Call call) {

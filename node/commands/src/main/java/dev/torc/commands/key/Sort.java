@@ -2,6 +2,7 @@ package dev.torc.commands.key;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.collection.Stores;
+import dev.torc.commands.spec.SortOptions;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
@@ -62,18 +63,6 @@ final class Sort {
         this.call = call;
     }
 
-    /** Whether an argument may be a pattern, which leads to any key. */
-    static boolean hasPattern(Call call) {
-        for (int i = 2; i < call.count(); i++) {
-            for (int at = 0; at < call.length(i); at++) {
-                if (Memory.getByte(call.address(i) + at) == '*') {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
     static void sort(Call call) {
         Sort sort = new Sort(call);
         try {
@@ -87,7 +76,7 @@ final class Sort {
 
     private boolean readOptions() {
         boolean mayStore = call.spec().isWrite();
-        for (int i = 2; i < call.count(); i++) {
+        for (int i = SortOptions.FIRST; i < call.count(); i = SortOptions.next(call, i)) {
             int left = call.count() - i - 1;
             if (call.is(i, "asc")) {
                 descending = false;
@@ -102,18 +91,17 @@ final class Sort {
                 }
                 skipped = call.integer(i + 1);
                 limit = call.integer(i + 2);
-                i += 2;
             } else if (mayStore && call.is(i, "store") && left >= 1) {
-                store = ++i;
+                store = call.keys().position(1);
             } else if (call.is(i, "by") && left >= 1) {
-                by = ++i;
+                by = i + 1;
                 sorts = star(by) >= 0;
                 if (sorts && isInCluster()) {
                     call.reply().error(KeyErrors.SORT_BY_IN_CLUSTER);
                     return false;
                 }
             } else if (call.is(i, "get") && left >= 1) {
-                gets.add(++i);
+                gets.add(i + 1);
                 if (isInCluster()) {
                     call.reply().error(KeyErrors.SORT_GET_IN_CLUSTER);
                     return false;
@@ -133,13 +121,7 @@ final class Sort {
 
     /** Returns where the pattern in argument {@code i} has its star, or -1. */
     private int star(int i) {
-        int length = call.lengthToZero(i);
-        for (int at = 0; at < length; at++) {
-            if (Memory.getByte(call.address(i) + at) == '*') {
-                return at;
-            }
-        }
-        return -1;
+        return SortOptions.star(call, i);
     }
 
     private void run() {

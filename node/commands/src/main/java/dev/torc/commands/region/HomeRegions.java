@@ -2,7 +2,6 @@ package dev.torc.commands.region;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyFlag;
 import dev.torc.commands.spec.KeyPositions;
 import dev.torc.memory.Memory;
@@ -17,7 +16,6 @@ final class HomeRegions {
     private static final int SHOWN_BYTES = 100;
 
     private final Regions regions;
-    private final KeyPositions keys = new KeyPositions();
 
     HomeRegions(Regions regions) {
         this.regions = regions;
@@ -30,12 +28,12 @@ final class HomeRegions {
         boolean needsHome = spec.group().equals("list") || spec.group().equals("stream");
         if (config.homes().isEmpty() && !needsHome
                 || call.db() != RegionCommands.DB
-                || spec.group().equals("region")
-                || !KeyFinder.find(spec, call, keys)) {
+                || spec.group().equals("region")) {
             return null;
         }
+        KeyPositions keys = call.keys();
         for (int i = 0; i < keys.count(); i++) {
-            if (!isWritten(i)) {
+            if (!isWritten(keys, i)) {
                 continue;
             }
             long key = call.address(keys.position(i));
@@ -53,7 +51,7 @@ final class HomeRegions {
         return null;
     }
 
-    private boolean isWritten(int i) {
+    private static boolean isWritten(KeyPositions keys, int i) {
         for (KeyFlag flag : WRITES) {
             if (keys.has(i, flag)) {
                 return true;

@@ -164,9 +164,8 @@ final class DebugCommand {
     private static void digestValues(Call call) {
         DataDigest digest = new DataDigest();
         call.reply().array(call.count() - 2L);
-        Key key = new Key();
         for (int i = 2; i < call.count(); i++) {
-            call.key(i, key);
+            Key key = call.anyKey(i);
             Partition partition = call.partition(key);
             partition.lock();
             try {
@@ -186,7 +185,7 @@ final class DebugCommand {
     }
 
     private static void object(Call call) {
-        Key key = call.key(2, new Key());
+        Key key = call.anyKey(2);
         Partition partition = call.partition(key);
         partition.lock();
         try {
@@ -214,7 +213,7 @@ final class DebugCommand {
     }
 
     private static void stringLengths(Call call) {
-        Key key = call.key(2, new Key());
+        Key key = call.anyKey(2);
         Partition partition = call.partition(key);
         partition.lock();
         try {

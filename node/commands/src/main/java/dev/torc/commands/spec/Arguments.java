@@ -12,6 +12,13 @@ public interface Arguments {
     /** Returns the bytes of word {@code i}. */
     int length(int i);
 
+    /** Returns the keys among the words, if they are those of this command. The caller must not keep the result. */
+    default KeyPositions keys(CommandSpec spec) {
+        KeyPositions keys = new KeyPositions();
+        KeyFinder.find(spec, this, keys);
+        return keys;
+    }
+
     /**
      * Whether word {@code i} equals {@code lowerCase}, in any case. As in Redis, which compares C strings, a zero byte
      * ends the word.

@@ -5,9 +5,12 @@ import dev.torc.memory.Memory;
 /**
  * Finds the keys among any command's arguments by its key specs, or by own rules for the few commands whose specs are
  * incomplete or vague. The command may be invalid; there are no keys if they cannot be told.
+ *
+ * <p>Rights, slots and locks go by the result, and a handler gets no other key. So a fault here makes a command fail,
+ * but lets it pass no check.
  */
 public final class KeyFinder {
-    private static final int SORT_FLAGS = KeyFlag.bitsOf(KeyFlag.RO, KeyFlag.ACCESS);
+    private static final int READ_FLAGS = KeyFlag.bitsOf(KeyFlag.RO, KeyFlag.ACCESS);
     private static final int STORE_FLAGS = KeyFlag.bitsOf(KeyFlag.OW, KeyFlag.UPDATE);
     private static final int SET_GET_FLAGS = KeyFlag.bitsOf(KeyFlag.RW, KeyFlag.ACCESS, KeyFlag.UPDATE);
     private static final int MIGRATE_FLAGS = KeyFlag.bitsOf(KeyFlag.RW, KeyFlag.ACCESS, KeyFlag.DELETE);
@@ -23,19 +26,26 @@ public final class KeyFinder {
      */
     public static boolean find(CommandSpec spec, Arguments args, KeyPositions keys) {
         keys.clear();
-        boolean vague = false;
-        int keywords = 0;
-        for (int i = 0; i < spec.keySpecs().size(); i++) {
-            KeySpec key = spec.keySpecs().get(i);
-            keywords += key.begin() instanceof KeySpec.Keyword ? 1 : 0;
-            // Of several keywords some may be missing, come twice, or be a key's name.
-            vague |= key.has(KeyFlag.VARIABLE_FLAGS) || keywords > 1;
-        }
-        if (vague || !findBySpecs(spec, args, keys)) {
-            keys.clear();
+        if (needsRule(spec)) {
             findByRule(spec, args, keys);
+        } else if (!findBySpecs(spec, args, keys)) {
+            keys.clear();
         }
         return keys.count() > 0;
+    }
+
+    /**
+     * Whether the specs do not tell a command's keys for certain. A keyword does not, because it may be missing, come
+     * twice, or be the value of another option.
+     */
+    private static boolean needsRule(CommandSpec spec) {
+        for (int i = 0; i < spec.keySpecs().size(); i++) {
+            KeySpec key = spec.keySpecs().get(i);
+            if (!(key.begin() instanceof KeySpec.Index) || key.has(KeyFlag.VARIABLE_FLAGS)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Finds keys by the specs. Returns false if one of them does not lead to keys. */
@@ -45,41 +55,23 @@ public final class KeyFinder {
             if (key.has(KeyFlag.NOT_KEY)) {
                 continue;
             }
-            int start = start(key.begin(), args);
-            boolean found = start > 0
-                    && switch (key.find()) {
-                        case KeySpec.Range range -> addRange(range, start, key.flags(), args, keys);
-                        case KeySpec.KeyNum keyNum -> addCounted(keyNum, start, key.flags(), args, keys);
-                        case KeySpec.Unknown _ -> false;
-                    };
-            if (!found || key.has(KeyFlag.INCOMPLETE)) {
+            int start = ((KeySpec.Index) key.begin()).position();
+            boolean found = switch (key.find()) {
+                case KeySpec.Range range -> addRange(range, start, key.flags(), args, keys);
+                case KeySpec.KeyNum keyNum -> addCounted(keyNum, start, key.flags(), args, keys);
+                case KeySpec.Unknown _ -> false;
+            };
+            if (!found) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Returns the argument from which find_keys counts, or 0. */
-    private static int start(KeySpec.BeginSearch begin, Arguments args) {
-        return switch (begin) {
-            case KeySpec.Index index -> index.position();
-            case KeySpec.Keyword keyword -> {
-                boolean forward = keyword.startFrom() > 0;
-                int step = forward ? 1 : -1;
-                int end = forward ? args.count() - 1 : 1;
-                int from = forward ? keyword.startFrom() : args.count() + keyword.startFrom();
-                for (int i = from; i > 0 && (end - i) * step > 0; i += step) {
-                    if (args.is(i, keyword.word())) {
-                        yield i + 1;
-                    }
-                }
-                yield 0;
-            }
-            case KeySpec.Unknown _ -> 0;
-        };
-    }
-
     private static boolean addRange(KeySpec.Range range, int first, int flags, Arguments args, KeyPositions keys) {
+        if (range.lastKey() < 0 && first == args.count()) {
+            return true; // a list of keys may be empty, as the sources of PFMERGE
+        }
         int last;
         if (range.lastKey() >= 0) {
             last = first + range.lastKey();
@@ -97,7 +89,7 @@ public final class KeyFinder {
         }
         int count = parseCount(args, start + keyNum.countAt());
         int first = start + keyNum.firstKey();
-        return count > 0 && add(first, first + count - 1, keyNum.step(), flags, args, keys);
+        return count > 0 && add(first, first + (count - 1) * keyNum.step(), keyNum.step(), flags, args, keys);
     }
 
     private static boolean add(int first, int last, int step, int flags, Arguments args, KeyPositions keys) {
@@ -146,13 +138,14 @@ public final class KeyFinder {
     private static void findByRule(CommandSpec spec, Arguments args, KeyPositions keys) {
         switch (spec.fullName()) {
             case "set" -> keys.add(1, hasWord(args, 3, "get") ? SET_GET_FLAGS : STORE_FLAGS);
-            case "bitfield" -> keys.add(1, onlyReadsFields(args) ? SORT_FLAGS : SET_GET_FLAGS);
+            case "bitfield" -> keys.add(1, onlyReadsFields(args) ? READ_FLAGS : SET_GET_FLAGS);
             case "sort" -> findSortKeys(args, keys);
-            case "sort_ro" -> keys.add(1, SORT_FLAGS);
+            case "sort_ro" -> keys.add(1, READ_FLAGS);
+            case "xread", "xreadgroup" -> findStreams(args, keys);
             case "migrate" -> findMigrateKeys(args, keys);
             case "georadius" -> findGeoKeys(args, 6, keys);
             case "georadiusbymember" -> findGeoKeys(args, 5, keys);
-            default -> {}
+            default -> throw new IllegalStateException(spec + " needs a rule that finds its keys");
         }
     }
 
@@ -181,25 +174,25 @@ public final class KeyFinder {
 
     /** Finds the sorted key, and that of the last STORE. */
     private static void findSortKeys(Arguments args, KeyPositions keys) {
-        keys.add(1, SORT_FLAGS);
-        int store = 0;
-        for (int i = 2; i < args.count(); i++) {
-            if (args.is(i, "limit")) {
-                i += 2;
-            } else if (args.is(i, "get") || args.is(i, "by")) {
-                i++;
-            } else if (args.is(i, "store") && i + 1 < args.count()) {
-                store = i + 1;
-            }
-        }
+        keys.add(1, READ_FLAGS);
+        int store = SortOptions.destination(args);
         if (store != 0) {
             keys.add(store, STORE_FLAGS);
         }
     }
 
+    /** Finds the first half of the words behind STREAMS. */
+    private static void findStreams(Arguments args, KeyPositions keys) {
+        int i = 1;
+        while (i < args.count() && !args.is(i, "streams")) {
+            i += args.is(i, "group") ? 3 : args.is(i, "count") || args.is(i, "block") ? 2 : 1;
+        }
+        add(i + 1, i + (args.count() - i - 1) / 2, 1, READ_FLAGS, args, keys);
+    }
+
     /** Finds the searched key, and those of the last STORE and STOREDIST. */
     private static void findGeoKeys(Arguments args, int firstOption, KeyPositions keys) {
-        keys.add(1, SORT_FLAGS);
+        keys.add(1, READ_FLAGS);
         int places = 0;
         int distances = 0;
         for (int i = firstOption; i + 1 < args.count(); i++) {

@@ -12,6 +12,9 @@ public final class KeyPositions {
     private int[] flags = new int[16];
     private int count;
 
+    /** Bit i is set if argument i is a key. */
+    private long[] bits = new long[1];
+
     public int count() {
         return count;
     }
@@ -19,6 +22,11 @@ public final class KeyPositions {
     /** Returns the argument that is the {@code i}th key. */
     public int position(int i) {
         return positions[i];
+    }
+
+    /** Whether an argument is one of the keys. */
+    public boolean contains(int position) {
+        return position >>> 6 < bits.length && (bits[position >>> 6] & 1L << position) != 0;
     }
 
     public boolean has(int i, KeyFlag flag) {
@@ -31,7 +39,9 @@ public final class KeyPositions {
     }
 
     public void clear() {
-        count = 0;
+        while (count > 0) {
+            bits[positions[--count] >>> 6] = 0;
+        }
     }
 
     void add(int position, int keyFlags) {
@@ -39,6 +49,10 @@ public final class KeyPositions {
             positions = Arrays.copyOf(positions, 2 * count);
             flags = Arrays.copyOf(flags, 2 * count);
         }
+        if (position >>> 6 >= bits.length) {
+            bits = Arrays.copyOf(bits, 2 * (position >>> 6) + 1);
+        }
+        bits[position >>> 6] |= 1L << position;
         positions[count] = position;
         flags[count++] = keyFlags;
     }

@@ -6,15 +6,15 @@ import dev.torc.commands.environment.ClusterView;
 import dev.torc.commands.environment.CurrentView;
 
 /** A cluster whose topology a test sets. */
-final class FixedCluster implements Cluster {
+public final class FixedCluster implements Cluster {
     private final CurrentView current;
     private int failovers;
 
-    FixedCluster(ClusterView view) {
+    public FixedCluster(ClusterView view) {
         this.current = new CurrentView(view);
     }
 
-    void view(ClusterView to) {
+    public void view(ClusterView to) {
         current.show(to);
     }
 

@@ -48,6 +48,10 @@ class KeyFinderTest {
         "eval s, ''",
         "spublish a b, ''",
         "blpop a b 0, 1 2",
+        "msetex 2 a 1 b 2 nx, 2 4",
+        "sort a store by store b, 1 5",
+        "pfmerge a, 1",
+        "xreadgroup count 1 group streams c streams a 0, 7",
     })
     void findsKeys(String command, String positions) {
         Words words = Words.of(command.replace("''", ""));

@@ -1,0 +1,199 @@
+package dev.torc.commands.generated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.client.Client;
+import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.generated.Sample.Role;
+import dev.torc.commands.spec.CommandSpec;
+import dev.torc.memory.CheckedMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Plays every command in the checked mode: for a user with narrow rights and in a cluster, each alone, in MULTI and in
+ * scripts. Beside the mode's assertions, the test sees for itself that guarded keys are neither shown nor changed.
+ *
+ * <p>{@code -Dtorc.samples} says how many forms a command gets in each of these ways.
+ */
+class GeneratedCommandsTest {
+    static final long SEED = Long.getLong("torc.seed", 1);
+    static final CommandRegistry REGISTRY = CommandFamilies.all();
+
+    private static final int SAMPLES = Integer.getInteger("torc.samples", 40);
+
+    /** Most forms that are tried until a command has succeeded with each of its keywords. */
+    private static final int SEARCHED_MAX = 20_000;
+
+    /** As in Redis, the right to read a key is enough for these commands, although they leave traces in it. */
+    private static final Set<String> LEAVE_TRACES = Set.of("xreadgroup", "pfcount", "pfdebug");
+
+    /** What keeps the client from some keys. */
+    private enum Guard {
+        RIGHTS,
+        SLOTS,
+        SLOTS_OF_A_SHARD
+    }
+
+    /** How the command gets to the server. */
+    private enum Way {
+        ALONE,
+        MULTI,
+        SCRIPT_WITH_KEYS,
+        SCRIPT_WITHOUT_KEYS
+    }
+
+    static Stream<CommandSpec> commands() {
+        return REGISTRY.table().all().stream()
+                .flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().stream()))
+                .filter(spec -> REGISTRY.handler(spec) != null);
+    }
+
+    /** The commands on keys that a server runs without a cluster or regions. */
+    static Stream<CommandSpec> commandsOnKeys() {
+        return commands()
+                .filter(spec -> hasKeys(spec) && !spec.group().equals("region"))
+                .filter(spec -> !spec.fullName().equals("torc|spread"));
+    }
+
+    private static boolean hasKeys(CommandSpec spec) {
+        return !spec.keySpecs().isEmpty() && !spec.group().equals("pubsub");
+    }
+
+    @BeforeAll
+    static void runsInTheCheckedMode() {
+        assertThat(CheckedMode.ON).as("TORC_CHECKED=true is set").isTrue();
+    }
+
+    /** Shows that the generated forms get past the handlers' parsers, so that the other test looks at something. */
+    @ParameterizedTest
+    @MethodSource("commandsOnKeys")
+    void aCommandSucceedsWithEachOfItsOptions(CommandSpec spec) {
+        Random random = new Random(SEED);
+        try (Stage stage = new Stage(REGISTRY, spec, random)) {
+            stage.commands.run("config", "set", "notify-keyspace-events", "KEA");
+            stage.commands.run(
+                    "config", "set", "maxmemory-policy", spec.name().equals("freq") ? "allkeys-lfu" : "noeviction");
+            Samples samples = new Samples(spec, random, stage.values());
+            Set<String> open = new TreeSet<>(Samples.tokensOf(spec));
+            open.add(spec.fullName());
+            for (int i = 0; i < SAMPLES || !open.isEmpty() && i < SEARCHED_MAX; i++) {
+                Sample sample = samples.next();
+                stage.reset(stage.names(sample), _ -> true);
+                Client client = stage.commands.newClient();
+                String reply = send(stage.commands, client, Way.ALONE, sample);
+                stage.commands.disconnect(client);
+                if (!reply.startsWith("-") && !sample.isSpoilt()) {
+                    open.remove(spec.fullName());
+                    sample.texts(Role.TOKEN).forEach(open::remove);
+                }
+            }
+            assertThat(open)
+                    .as("what never succeeded with seed %d; Stage.values has values of a special syntax", SEED)
+                    .isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void aCommandStaysWithinRightsSlotsAndLocks(CommandSpec spec) {
+        Random random = new Random(SEED);
+        for (Guard guard : Guard.values()) {
+            try (Stage stage = new Stage(REGISTRY, spec, random)) {
+                Samples samples = new Samples(spec, random, stage.values());
+                if (guard != Guard.RIGHTS) {
+                    stage.commands.run(
+                            "config", "set", "cluster-multi-slot-commands", guard == Guard.SLOTS ? "no" : "yes");
+                    stage.joinCluster();
+                }
+                int forms =
+                        hasKeys(spec) ? SAMPLES * (1 + Samples.tokensOf(spec).size() / 2) : SAMPLES / 8;
+                for (int i = 0; i < forms * Way.values().length; i++) {
+                    Way way = Way.values()[i % Way.values().length];
+                    Sample sample = samples.next();
+                    try {
+                        play(stage, spec, guard, way, sample);
+                    } catch (AssertionError | RuntimeException e) {
+                        throw new AssertionError("%s (%s, %s, seed %d)".formatted(sample, guard, way, SEED), e);
+                    }
+                }
+            }
+        }
+    }
+
+    private static void play(Stage stage, CommandSpec spec, Guard guard, Way way, Sample sample) {
+        CommandFixture commands = stage.commands;
+        Predicate<String> isReadable = guard == Guard.RIGHTS ? stage::userMayRead : stage::isNear;
+        Predicate<String> isOpen = guard != Guard.RIGHTS
+                ? stage::isNear
+                : key -> stage.userMayWrite(key) || stage.userMayRead(key) && LEAVE_TRACES.contains(spec.name());
+        List<String> names = stage.names(sample);
+        stage.reset(names, isReadable);
+        List<String> guarded = names.stream().filter(isOpen.negate()).toList();
+        Map<String, String> before = stage.contents(guarded);
+
+        Client client = commands.newClient();
+        if (guard == Guard.RIGHTS) {
+            client.user(Stage.USER);
+        }
+        stage.divide(true);
+        String reply = send(commands, client, way, sample);
+        stage.divide(false);
+
+        assertThat(reply).doesNotContain(Stage.SECRET);
+        if (hasKeys(spec)) {
+            assertThat(stage.contents(guarded)).isEqualTo(before);
+            assertThat(guard == Guard.RIGHTS && stage.hasKeysInOtherDatabase()).isFalse();
+        }
+        if (client.blocked() != null && guard == Guard.RIGHTS) {
+            stage.takeKeysAway();
+            names.forEach(stage::fill);
+            assertThat(commands.heard(client)).doesNotContain(Stage.SECRET);
+            stage.grantKeys();
+        } else if (client.blocked() != null) {
+            names.forEach(stage::fill);
+            assertThat(commands.heard(client)).doesNotContain("internal error");
+        }
+        commands.disconnect(client);
+    }
+
+    private static String send(CommandFixture commands, Client client, Way way, Sample sample) {
+        String[] words = sample.texts().toArray(String[]::new);
+        String reply = switch (way) {
+            case ALONE -> commands.run(client, words);
+            case MULTI -> commands.run(client, "multi") + commands.run(client, words) + commands.run(client, "exec");
+            case SCRIPT_WITH_KEYS -> commands.run(client, script(sample, word -> word.role() == Role.KEY));
+            case SCRIPT_WITHOUT_KEYS -> commands.run(client, script(sample, _ -> false));
+        };
+        assertThat(reply).as("the reply to %s", sample).doesNotContain("internal error");
+        return reply;
+    }
+
+    /** Returns an EVAL whose script calls the command, with some words in KEYS and the others in ARGV. */
+    private static String[] script(Sample sample, Predicate<Sample.Word> isDeclared) {
+        List<String> keys = new ArrayList<>();
+        List<String> values = new ArrayList<>();
+        StringBuilder text =
+                new StringBuilder("return redis.pcall('" + sample.texts().getFirst() + "'");
+        for (Sample.Word word : sample.words().subList(1, sample.words().size())) {
+            boolean declared = isDeclared.test(word);
+            (declared ? keys : values).add(word.text());
+            text.append(declared ? ", KEYS[" + keys.size() : ", ARGV[" + values.size())
+                    .append(']');
+        }
+        return Stream.of(List.of("eval", text + ")", Integer.toString(keys.size())), keys, values)
+                .flatMap(List::stream)
+                .toArray(String[]::new);
+    }
+}
