@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param targetEpoch number of the epoch in which the sender leads
  * @param maxRate limit for the copy in bytes per second, or 0 for none
  * @param rest what the sender has of an interrupted copy
+ * @param formats format level that the sender and its replicas have, or {@link FollowRequest#NOT_ANNOUNCED}
  */
 public record FetchRequest(
         String move,
@@ -23,7 +24,8 @@ public record FetchRequest(
         long epoch,
         long targetEpoch,
         long maxRate,
-        @Nullable Rest rest) {
+        @Nullable Rest rest,
+        int formats) {
     /**
      * The part of an interrupted copy that the sender already has.
      *
@@ -54,7 +56,9 @@ public record FetchRequest(
                 "target-epoch",
                 Long.toString(targetEpoch),
                 "max-rate",
-                Long.toString(maxRate));
+                Long.toString(maxRate),
+                "formats",
+                Integer.toString(formats));
     }
 
     /** @throws LinkException if something is missing or wrong, or comes from another version */
@@ -80,7 +84,8 @@ public record FetchRequest(
                     Long.parseLong(named.getOrDefault("epoch", "")),
                     Long.parseLong(named.getOrDefault("target-epoch", "")),
                     Math.max(0, Long.parseLong(named.getOrDefault("max-rate", ""))),
-                    rest(named));
+                    rest(named),
+                    FollowRequest.formats(named));
         } catch (NumberFormatException e) {
             throw new LinkException("version, epoch, target-epoch, max-rate, place, position (expected: numbers)");
         } catch (IllegalArgumentException e) {

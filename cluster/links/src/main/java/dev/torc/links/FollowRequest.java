@@ -16,6 +16,7 @@ import java.util.Map;
  * @param position position up to which it has the journal with these epochs
  * @param copy what it has of an interrupted copy
  * @param takeOver whether the sender is the primary, has paused its clients, and asks the receiver to lead
+ * @param formats format level of the replica, or {@link #NOT_ANNOUNCED}
  */
 public record FollowRequest(
         String process,
@@ -25,9 +26,16 @@ public record FollowRequest(
         long position,
         EpochTable epochs,
         Copy copy,
-        boolean takeOver) {
-    /** The version of the protocol. Both sides must have the same. */
+        boolean takeOver,
+        int formats) {
+    /**
+     * The version of the request itself. Older primaries refuse any other, so it stays 1. What the link carries depends
+     * on the format level.
+     */
     public static final int VERSION = 1;
+
+    /** The format level in requests of levels 1 and 2, which do not have the field. */
+    public static final int NOT_ANNOUNCED = 0;
 
     /**
      * The part of an interrupted copy that the replica already has.
@@ -67,7 +75,9 @@ public record FollowRequest(
                 "copy",
                 copy.process + ":" + copy.lastHash,
                 "take-over",
-                takeOver ? "yes" : "no");
+                takeOver ? "yes" : "no",
+                "formats",
+                Integer.toString(formats));
     }
 
     /** @throws LinkException if something is missing or wrong, or comes from another version */
@@ -93,7 +103,16 @@ public record FollowRequest(
                 position,
                 epochs(named.getOrDefault("epochs", "")),
                 copy(named.getOrDefault("copy", "0:0")),
-                named.getOrDefault("take-over", "no").equals("yes"));
+                named.getOrDefault("take-over", "no").equals("yes"),
+                formats(named));
+    }
+
+    static int formats(Map<String, String> named) throws LinkException {
+        long level = number("formats", named.getOrDefault("formats", "0"));
+        if (level < 0 || level > Integer.MAX_VALUE) {
+            throw new LinkException("formats " + level + " (expected: a format level)");
+        }
+        return (int) level;
     }
 
     private static EpochTable epochs(String text) throws LinkException {

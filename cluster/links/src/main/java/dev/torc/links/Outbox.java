@@ -4,6 +4,7 @@ import dev.torc.commands.client.ClientConnection;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -26,6 +27,7 @@ public final class Outbox implements AutoCloseable {
     private static final int CHUNK = 64 << 10;
 
     private static final int CHUNKS = 4;
+    private static final long REFUSAL_NS = 5_000_000_000L;
     private static final long NAP_NS = 200_000;
 
     /** Marks the chunks that an event loop still has to copy. */
@@ -94,6 +96,18 @@ public final class Outbox implements AutoCloseable {
             Memory.copy(body + done, chunks + (long) current * CHUNK + filled, n);
             filled += n;
             done += n;
+        }
+    }
+
+    /** Sends an error in place of the first message, and gives the other side some time to read it and disconnect. */
+    public void refuse(String error) throws IOException {
+        byte[] line = ("-" + error + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+        Memory.copy(line, 0, chunks + (long) current * CHUNK, line.length);
+        filled = line.length;
+        flush();
+        long deadline = System.nanoTime() + REFUSAL_NS;
+        while (!cut && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(this, deadline - System.nanoTime());
         }
     }
 

@@ -89,14 +89,14 @@ class MessagesTest {
             assertThat(Start.read(buffer.address(), buffer.length())).isEqualTo(start);
         }
         FollowRequest request =
-                new FollowRequest("a-1", "", 6380, 100, 4096, EPOCHS, new FollowRequest.Copy(9, -3), true);
+                new FollowRequest("a-1", "", 6380, 100, 4096, EPOCHS, new FollowRequest.Copy(9, -3), true, 3);
         assertThat(FollowRequest.parse(request.arguments())).isEqualTo(request);
     }
 
     @Test
     void aRequestForSlotsIsReadAsWritten() throws IOException {
         FetchRequest request =
-                new FetchRequest("move-1", SlotSet.parse("0-99,200"), 5, 6, 1000, new FetchRequest.Rest(-7, 8));
+                new FetchRequest("move-1", SlotSet.parse("0-99,200"), 5, 6, 1000, new FetchRequest.Rest(-7, 8), 3);
         assertThat(FetchRequest.parse(request.arguments())).isEqualTo(request);
         assertThatThrownBy(() -> FetchRequest.parse(List.of("version", "1", "move", "m", "slots", "")))
                 .isInstanceOf(LinkException.class)

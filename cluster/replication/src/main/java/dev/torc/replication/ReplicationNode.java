@@ -62,6 +62,7 @@ public final class ReplicationNode implements ServerReplication {
     private final Followers followers;
     private final Acknowledgements gate;
     private final PostponedClients postponed;
+    private final ReplicaLevels levels;
     private final ServerRole role;
     private final Failover failover;
     private final RestartedPrimary restarted;
@@ -84,6 +85,7 @@ public final class ReplicationNode implements ServerReplication {
         this.thread = new RoleThread(server.log());
         this.gate = new Acknowledgements(server::nanoTime, server::bootTimeMs);
         this.postponed = new PostponedClients(server::nanoTime);
+        this.levels = new ReplicaLevels(connector, postponed, server.log());
         long process = server.random().getAsLong() | 1;
         this.followers =
                 new Followers(server, log, process, this::wantAcknowledgements, this::progress, this::rememberReplicas);
@@ -307,16 +309,21 @@ public final class ReplicationNode implements ServerReplication {
             // server's, and then be promoted.
             return "ERR this node is not the primary now";
         }
+        int level = levels.of(client, request);
+        if (level == ReplicaLevels.POSTPONED) {
+            return null;
+        }
         if (request.takeOver()
                 && !role.isPrimary()) { // otherwise the primary has asked before and did not get the answer
             if (!hasAllOf(request)) {
                 return "ERR this replica does not have everything";
             }
+            followers.expect(client, request, level);
             if (!lead(client)) {
                 return null; // the request will come again
             }
         }
-        return followers.serve(client, request);
+        return followers.serve(client, request, level);
     }
 
     @Override
@@ -458,6 +465,7 @@ public final class ReplicationNode implements ServerReplication {
     @Override
     public void forget(Client client) {
         postponed.forget(client);
+        levels.forget(client);
         nearCaches.forget(client);
         shards.forget(client);
         followers.forget(client);

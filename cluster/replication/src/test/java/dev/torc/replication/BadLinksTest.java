@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** If the other end of a link sends garbage, a server keeps its data, logs the reason and closes the link. */
 class BadLinksTest {
-    private static final String FOLLOW = "torc follow version 1 process x port 1 priority 1 position 0\r\n";
+    private static final String FOLLOW = "torc follow version 1 process x port 1 priority 1 position 0 formats 3\r\n";
 
     @TempDir
     Path directory;

@@ -3,12 +3,17 @@ package dev.torc.slots;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.environment.SlotLinks;
+import dev.torc.commands.formats.OlderServers;
+import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.FetchRequest;
+import dev.torc.links.FollowRequest;
 import dev.torc.links.LinkException;
 import dev.torc.replication.ClusterRole;
+import dev.torc.replication.copy.ObstacleSearch;
 import dev.torc.server.TorcServer;
+import dev.torc.store.FormatLevel;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.util.HashMap;
@@ -57,6 +62,7 @@ public final class LeavingSlots implements SlotLinks {
     private final ServerState server;
     private final ClusterRole role;
     private final FrozenSlots frozen;
+    private final ObstacleSearch obstacles;
     private final Consumer<Runnable> later;
     private final Runnable onStage;
     private final Consumer<String> steps;
@@ -88,6 +94,7 @@ public final class LeavingSlots implements SlotLinks {
         this.torc = torc;
         this.server = torc.state();
         this.role = role;
+        this.obstacles = new ObstacleSearch(server.keyspace());
         this.frozen = frozen;
         this.later = later;
         this.onStage = onStage;
@@ -151,10 +158,17 @@ public final class LeavingSlots implements SlotLinks {
             Journal journal = torc.replicationJournal().want();
             long timeoutNs = TimeUnit.SECONDS.toNanos(
                     server.settings().replication.timeout.longValue());
-            SlotSender sender = new SlotSender(move, journal, server.keyspace(), timeoutNs, steps);
+            SlotSender sender =
+                    new SlotSender(move, journal, server.keyspace(), levelOf(move.request()), timeoutNs, steps);
             move.sender(sender);
             server.log().info("Slots {} are copied to another shard", slots);
-            sender.run();
+            sender.run(obstacles);
+        } catch (BeyondLevelException e) {
+            server.log()
+                    .warn(
+                            "Slots {} wait for their next shard: {} (expected: upgrade its nodes)",
+                            slots,
+                            e.getMessage());
         } catch (PositionGoneException e) {
             server.log().warn("Changes of slots {} that their next shard needs are gone: the copy begins again", slots);
         } catch (IOException e) {
@@ -165,6 +179,18 @@ public final class LeavingSlots implements SlotLinks {
             forget(move);
             move.client().connection().kill();
         }
+    }
+
+    /**
+     * Returns the format level of a link. A target that announces none has level 1 or 2, and it has level 2 if the
+     * managers have found that to be the lowest in the cluster.
+     */
+    private int levelOf(FetchRequest request) {
+        if (request.formats() != FollowRequest.NOT_ANNOUNCED) {
+            return Math.min(request.formats(), FormatLevel.CURRENT);
+        }
+        boolean hasStreams = OlderServers.of(server).levelOfAllNodes() == FormatLevel.STREAMS;
+        return hasStreams ? FormatLevel.STREAMS : FormatLevel.FIRST;
     }
 
     private void forget(Outgoing move) {

@@ -1,6 +1,7 @@
 package dev.torc.slots;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.formats.OlderServers;
 import dev.torc.links.Changes;
 import dev.torc.links.Connector;
 import dev.torc.links.FetchRequest;
@@ -180,9 +181,10 @@ final class SlotFetch implements Runnable {
                 return;
             }
             List<String> words = new ArrayList<>(List.of("TORC", "FETCH"));
-            words.addAll(
-                    new FetchRequest(what.move(), what.slots(), what.sourceEpoch(), targetEpoch, what.maxRate(), rest())
-                            .arguments());
+            int level = OlderServers.of(server).limitOfReplicas().level();
+            words.addAll(new FetchRequest(
+                            what.move(), what.slots(), what.sourceEpoch(), targetEpoch, what.maxRate(), rest(), level)
+                    .arguments());
             PushbackInputStream in = Login.link(open, server, words);
             OutputStream out = open.getOutputStream();
             try (Inbox messages = new Inbox(in, keyspace.pages())) {

@@ -1,5 +1,8 @@
 package dev.torc.slots;
 
+import dev.torc.commands.formats.FormatLimit;
+import dev.torc.journal.BeyondLevelException;
+import dev.torc.journal.Downgrade;
 import dev.torc.journal.Effects;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
@@ -11,7 +14,9 @@ import dev.torc.links.FetchRequest.Rest;
 import dev.torc.links.MessageType;
 import dev.torc.links.Outbox;
 import dev.torc.links.Start;
+import dev.torc.replication.copy.ObstacleSearch;
 import dev.torc.replication.copy.RangeSource;
+import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
@@ -55,6 +60,7 @@ final class SlotSender {
     private final Journal journal;
     private final EpochTable epochs;
     private final SlotSet slots;
+    private final Downgrade downgrade;
     private final Outbox out;
     private final Buffer changes;
     private final Buffer body;
@@ -75,7 +81,14 @@ final class SlotSender {
     private long reportedNs;
 
     /** Creates a sender that must be run by the calling thread. */
-    SlotSender(Outgoing move, Journal journal, Keyspace keyspace, long timeoutNs, Consumer<String> steps) {
+    SlotSender(
+            Outgoing move,
+            Journal journal,
+            Keyspace keyspace,
+            int formatLevel,
+            long timeoutNs,
+            Consumer<String> steps) {
+        this.downgrade = new Downgrade(formatLevel);
         this.move = move;
         this.steps = steps;
         this.keyspace = keyspace;
@@ -98,12 +111,14 @@ final class SlotSender {
         LockSupport.unpark(thread);
     }
 
-    void run() throws IOException, PositionGoneException {
+    void run(ObstacleSearch obstacles) throws IOException, PositionGoneException {
         Rest rest = move.request().rest();
-        JournalReader resumed = rest == null ? null : readerAt(rest.position());
+        // An older target copies anew, because the journal may have changes that it cannot hold, of keys that are gone.
+        JournalReader resumed = rest == null || downgrade.isNeeded() ? null : readerAt(rest.position());
         List<long[]> ranges = resumed == null || rest == null ? ranges() : after(rest.hash());
         count(ranges);
         try (JournalReader reader = resumed == null ? journal.reader(journal.endPosition()) : resumed) {
+            refuseWhatDoesNotFit(obstacles, ranges);
             position = reader.position();
             toldPosition = position;
             changes.extend(Changes.HEADER);
@@ -125,6 +140,18 @@ final class SlotSender {
             out.close();
             changes.close();
             body.close();
+        }
+    }
+
+    private void refuseWhatDoesNotFit(ObstacleSearch obstacles, List<long[]> ranges) throws IOException {
+        try {
+            for (long[] range : ranges) {
+                obstacles.requireNone(downgrade, range[0], range[1]);
+            }
+        } catch (BeyondLevelException e) {
+            out.refuse(new FormatLimit(downgrade.level(), "a node of the next shard")
+                    .refusal(e.what(), FormatLevel.STREAMS));
+            throw e;
         }
     }
 
@@ -217,6 +244,7 @@ final class SlotSender {
                 sendChanges(); // this also sends the slice's position, from which the copy may have to continue
             }
             sliceAt = -1;
+            downgrade.effects(body.address() + RangeSource.HEADER, body.length() - RangeSource.HEADER);
             send(MessageType.SLICE, body);
         }
     }
@@ -247,6 +275,7 @@ final class SlotSender {
     }
 
     private void sendChanges() throws IOException {
+        downgrade.effects(changes.address() + Changes.HEADER, changes.length() - Changes.HEADER);
         new Changes(position, asOfNs).write(changes.address());
         send(MessageType.CHANGES, changes);
         changes.extend(Changes.HEADER);

@@ -4,6 +4,7 @@ import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.RespConnection;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TestClient;
 import dev.torc.slots.LeavingSlots.Stage;
@@ -30,6 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 class MovingSlotsTest {
     private static final SlotSet SLOT_OF_FOO = SlotSet.range(12182, 12182);
     private static final SlotSet SLOT_OF_BAR = SlotSet.range(5061, 5061);
+
+    /** The type of a link's first message. */
+    private static final int START = 1;
 
     @TempDir
     Path directory;
@@ -283,6 +287,27 @@ class MovingSlotsTest {
             }
             awaitTrue(() -> Thread.getAllStackTraces().keySet().stream()
                     .noneMatch(thread -> thread.getName().startsWith("torc-slots-send-twice")));
+        }
+    }
+
+    /** Without managers nothing is known of a target that announces no level, so it counts as level 1. */
+    @Test
+    void slotsWithAStreamStayUntilTheirTargetCanHoldIt() throws Exception {
+        String fetch = "torc fetch version 1 epoch 5 target-epoch 6 max-rate 0 move old slots ";
+        try (TwoShards shards = new TwoShards(directory)) {
+            assertThat(ask(shards, 0, "xadd bar 1-1 f v")).isEqualTo("1-1");
+
+            assertThat(ask(shards, 0, fetch + "5061")).startsWith("-OLDNODE").contains("cannot hold a stream");
+            assertThat(ask(shards, 0, fetch + "5061 formats 1")).startsWith("-OLDNODE");
+            assertThat(firstByte(shards, fetch + "5061 formats 2")).isEqualTo(START);
+            assertThat(firstByte(shards, fetch + "5062 formats 1")).isEqualTo(START);
+        }
+    }
+
+    private static int firstByte(TwoShards shards, String command) throws IOException {
+        try (RespConnection connection = new RespConnection("127.0.0.1", shards.port(0))) {
+            connection.send(command + "\r\n");
+            return connection.input().read();
         }
     }
 

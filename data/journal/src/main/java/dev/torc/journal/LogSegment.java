@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * <pre>
  *    0   8  "TORCJRNL"
- *    8   4  version, 2
+ *    8   4  version, 3
  *   12   4  attempt
  *   16   8  position of the first frame
  *   24   4  number of epochs, n
@@ -28,7 +28,8 @@ import java.util.regex.Pattern;
  * 4096      frames
  * </pre>
  *
- * <p>In files of version 1 the header ends at 32, with the CRC32C of the 28 bytes before; there are no epochs.
+ * <p>In files of version 1 the header ends at 32, with the CRC32C of the 28 bytes before; there are no epochs. Version
+ * 2 differs only in the effects that it may have.
  */
 record LogSegment(long firstPosition, int attempt) {
     /** Size of a header in this version. It is one block, so a longer file has a complete header. */
@@ -44,7 +45,7 @@ record LogSegment(long firstPosition, int attempt) {
 
     private static final Pattern NAME = Pattern.compile("journal-(\\d{19})-(\\d{3,9})\\.log");
     private static final long MAGIC = magic();
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
 
     static Optional<LogSegment> parse(String name) {
         Matcher matcher = NAME.matcher(name);

@@ -38,7 +38,7 @@ class GoldenFileTest {
     }
 
     @Test
-    void versionTwoIsReadAndWrittenAsEver() throws IOException {
+    void versionsTwoAndThreeAreReadAndVersionThreeIsWritten() throws IOException {
         MemoryStorage written = new MemoryStorage();
         List<String> expected;
         EpochTable epochs;
@@ -58,8 +58,9 @@ class GoldenFileTest {
         }
         assertThat(written.list()).containsExactly(FILE);
         assertThat(HexFormat.of().formatHex(written.bytes(FILE)))
-                .isEqualTo(HexFormat.of().formatHex(golden("journal-v2.hex")));
+                .isEqualTo(HexFormat.of().formatHex(golden("journal-v3.hex")));
         assertThat(read("journal-v2.hex", expected).epochs()).isEqualTo(epochs);
+        assertThat(read("journal-v3.hex", expected).epochs()).isEqualTo(epochs);
     }
 
     private static List<List<Function<Changes, Change>>> contents() {

@@ -177,7 +177,11 @@ public final class Snapshot {
         try {
             Block head = Objects.requireNonNull(blocks.take());
             RdbWriter rdb = new RdbWriter(false).to(head.address);
-            rdb.header();
+            if (options.isBase()) {
+                rdb.baseHeader();
+            } else {
+                rdb.header();
+            }
             options.aux.forEach(rdb::aux);
             for (int db = 0; db < keyspace.databases(); db++) {
                 if (keyspace.size(db) > 0) {

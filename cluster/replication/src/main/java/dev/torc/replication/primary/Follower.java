@@ -12,6 +12,7 @@ public final class Follower {
     private final Client client;
     private final FollowRequest request;
     private final String host;
+    private final int formatLevel;
     volatile boolean copying = true;
     volatile long applied = -1;
     volatile long synced = -1;
@@ -20,13 +21,19 @@ public final class Follower {
     volatile long caughtUpNs;
     volatile @Nullable Sender sender;
 
-    Follower(Client client, FollowRequest request, long nowNs) {
+    Follower(Client client, FollowRequest request, int formatLevel, long nowNs) {
+        this.formatLevel = formatLevel;
         this.client = client;
         this.request = request;
-        this.host = request.ip().isEmpty() ? hostOf(client.connection().remoteAddress()) : request.ip();
+        this.host = hostOf(client, request);
         this.heardNs = nowNs;
         this.echoNs = nowNs;
         this.caughtUpNs = nowNs;
+    }
+
+    /** Returns the address at which the sender of a request listens. */
+    public static String hostOf(Client client, FollowRequest request) {
+        return request.ip().isEmpty() ? hostOf(client.connection().remoteAddress()) : request.ip();
     }
 
     private static String hostOf(String address) {
@@ -45,6 +52,11 @@ public final class Follower {
 
     FollowRequest request() {
         return request;
+    }
+
+    /** Returns the format level that both sides of the link have. */
+    int formatLevel() {
+        return formatLevel;
     }
 
     public String host() {

@@ -2,10 +2,12 @@ package dev.torc.replication.primary;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.client.Client;
+import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.FollowRequest;
 import dev.torc.persistence.ReplicationJournal;
+import dev.torc.replication.copy.ObstacleSearch;
 import dev.torc.settings.ReplicationSettings;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
@@ -34,12 +36,15 @@ public final class Followers {
     private final List<Follower> all = new CopyOnWriteArrayList<>();
     private final Set<Thread> senders = ConcurrentHashMap.newKeySet();
     private final EndSamples ends = new EndSamples();
+    private final OlderReplicas older;
+    private final ObstacleSearch obstacles;
     private final CopyPace pace = new CopyPace();
     private final AtomicLong copies = new AtomicLong();
     private final AtomicLong continued = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong sentBefore = new AtomicLong();
     private volatile long lastLeftNs;
+    private volatile String lastRefusal = "";
     private boolean closed;
 
     /**
@@ -58,6 +63,8 @@ public final class Followers {
         this.server = server;
         this.settings = server.settings().replication;
         this.log = log;
+        this.older = new OlderReplicas(server);
+        this.obstacles = new ObstacleSearch(server.keyspace());
         this.process = process;
         this.acknowledgementsWanted = acknowledgementsWanted;
         this.onProgress = onProgress;
@@ -67,8 +74,17 @@ public final class Followers {
 
     // ---- replicas come and go
 
-    /** Makes a client's connection a replica's link; returns the error to reply, or null. */
-    public synchronized @Nullable String serve(Client client, FollowRequest request) {
+    /** Counts the format level of a primary that becomes this server's replica, before this server takes writes. */
+    public void expect(Client client, FollowRequest request, int formatLevel) {
+        admit(new Follower(client, request, formatLevel, server.nanoTime()));
+    }
+
+    /**
+     * Makes a client's connection a replica's link; returns the error to reply, or null.
+     *
+     * @param formatLevel the level that both sides have
+     */
+    public synchronized @Nullable String serve(Client client, FollowRequest request, int formatLevel) {
         if (closed) {
             return "ERR the server ends";
         }
@@ -79,7 +95,7 @@ public final class Followers {
         if (all.size() >= MAX) {
             return "ERR too many replicas (expected: at most " + MAX + ")";
         }
-        Follower follower = new Follower(client, request, server.nanoTime());
+        Follower follower = new Follower(client, request, formatLevel, server.nanoTime());
         client.replica(true);
         all.add(follower);
         Thread thread =
@@ -112,6 +128,13 @@ public final class Followers {
             serve(follower);
         } catch (PositionGoneException e) {
             log().warn("Replica {} needs changes that are gone ({}); it has to begin again", follower, e.getMessage());
+        } catch (BeyondLevelException e) {
+            older.forget(follower.toString());
+            String refusal = follower + ": " + e.getMessage();
+            if (!refusal.equals(lastRefusal)) { // the replica asks again every two seconds
+                log().warn("No link for replica {} (expected: upgrade it, or delete this data)", refusal);
+            }
+            lastRefusal = refusal;
         } catch (IOException e) {
             log().info("The link to replica {} ends: {}", follower, e.getMessage());
         } catch (RuntimeException | Error e) {
@@ -223,6 +246,7 @@ public final class Followers {
      */
     public void sample() {
         endSilent();
+        older.look(all);
         Journal journal = log.journal();
         if (journal != null && !all.isEmpty()) {
             ends.add(journal.endPosition(), server.nanoTime());
@@ -317,6 +341,15 @@ public final class Followers {
 
     Logger log() {
         return server.log();
+    }
+
+    ObstacleSearch obstacles() {
+        return obstacles;
+    }
+
+    /** Refuses commands from now on whose data a replica could not hold. */
+    void admit(Follower follower) {
+        older.admit(follower.toString(), follower.formatLevel());
     }
 
     long process() {

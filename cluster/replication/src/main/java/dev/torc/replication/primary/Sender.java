@@ -1,5 +1,8 @@
 package dev.torc.replication.primary;
 
+import dev.torc.commands.formats.FormatLimit;
+import dev.torc.journal.BeyondLevelException;
+import dev.torc.journal.Downgrade;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.journal.JournalReader;
@@ -12,6 +15,7 @@ import dev.torc.links.Outbox;
 import dev.torc.links.Start;
 import dev.torc.links.Start.Mode;
 import dev.torc.replication.copy.RangeSource;
+import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,6 +45,7 @@ final class Sender {
     private final Outbox out;
     private final Buffer frames;
     private final Buffer body;
+    private final Downgrade downgrade;
     private final LoopShift shift;
     private final MessagePace pace = new MessagePace(System.nanoTime());
     private volatile boolean askToAcknowledge;
@@ -65,6 +70,7 @@ final class Sender {
         this.followers = followers;
         this.keyspace = keyspace;
         this.journal = journal;
+        this.downgrade = new Downgrade(follower.formatLevel());
         this.epochs = journal.epochs();
         this.epoch = epochs.newest().number();
         this.copyOf = followers.process() ^ epochs.newest().id();
@@ -92,7 +98,8 @@ final class Sender {
     /** Serves the replica until the link breaks. */
     void run() throws IOException, PositionGoneException {
         try {
-            Start start = choose();
+            Start start = chooseOrRefuse();
+            followers.admit(follower);
             try (JournalReader reader = journal.reader(start.position())) {
                 if (start.mode() == Mode.CONTINUE) {
                     followers.hasAll(follower);
@@ -121,6 +128,16 @@ final class Sender {
 
     // ---- how to begin
 
+    private Start chooseOrRefuse() throws IOException {
+        try {
+            return choose();
+        } catch (BeyondLevelException e) {
+            out.refuse(
+                    new FormatLimit(downgrade.level(), "replica " + follower).refusal(e.what(), FormatLevel.STREAMS));
+            throw e;
+        }
+    }
+
     private Start choose() throws IOException {
         FollowRequest request = follower.request();
         long keys = 0;
@@ -128,16 +145,18 @@ final class Sender {
             keys += keyspace.size(db);
         }
         long end = journal.endPosition();
-        if (request.copy().process() == copyOf && isThere(request.position())) {
+        if (request.copy().process() == copyOf && canSendFrom(request.position())) {
+            followers.obstacles().requireNone(downgrade, 0, -1);
             followers.log().info("Replica {} goes on with its copy", follower);
             return start(Mode.RESUME, request.position(), keys);
         }
         long common = EpochTable.commonPosition(epochs, end, request.epochs(), request.position());
-        if (common != EpochTable.GONE && isThere(common)) {
+        if (common != EpochTable.GONE && canSendFrom(common)) {
             followers.countContinued();
             followers.log().info("Replica {} goes on from position {}", follower, common);
             return start(Mode.CONTINUE, common, keys);
         }
+        followers.obstacles().requireNone(downgrade, 0, -1);
         followers.countCopy(!request.epochs().entries().isEmpty());
         long delayNs = followers.copyDelayNs(follower);
         if (delayNs > 0) {
@@ -160,10 +179,17 @@ final class Sender {
         return new Start(mode, copyOf, keyspace.hasher().seed(), position, keys, epochs);
     }
 
-    private boolean isThere(long position) throws IOException {
-        try {
-            journal.reader(position).close();
-            return true;
+    /** Returns whether the journal has all changes from a position on, and the replica can hold them. */
+    private boolean canSendFrom(long position) throws IOException {
+        try (JournalReader reader = journal.reader(position)) {
+            boolean[] fits = {true};
+            long end = downgrade.isNeeded() ? journal.endPosition() : position;
+            while (fits[0] && reader.position() < end) {
+                if (reader.poll((frame, length, at, next) -> fits[0] &= downgrade.obstacleIn(frame) == null) == 0) {
+                    LockSupport.parkNanos(this, COMMIT_WAIT_NS);
+                }
+            }
+            return fits[0];
         } catch (PositionGoneException e) {
             return false;
         }
@@ -216,6 +242,7 @@ final class Sender {
         if (sliceAt >= 0) {
             sendFrames();
             sliceAt = -1;
+            downgrade.effects(body.address() + RangeSource.HEADER, body.length() - RangeSource.HEADER);
             send(MessageType.SLICE, body);
         }
     }
@@ -228,12 +255,13 @@ final class Sender {
                 sendSlice();
             }
             long bytes = length + 7 & -8;
-            if (bytes > MESSAGE) {
+            if (bytes > MESSAGE && !downgrade.isNeeded()) {
                 sendFrames();
                 checkEpoch();
                 out.send(MessageType.FRAMES, followers.wantAcknowledgements(), epoch, frame, bytes);
             } else {
                 frames.append(frame, bytes);
+                downgrade.frame(frames.address() + frames.length() - bytes);
                 if (frames.length() >= MESSAGE) {
                     sendFrames();
                 }

@@ -14,6 +14,7 @@ import dev.torc.links.MessageType;
 import dev.torc.links.Start;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.settings.ReplicationSettings;
+import dev.torc.store.FormatLevel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
@@ -341,7 +342,8 @@ public final class PrimaryLink {
                 data.position(),
                 data.epochs(),
                 data.restOfCopy(),
-                asksToLead);
+                asksToLead,
+                FormatLevel.CURRENT);
     }
 
     private int announcedPort() {

@@ -13,6 +13,12 @@ final class Rdb {
     /** The first version whose files end in a checksum. */
     static final int VERSION_CHECKSUM = 5;
 
+    /** A journal's base begins with these letters and its own version in five digits. The rest is RDB version 10. */
+    static final String MAGIC_BASE = "TORC";
+
+    /** The version of a base. It is that of the journal's files. */
+    static final int VERSION_BASE = 3;
+
     static final int HEADER_BYTES = 9;
     static final int CHECKSUM_BYTES = 8;
 

@@ -142,6 +142,10 @@ public final class RdbReader {
             return;
         }
         String header = Memory.toLatin1(at, Rdb.HEADER_BYTES);
+        if (header.startsWith(Rdb.MAGIC_BASE)) {
+            readBaseHeader(header.substring(Rdb.MAGIC_BASE.length()));
+            return;
+        }
         boolean isValkey = header.startsWith(MAGIC_VALKEY);
         if (!isValkey && !header.startsWith(MAGIC)) {
             throw new RdbFormatException("no RDB file: its first bytes are neither REDIS nor VALKEY", offset());
@@ -163,6 +167,17 @@ public final class RdbReader {
                     offset() + digits);
         }
         version = number;
+        at += Rdb.HEADER_BYTES;
+    }
+
+    private void readBaseHeader(String digits) {
+        if (!digits.equals("0000" + Rdb.VERSION_BASE)) {
+            throw new RdbFormatException(
+                    "version of a journal's base " + digits.replaceAll("\\D", "?") + " (expected: " + Rdb.VERSION_BASE
+                            + ")",
+                    offset());
+        }
+        version = Rdb.VERSION;
         at += Rdb.HEADER_BYTES;
     }
 

@@ -83,6 +83,11 @@ public final class RdbWriter {
         text("REDIS00" + Rdb.VERSION);
     }
 
+    /** Writes the start of a journal's base. Programs that would misread a base refuse this signature. */
+    public void baseHeader() {
+        text(Rdb.MAGIC_BASE + "0000" + Rdb.VERSION_BASE);
+    }
+
     private void text(String ascii) {
         byte[] bytes = ascii.getBytes(StandardCharsets.ISO_8859_1);
         Memory.copy(bytes, 0, at, bytes.length);

@@ -5,6 +5,7 @@ import dev.torc.commands.caching.CachingCommands;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.cluster.ClusterCommands;
 import dev.torc.commands.connection.ConnectionCommands;
+import dev.torc.commands.formats.FormatCheck;
 import dev.torc.commands.geo.GeoCommands;
 import dev.torc.commands.hash.HashCommands;
 import dev.torc.commands.hyperloglog.HyperLogLogCommands;
@@ -46,6 +47,7 @@ public final class CommandFamilies {
             ServerCommands::register,
             ClusterCommands::register,
             UserCommands::register,
+            FormatCheck::register,
             Transactions::register);
 
     private CommandFamilies() {}

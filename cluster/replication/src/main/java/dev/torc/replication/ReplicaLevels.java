@@ -1,0 +1,79 @@
+package dev.torc.replication;
+
+import dev.torc.commands.client.Client;
+import dev.torc.links.Connector;
+import dev.torc.links.FollowRequest;
+import dev.torc.protocol.client.FormatQuestion;
+import dev.torc.protocol.client.RespClient;
+import dev.torc.replication.primary.Follower;
+import dev.torc.store.FormatLevel;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+
+/**
+ * Finds the format level of a replica's link. Replicas of levels 1 and 2 send the very same request, so they are asked
+ * at their own address. One that does not answer there has level 1, which is safe for both. Thread-safe.
+ */
+final class ReplicaLevels {
+    /** The result of {@link #of} while the client is postponed. */
+    static final int POSTPONED = 0;
+
+    private static final int ANSWER_MS = 2_000;
+    private static final int ANSWER_MAX = 8_192;
+    private static final int ATTEMPTS = 2;
+
+    private final Connector connector;
+    private final PostponedClients postponed;
+    private final Logger log;
+    private final Map<Client, CompletableFuture<Integer>> asked = new ConcurrentHashMap<>();
+
+    ReplicaLevels(Connector connector, PostponedClients postponed, Logger log) {
+        this.connector = connector;
+        this.postponed = postponed;
+        this.log = log;
+    }
+
+    /** Returns the level that both sides have, or {@link #POSTPONED}: the request comes again then. */
+    int of(Client client, FollowRequest request) {
+        if (request.formats() != FollowRequest.NOT_ANNOUNCED) {
+            return Math.min(request.formats(), FormatLevel.CURRENT);
+        }
+        CompletableFuture<Integer> level = asked.computeIfAbsent(client, key -> {
+            String host = Follower.hostOf(client, request);
+            return CompletableFuture.supplyAsync(() -> ask(host, request.port()), Thread::startVirtualThread);
+        });
+        return postponed.isOver(client, level::isDone, 0) ? level.join() : POSTPONED;
+    }
+
+    private int ask(String host, int port) {
+        String problem = "";
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            try (Socket socket = connector.connect(host, port)) {
+                socket.setSoTimeout(ANSWER_MS);
+                int level = FormatQuestion.ask(
+                        new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, ANSWER_MAX));
+                if (level < FormatLevel.ANNOUNCED) {
+                    return level;
+                }
+                problem = "another server answers there";
+            } catch (IOException | RuntimeException e) {
+                problem = String.valueOf(e.getMessage());
+            }
+        }
+        log.warn(
+                "Replica {}:{} runs an older version of Torc and does not tell which, so it counts as format level 1: {}"
+                        + " (expected: a replica-announce-ip and replica-announce-port that this server reaches)",
+                host,
+                port,
+                problem);
+        return FormatLevel.FIRST;
+    }
+
+    void forget(Client client) {
+        asked.remove(client);
+    }
+}

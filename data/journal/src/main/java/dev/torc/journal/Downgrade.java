@@ -1,0 +1,114 @@
+package dev.torc.journal;
+
+import dev.torc.memory.Memory;
+import dev.torc.store.Change;
+import dev.torc.store.FormatLevel;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Notes;
+import dev.torc.store.Record;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes effects fit for a server of a lower {@link FormatLevel}. Marks that only regions need are cleared, because
+ * level 1 would take them for a part of the encoding. Data that the server cannot hold is refused. No effect changes
+ * its length, so positions stay the same. Not thread-safe.
+ */
+public final class Downgrade {
+    /** Level 1 knows the causes command, expired and evicted. */
+    private static final int FIRST_CAUSES = 3;
+
+    private static final int FIRST_NOTE_MAX = 500;
+
+    private final int level;
+    private final Effects effects = new Effects();
+    private final Checksum checksum = new Checksum(0, 0);
+
+    public Downgrade(int level) {
+        this.level = level;
+    }
+
+    public int level() {
+        return level;
+    }
+
+    /** Returns false if the server reads all effects as they are. */
+    public boolean isNeeded() {
+        return level < FormatLevel.STREAMS;
+    }
+
+    /** Returns the words for a key that the server cannot hold, such as {@code a stream}, or null if it can. */
+    public @Nullable String obstacle(int db, int type) {
+        if (!isNeeded()) {
+            return null;
+        }
+        if (db == Keyspace.HIDDEN) {
+            return "the stamps of a key that regions replicate";
+        }
+        return type == Record.STREAM ? "a stream" : type > Record.HASH ? "a hash whose fields expire" : null;
+    }
+
+    /** Returns the words for a note that the server cannot hold, or null if it can. */
+    public @Nullable String obstacle(String note) {
+        if (!isNeeded()) {
+            return null;
+        }
+        if (note.startsWith(Notes.FUNCTION)) {
+            return "a library of functions";
+        }
+        if (note.startsWith(Notes.USER)) {
+            return "a cluster's users";
+        }
+        return note.length() > FIRST_NOTE_MAX ? "a note of more than " + FIRST_NOTE_MAX + " bytes" : null;
+    }
+
+    /** Returns the words for the first effect in a frame that the server cannot hold, or null. */
+    public @Nullable String obstacleIn(long frame) {
+        for (effects.of(frame); effects.hasNext(); ) {
+            String obstacle = obstacle(effects.next());
+            if (obstacle != null) {
+                return obstacle;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String obstacle(Change change) {
+        return change.effect() == Change.Effect.NOTE
+                ? obstacle(Memory.toLatin1(change.value(), change.valueLength()))
+                : obstacle(change.db(), change.type());
+    }
+
+    /** Changes a copy of a frame in place, and gives it a new checksum. */
+    public void frame(long frame) throws BeyondLevelException {
+        if (isNeeded() && fit(effects.of(frame))) {
+            long length = Frame.length(Memory.getLong(frame));
+            Memory.putInt(frame + length - Frame.TRAILER, checksum.of(frame, length - Frame.TRAILER));
+        }
+    }
+
+    /** Changes effects that are not in a frame, in place. */
+    public void effects(long address, long length) throws BeyondLevelException {
+        if (isNeeded()) {
+            fit(effects.of(address, length));
+        }
+    }
+
+    /** Returns whether any effect was changed. */
+    private boolean fit(Effects all) throws BeyondLevelException {
+        boolean isChanged = false;
+        while (all.hasNext()) {
+            long detailAt = all.address() + 1;
+            Change change = all.next();
+            String obstacle = obstacle(change);
+            if (obstacle != null) {
+                throw new BeyondLevelException(obstacle);
+            }
+            int detail = Memory.getUnsignedByte(detailAt);
+            boolean hasType = change.effect() == Change.Effect.SET || change.effect() == Change.Effect.EDIT;
+            int plain = hasType ? change.type() | change.encoding() << 4 : detail < FIRST_CAUSES ? detail : 0;
+            Memory.putByte(detailAt, plain);
+            isChanged |= plain != detail;
+        }
+        return isChanged;
+    }
+}
