@@ -52,11 +52,16 @@ jobs:
           - module: tests/acceptance
             test: RandomSequencesTest,BlockingSequencesTest
             options: -Dtorc.differential.sequences=50000 -Dtorc.seed=${{ github.run_number }}
+          - module: tests/acceptance
+            test: RollingUpgradeTest,ReleasedServersTest
+            options: -Dtorc.releases=true
           - module: client/core
             test: StalenessTest
             options: -Dtorc.staleness.seconds=600 -Dtorc.seed=${{ github.run_number }}
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the releases are built from git's history
       - uses: actions/setup-java@v4
         with:
           distribution: temurin

@@ -1,0 +1,59 @@
+package dev.torc.acceptance.versions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.acceptance.Project;
+import dev.torc.store.FormatLevel;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A version of Torc that tests can run. */
+enum Build {
+    /** The last commit with journals of version 1. It has only strings, and no replicas. */
+    STRINGS("1c7cdb25", 0),
+    FIRST("8c991291", FormatLevel.FIRST),
+    SECOND("10c41fa3", FormatLevel.STREAMS),
+    TODAY("level-" + FormatLevel.CURRENT, FormatLevel.CURRENT);
+
+    private static final Path GOLDEN = Project.ROOT.resolve("tests/acceptance/src/test/resources/releases");
+
+    final int level;
+    private final String commit;
+
+    Build(String commit, int level) {
+        this.commit = commit;
+        this.level = level;
+    }
+
+    /** Returns the folder of the files that this version has written. */
+    Path golden() {
+        return GOLDEN.resolve(commit);
+    }
+
+    /** Returns the command that runs this version. The first call for a commit builds it, which takes a minute. */
+    List<String> command() throws IOException, InterruptedException {
+        if (this == TODAY) {
+            return List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "--enable-native-access=ALL-UNNAMED",
+                    "--sun-misc-unsafe-memory-access=allow",
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-Xmx128m",
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    "dev.torc.app.Main");
+        }
+        Process build = new ProcessBuilder(
+                        Project.ROOT.resolve("tools/build-commit").toString(), commit)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        String launcher = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        assertThat(build.waitFor())
+                .as("exit code of tools/build-commit %s", commit)
+                .isZero();
+        return List.of(launcher);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.torc.acceptance.versions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.peers.RespReply;
+import dev.torc.store.FormatLevel;
+import dev.torc.store.Slots;
+import dev.torc.topology.Lease;
+import dev.torc.topology.Node;
+import dev.torc.topology.SharedSettings;
+import dev.torc.topology.Topology;
+import dev.torc.topology.TopologyFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Everything that a release has written opens whole. {@link GoldenFilesWriter} had the real builds write the files. */
+class GoldenFilesTest {
+    private static final String[] REGION_US = {
+        "regions \"eu=1 us=2\"", "region us", "region-replicate shared:*", "region-homes \"shared:list eu\""
+    };
+
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @EnumSource
+    void aJournalOpensAndGoesOn(Build build) throws IOException {
+        Program.copy(build.golden().resolve("appendonlydir"), home.resolve("appendonlydir"));
+        try (LocalServer server = new LocalServer(home, "appendonly yes")) {
+            verify(server, build);
+            server.ask("SET later 1");
+        }
+        try (LocalServer server = new LocalServer(home, "appendonly yes")) {
+            verify(server, build);
+            assertThat(server.ask("GET later")).isEqualTo("1");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aDumpOpens(Build build) throws IOException {
+        Files.copy(build.golden().resolve("dump.rdb"), home.resolve("dump.rdb"));
+        try (LocalServer server = new LocalServer(home)) {
+            verify(server, build);
+        }
+    }
+
+    private static void verify(LocalServer server, Build build) throws IOException {
+        server.ask("SELECT 1");
+        Sample.verify(server.client::call, build.level);
+        server.ask("SELECT 0");
+        Sample.verify(server.client::call, build.level);
+        if (build.level >= FormatLevel.STREAMS) {
+            assertThat(server.ask("XPENDING stream group")).isEqualTo("1 1-1 1-1 ann 1");
+            assertThat(server.ask("FCALL answer 0")).isEqualTo("42");
+            verifyShared(server);
+        }
+    }
+
+    private static void verifyShared(LocalServer server) {
+        assertThat(server.ask("MGET shared:text shared:count")).isEqualTo("v 7");
+        assertThat(server.ask("HGETALL shared:hash")).isEqualTo("f 1");
+        assertThat(server.ask("SMEMBERS shared:set")).isEqualTo("a");
+        assertThat(server.ask("ZSCORE shared:zset a")).isEqualTo("2.5");
+        assertThat(server.ask("LRANGE shared:list 0 -1")).isEqualTo("a b");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "STRINGS", mode = EnumSource.Mode.EXCLUDE)
+    void aBackupIsRestored(Build build) throws Exception {
+        try (LocalServer server = new LocalServer(home)) {
+            Program.run(home, Build.TODAY, "restore", "--from", build.golden() + "/backup", "--to", server.address());
+
+            Sample.verify(server.client::call, build.level);
+        }
+    }
+
+    /** Older nodes read what today's write, so the bytes must be the same. */
+    @ParameterizedTest
+    @EnumSource(names = "STRINGS", mode = EnumSource.Mode.EXCLUDE)
+    void theCoordinationTreeIsReadAndWrittenAlike(Build build) throws IOException {
+        Path tree = build.golden().resolve("tree");
+        Topology topology = TopologyFormat.decode(Files.readAllBytes(tree.resolve("topology")));
+        Lease lease = Lease.decode(Files.readAllBytes(tree.resolve("lease")));
+        Node node = Node.decode(Files.readAllBytes(tree.resolve("node")));
+        SharedSettings settings = SharedSettings.decode(Files.readAllBytes(tree.resolve("settings")));
+
+        assertThat(topology.shards()).hasSize(MixedCluster.SHARDS);
+        assertThat(topology.nodes()).contains(node);
+        assertThat(lease.primary()).isEqualTo(node.process());
+        assertThat(tree.resolve("topology")).hasBinaryContent(TopologyFormat.encode(topology));
+        assertThat(tree.resolve("lease")).hasBinaryContent(lease.encode());
+        assertThat(tree.resolve("node")).hasBinaryContent(node.encode());
+        assertThat(tree.resolve("settings")).hasBinaryContent(settings.encode());
+    }
+
+    /** Regions are upgraded one after the other, so the bytes must be the same. */
+    @ParameterizedTest
+    @EnumSource(names = {"SECOND", "TODAY"})
+    void eventsOfRegionsAreMergedAndWrittenAlike(Build build) throws Exception {
+        try (LocalServer server = new LocalServer(home, REGION_US)) {
+            server.ask("MSET text Jello! gone stale");
+            for (String line : Files.readAllLines(build.golden().resolve("region-events.txt"))) {
+                String key = line.substring(0, line.indexOf(' '));
+                String event = RespReply.latin1(HexFormat.of().parseHex(line.substring(key.length() + 1)));
+                server.client.expect("REGION", "MERGE", key, event);
+                String told = key.startsWith("shared:")
+                        ? server.ask("REGION EVENTS " + Slots.of(RespReply.bytes(key)) + " 0")
+                        : "0 " + key + " " + server.ask("REGION CHANGED " + key);
+                assertThat(told).isEqualTo("0 " + key + " " + event);
+            }
+            verifyShared(server);
+            assertThat(server.ask("EXISTS text gone")).isEqualTo("1");
+        }
+        assertThat(RelayRecords.writtenBy(getClass().getClassLoader()))
+                .isEqualTo(Files.readAllLines(build.golden().resolve("relay-records.txt")));
+    }
+}

@@ -1,0 +1,130 @@
+package dev.torc.acceptance.versions;
+
+import static dev.torc.acceptance.versions.Build.FIRST;
+import static dev.torc.acceptance.versions.Build.TODAY;
+import static dev.torc.acceptance.versions.Program.HOST;
+import static dev.torc.acceptance.versions.Program.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Single servers of the releases meet today's servers and files. */
+@EnabledIfSystemProperty(named = "torc.releases", matches = "true")
+class ReleasedServersTest {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path home;
+
+    private static void follow(Program replica, Program primary) throws IOException {
+        replica.call("REPLICAOF", HOST, Integer.toString(primary.port));
+        awaitFollows(replica, primary);
+    }
+
+    private static void awaitFollows(Program replica, Program primary) {
+        await("the replica has everything")
+                .until(() -> replica.info("master_link_status").equals("up")
+                        && replica.info("master_repl_offset").equals(primary.info("master_repl_offset")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "SECOND"})
+    void aReleaseFollowsTodaysPrimaryAndLeadsTodaysReplica(Build release) throws Exception {
+        try (Program today = Program.server(home, "today").start(TODAY);
+                Program old = Program.server(home, "old").start(release)) {
+            follow(old, today);
+            today.call("FLUSHALL");
+            Sample.write(today::call, release.level);
+            awaitFollows(old, today);
+            Sample.verify(old::call, release.level);
+            assertThat(old.call("DBSIZE")).isEqualTo(today.call("DBSIZE"));
+            assertThat(today.info("sync_full")).isEqualTo("1");
+
+            assertThat(today.call("FAILOVER").text()).isEqualTo("OK");
+            awaitFollows(today, old);
+            Sample.writeWithLease(old::call, "from-old");
+            awaitFollows(today, old);
+            assertThat(today.call("GET", "from-old").text()).isEqualTo("loaded");
+
+            assertThat(old.call("FAILOVER").text()).isEqualTo("OK");
+            await("today's server leads").until(() -> today.info("role").equals("master"));
+            assertThat(today.call("XADD", "new", "1-1", "f", "v").text())
+                    .startsWith(release == FIRST ? "OLDNODE replica " + old.address() : "1-1");
+            awaitFollows(old, today);
+
+            old.start(release); // its own journal has what the link brought
+            Sample.verify(old::call, release.level);
+        }
+    }
+
+    /** The question for the level needs no login, so it does not depend on the replica's password. */
+    @Test
+    void theSecondReleaseIsRecognizedBehindItsOwnPassword() throws Exception {
+        try (Program today = Program.server(home, "today").start(TODAY);
+                Program old = Program.server(home, "old", "--requirepass", "secret")) {
+            Sample.write(today::call, TODAY.level);
+            old.launch(Build.SECOND, "--replicaof", HOST, Integer.toString(today.port));
+
+            await("the replica follows").until(() -> today.info("slave0").contains("state=online"));
+        }
+    }
+
+    @Test
+    void aReplicaThatCannotHoldTheDataKeepsItsOwn() throws Exception {
+        try (Program today = Program.server(home, "today").start(TODAY);
+                Program old = Program.server(home, "old").start(FIRST)) {
+            today.call("XADD", "stream", "1-1", "f", "v");
+            old.call("SET", "own", "1");
+            old.call("REPLICAOF", HOST, Integer.toString(today.port));
+
+            await("a refusal").until(() -> old.info("master_link_problem").contains("cannot hold a stream"));
+            assertThat(old.call("GET", "own").text()).isEqualTo("1");
+            assertThat(today.call("XADD", "stream", "2-1", "f", "v").text()).isEqualTo("2-1");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "SECOND"})
+    void aReleaseRefusesTodaysJournalAndLoadsTodaysDump(Build release) throws Exception {
+        try (Program server = Program.server(home, "server").start(release)) {
+            server.call("SET", "before", "1");
+            server.start(TODAY);
+            Sample.write(server::call, release.level);
+            assertRefuses(server, release, "journal version 3");
+
+            server.start(TODAY);
+            server.call("BGREWRITEAOF");
+            await("a new base").until(() -> server.log().contains("Journal rewritten"));
+            assertRefuses(server, release, "no RDB file");
+
+            server.start(TODAY);
+            server.call("SAVE");
+            server.dropJournal();
+            server.start(release);
+            Sample.verify(server::call, release.level);
+            assertThat(server.call("GET", "before").text()).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void theFirstReleaseRefusesADumpWithWhatItCannotHold() throws Exception {
+        try (Program server = Program.server(home, "server").start(TODAY)) {
+            Sample.write(server::call, TODAY.level);
+            server.call("SAVE");
+            server.dropJournal();
+
+            assertRefuses(server, FIRST, "dump.rdb");
+        }
+    }
+
+    private static void assertRefuses(Program server, Build release, String reason) throws Exception {
+        server.launch(release);
+        assertThat(server.awaitEnd()).isNotZero();
+        assertThat(server.log()).contains(reason);
+    }
+}

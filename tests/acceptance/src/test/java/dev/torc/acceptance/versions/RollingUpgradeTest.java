@@ -1,0 +1,154 @@
+package dev.torc.acceptance.versions;
+
+import static dev.torc.acceptance.versions.Build.FIRST;
+import static dev.torc.acceptance.versions.Build.TODAY;
+import static dev.torc.acceptance.versions.MixedCluster.SHARDS;
+import static dev.torc.acceptance.versions.Program.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.peers.RespReply;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A cluster of a release is upgraded and taken back as docs/install.md says, while a client writes. */
+@EnabledIfSystemProperty(named = "torc.releases", matches = "true")
+class RollingUpgradeTest {
+    private static final List<String> MOVED = List.of("text", "list", "hash", "leased", "stream", "fields");
+    private static final int WRITES_MAX = 20_000;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path home;
+
+    private final AtomicInteger acknowledged = new AtomicInteger();
+    private final AtomicBoolean isDone = new AtomicBoolean();
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "SECOND"})
+    void aClusterIsUpgradedAndTakenBackWithoutALoss(Build release) throws Exception {
+        try (MixedCluster cluster = new MixedCluster(home)) {
+            cluster.start(release);
+            Sample.write(cluster::call, release.level);
+            Thread writer = Thread.ofPlatform().daemon().start(() -> write(cluster));
+            try {
+                upgradeHalf(cluster);
+                useMixed(cluster, release);
+                upgradeRest(cluster, release);
+                Sample.verify(cluster::call, release.level);
+                goBack(cluster, release);
+            } finally {
+                isDone.set(true);
+                writer.join();
+            }
+
+            Sample.verify(cluster::call, release.level);
+            assertThat(acknowledged).hasPositiveValue();
+            for (int i = 0; i < acknowledged.get(); i++) {
+                assertThat(cluster.call("GET", "write:" + i).text()).isEqualTo("value " + i);
+            }
+            cluster.awaitEqualSizes();
+        }
+    }
+
+    /** Writes one key after the other, and repeats a write until it is acknowledged. */
+    private void write(MixedCluster cluster) {
+        while (!isDone.get() && acknowledged.get() < WRITES_MAX) {
+            int next = acknowledged.get();
+            try {
+                if (cluster.call("SET", "write:" + next, "value " + next).text().equals("OK")) {
+                    acknowledged.incrementAndGet();
+                }
+            } catch (IOException | UncheckedIOException e) {
+                // The node restarts, so the write is repeated.
+            }
+            LockSupport.parkNanos(50_000_000);
+        }
+    }
+
+    /** Leaves shard 0 with today's primary and an old replica, and shard 1 the other way round. */
+    private static void upgradeHalf(MixedCluster cluster) throws Exception {
+        cluster.manager.launch(TODAY);
+        cluster.awaitComplete();
+        cluster.restartReplica(0, TODAY);
+        cluster.restartReplica(1, TODAY);
+        cluster.failOver(0);
+    }
+
+    private void useMixed(MixedCluster cluster, Build release) throws Exception {
+        cluster.move(MOVED, 0);
+        cluster.awaitComplete();
+        Sample.verify(cluster::call, release.level);
+        Sample.writeWithLease(cluster::call, "{text}leased");
+        try (Program proxy = new Program(home, "proxy")) {
+            proxy.with(
+                    "proxy",
+                    "--port",
+                    Integer.toString(proxy.port),
+                    "--nodes",
+                    cluster.primary(0).address());
+            proxy.start(TODAY);
+            List<RespReply> replies = List.of(
+                    cluster.call("XADD", "{text}stream", "*", "f", "v"),
+                    proxy.call("XADD", "{text}stream", "*", "f", "v"),
+                    proxy.call("EVAL", "return redis.call('XADD', KEYS[1], '*', 'f', 'v')", "1", "{text}stream"));
+            if (release == FIRST) {
+                assertThat(replies).allMatch(reply -> reply.text().startsWith("OLDNODE "));
+            } else {
+                assertThat(replies).noneMatch(RespReply::isError);
+            }
+            assertThat(proxy.call("INVALIDATE", "TAG", "unused").text()).isEqualTo("OK");
+        }
+        cluster.awaitEqualSizes();
+
+        cluster.move(MOVED, 1);
+        cluster.awaitComplete();
+        Sample.verify(cluster::call, release.level);
+        assertThat(cluster.call("GET", "{text}leased").text()).isEqualTo("loaded");
+    }
+
+    private static void upgradeRest(MixedCluster cluster, Build release) throws Exception {
+        cluster.restartReplica(0, TODAY);
+        cluster.failOver(1);
+        cluster.move(List.of("new"), 0);
+        cluster.awaitComplete();
+        if (release == FIRST) { // the last old node is in the other shard
+            assertThat(cluster.primary(0).call("XADD", "new", "*", "f", "v").text())
+                    .startsWith("OLDNODE node " + cluster.replica(1).address());
+        }
+        cluster.restartReplica(1, TODAY);
+        await("streams are allowed")
+                .until(() -> !cluster.call("XADD", "new", "*", "f", "v").isError());
+    }
+
+    private static void goBack(MixedCluster cluster, Build release) throws Exception {
+        if (release == FIRST) {
+            Program late = cluster.replica(0);
+            late.dropJournal();
+            late.start(FIRST);
+            await("the old node is told why it cannot follow")
+                    .until(() -> late.info("master_link_problem").contains("cannot hold a stream"));
+            assertThat(cluster.call("XLEN", "new").text()).isEqualTo("1");
+            cluster.call("DEL", "new");
+            cluster.awaitComplete();
+        }
+        for (int shard = 0; shard < SHARDS; shard++) {
+            cluster.replica(shard).dropJournal();
+            cluster.restartReplica(shard, release);
+            cluster.failOver(shard);
+            cluster.replica(shard).dropJournal();
+            cluster.restartReplica(shard, release);
+        }
+        cluster.manager.launch(release);
+        cluster.awaitComplete();
+        cluster.failOver(0);
+    }
+}
