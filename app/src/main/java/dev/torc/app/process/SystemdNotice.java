@@ -1,6 +1,5 @@
 package dev.torc.app.process;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.NativeCall;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -78,11 +77,11 @@ public final class SystemdNotice implements AutoCloseable {
         byte[] text = message.getBytes(StandardCharsets.UTF_8);
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment errno = arena.allocate(ValueLayout.JAVA_INT);
-            long address = arena.allocate(ADDRESS_BYTES, 8).address();
-            Memory.putShort(address, AF_UNIX);
-            Memory.copy(socket, 0, address + PATH_OFFSET, socket.length);
-            long bytes = arena.allocate(text.length).address();
-            Memory.copy(text, 0, bytes, text.length);
+            MemorySegment to = arena.allocate(ADDRESS_BYTES, 8);
+            to.set(ValueLayout.JAVA_SHORT, 0, (short) AF_UNIX);
+            to.asSlice(PATH_OFFSET).copyFrom(MemorySegment.ofArray(socket));
+            long address = to.address();
+            long bytes = arena.allocateFrom(ValueLayout.JAVA_BYTE, text).address();
             int fd = call("socket", errno, AF_UNIX, SOCK_DGRAM, 0, 0, 0, 0);
             try {
                 call("sendto", errno, fd, bytes, text.length, MSG_NOSIGNAL, address, PATH_OFFSET + socket.length);

@@ -1,6 +1,5 @@
 package dev.torc.backup;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.nodes.ClusterWriter;
 import dev.torc.nodes.NodeAccess;
@@ -11,7 +10,6 @@ import dev.torc.objects.ObjectStore;
 import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbReader;
-import dev.torc.snapshot.rdb.Scratch;
 import dev.torc.store.Slots;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.topology.Node;
@@ -87,9 +85,8 @@ public final class Restore {
     private Result write(Manifest.Entry file, NodeAccess access, Owners.Table owners, ClusterWriter writer)
             throws IOException {
         try (PageHeap pages = new PageHeap(PageHeap.RANGE);
-                Scratch texts = new Scratch(pages);
                 writer) {
-            Keys keys = new Keys(file, access, owners, writer, texts);
+            Keys keys = new Keys(file, access, owners, writer);
             new ShardFile(folder, file).walk(pages, keys, reached::addAndGet);
             writer.finish();
             return new Result(keys.written, keys.expired);
@@ -102,24 +99,22 @@ public final class Restore {
         private final NodeAccess access;
         private final Owners.Table owners;
         private final ClusterWriter writer;
-        private final Scratch texts;
+
         private final long nowMs = System.currentTimeMillis();
         private long written;
         private long expired;
 
-        Keys(Manifest.Entry file, NodeAccess access, Owners.Table owners, ClusterWriter writer, Scratch texts) {
+        Keys(Manifest.Entry file, NodeAccess access, Owners.Table owners, ClusterWriter writer) {
             this.file = file;
             this.access = access;
             this.owners = owners;
             this.writer = writer;
-            this.texts = texts;
         }
 
         @Override
         public void entry(RdbReader reader) throws IOException {
-            long key = texts.bytesOf(reader.key());
-            int length = reader.key().length();
-            int slot = Slots.of(key, length);
+            byte[] name = reader.key().toArray();
+            int slot = Slots.of(name);
             if (!file.slots().contains(slot)) {
                 return; // another shard's file has the key
             }
@@ -127,7 +122,7 @@ public final class Restore {
                 expired++;
                 return;
             }
-            byte[] name = Memory.toArray(key, length);
+
             writer.select(reader.db());
             writer.add(slot, name, Math.max(0, reader.expireAtMs()), DumpPayload.ofEntry(reader));
             written++;
@@ -135,8 +130,7 @@ public final class Restore {
 
         @Override
         public void function(RdbReader reader) throws IOException {
-            byte[] library =
-                    Memory.toArray(texts.bytesOf(reader.value()), reader.value().length());
+            byte[] library = reader.value().toArray();
             Set<Node> primaries = new LinkedHashSet<>();
             for (int slot = 0; slot < Slots.COUNT; slot++) {
                 primaries.add(owners.primary(slot));

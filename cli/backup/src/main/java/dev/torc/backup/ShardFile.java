@@ -1,13 +1,14 @@
 package dev.torc.backup;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.objects.ObjectStore;
 import dev.torc.snapshot.RdbWalk;
+import dev.torc.snapshot.SnapshotSource;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -15,7 +16,6 @@ import java.util.function.LongConsumer;
 
 /** A shard's file of a backup. */
 record ShardFile(ObjectStore folder, Manifest.Entry entry) {
-    private static final int PIECE = 1 << 16;
 
     /**
      * Reads the whole file. It is good if this returns: every byte is the one that was written, and all keys can be
@@ -27,15 +27,15 @@ record ShardFile(ObjectStore folder, Manifest.Entry entry) {
     void walk(PageHeap pages, RdbWalk.Visitor visitor, LongConsumer passed) throws IOException {
         String name = folder.location() + ", " + entry.file();
         MessageDigest digest = sha256();
-        byte[] buffer = new byte[PIECE];
+
         try (InputStream input = folder.read(entry.file())) {
+            SnapshotSource source = SnapshotSource.of(new DigestInputStream(input, digest));
             new RdbWalk(pages, Integer.MAX_VALUE)
                     .run(
                             (address, room) -> {
-                                int count = input.read(buffer, 0, Math.min(room, buffer.length));
+                                int count = source.read(address, room);
                                 if (count > 0) {
-                                    digest.update(buffer, 0, count);
-                                    Memory.copy(buffer, 0, address, count);
+
                                     passed.accept(count);
                                 }
                                 return count;

@@ -1,6 +1,6 @@
 package dev.torc.nodes;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.DumpPayload;
@@ -11,7 +11,6 @@ import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import dev.torc.values.EncodingLimits;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,9 +57,8 @@ final class LargeCollection implements AutoCloseable {
         PageHeap pages = new PageHeap(PageHeap.RANGE);
         CollectionReader reader = new CollectionReader(pages, new CollectionBuffer(pages, 0, new EncodingLimits()));
         LargeCollection opened = null;
-        try (Arena arena = Arena.ofConfined()) {
-            long at = arena.allocate(payload.length, 8).address();
-            Memory.copy(payload, 0, at, payload.length);
+        try (NativeBuffer copy = NativeBuffer.copyOf(payload)) {
+            long at = copy.address();
             RdbReader value = new RdbReader();
             if (DumpPayload.isIntact(at, payload.length)) {
                 DumpPayload.read(value, at, payload.length);
@@ -115,12 +113,12 @@ final class LargeCollection implements AutoCloseable {
         if (command.equals("ZADD")) {
             words.add(text(entries.score(entry)));
         }
-        byte[] name = Memory.toArray(entries.name(entry), entries.nameLength(entry));
+        byte[] name = entries.nameToArray(entry);
         words.add(name);
         if (!command.equals("HSET")) {
             return name.length;
         }
-        byte[] value = Memory.toArray(entries.value(entry), entries.valueLength(entry));
+        byte[] value = entries.valueToArray(entry);
         words.add(value);
         return name.length + value.length;
     }

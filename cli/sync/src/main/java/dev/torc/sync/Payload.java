@@ -1,14 +1,11 @@
 package dev.torc.sync;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
-import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.DumpPayload;
-import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.PackedValue;
 import dev.torc.values.Collection;
 import java.io.ByteArrayOutputStream;
-import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -66,37 +63,14 @@ final class Payload {
 
     byte[] finish(int version) {
         out.writeBytes(new byte[DumpPayload.FOOTER_BYTES]);
-        return withVersion(out.toByteArray(), version);
-    }
-
-    /** Returns a copy of a payload with another version, and the checksum for it. */
-    static byte[] withVersion(byte[] payload, int version) {
-        try (Arena arena = Arena.ofConfined()) {
-            long at = copy(payload, arena);
-            long footer = at + payload.length - DumpPayload.FOOTER_BYTES;
-            Memory.putShort(footer, version);
-            Memory.putLong(footer + 2, Crc64.update(0, at, payload.length - CHECKSUM_BYTES));
-            return Memory.toArray(at, payload.length);
-        }
+        return DumpPayload.withVersion(out.toByteArray(), version);
     }
 
     /** @param type the collection's type as a record */
     static byte[] of(int type, Collection collection, PageHeap pages) {
-        try (Arena arena = Arena.ofConfined();
-                PackedValue packed = new PackedValue(pages)) {
-            packed.of(collection);
-            RdbWriter writer = new RdbWriter(false);
-            long to = arena.allocate(DumpPayload.room(writer, type, packed.address(), packed.length()), 8)
-                    .address();
-            DumpPayload.write(writer.to(to), type, PLAIN, packed.address(), packed.length(), 0);
-            return Memory.toArray(to, (int) (writer.position() - to));
+        try (PackedValue packed = new PackedValue(pages);
+                NativeBuffer payload = DumpPayload.of(type, PLAIN, packed.of(collection), 0)) {
+            return payload.toArray();
         }
-    }
-
-    /** Copies bytes out of the Java heap, and returns their address. */
-    static long copy(byte[] bytes, Arena arena) {
-        long at = arena.allocate(bytes.length + (long) Long.BYTES, 8).address();
-        Memory.copy(bytes, 0, at, bytes.length);
-        return at;
     }
 }

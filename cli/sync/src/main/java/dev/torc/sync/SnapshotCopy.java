@@ -1,12 +1,11 @@
 package dev.torc.sync;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.RdbWalk;
+import dev.torc.snapshot.SnapshotSource;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
-import dev.torc.snapshot.rdb.Scratch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,33 +17,18 @@ final class SnapshotCopy implements RdbWalk.Visitor {
     private static final byte[] STREAM_DATABASE = Target.ascii("repl-stream-db");
 
     private final Copy copy;
-    private final Scratch names;
-    private final Scratch texts;
     private int streamDatabase;
 
-    private SnapshotCopy(Copy copy, Scratch names, Scratch texts) {
+    private SnapshotCopy(Copy copy) {
         this.copy = copy;
-        this.names = names;
-        this.texts = texts;
     }
 
     /** Returns the database of the commands after the snapshot. A replica passes them on without a first SELECT. */
     static int run(InputStream snapshot, Copy copy) throws IOException {
-        byte[] buffer = new byte[1 << 16];
-        try (PageHeap pages = new PageHeap(PageHeap.RANGE);
-                Scratch names = new Scratch(pages);
-                Scratch texts = new Scratch(pages)) {
-            SnapshotCopy visitor = new SnapshotCopy(copy, names, texts);
-            new RdbWalk(pages, Integer.MAX_VALUE)
-                    .run(
-                            (address, room) -> {
-                                int count = snapshot.read(buffer, 0, Math.min(room, buffer.length));
-                                if (count > 0) {
-                                    Memory.copy(buffer, 0, address, count);
-                                }
-                                return count;
-                            },
-                            visitor);
+
+        try (PageHeap pages = new PageHeap(PageHeap.RANGE)) {
+            SnapshotCopy visitor = new SnapshotCopy(copy);
+            new RdbWalk(pages, Integer.MAX_VALUE).run(SnapshotSource.of(snapshot), visitor);
             copy.target().finishValues();
             return visitor.streamDatabase;
         } catch (RdbFormatException e) {
@@ -54,7 +38,7 @@ final class SnapshotCopy implements RdbWalk.Visitor {
 
     @Override
     public void entry(RdbReader reader) throws IOException {
-        byte[] name = Memory.toArray(names.bytesOf(reader.key()), reader.key().length());
+        byte[] name = reader.key().toArray();
         DatabaseKey key = DatabaseKey.of(reader.db(), name);
         copy.progress().checkStopped();
         if (copy.job().filter().has(key)) {
@@ -67,8 +51,7 @@ final class SnapshotCopy implements RdbWalk.Visitor {
 
     @Override
     public void function(RdbReader reader) throws IOException {
-        byte[] library =
-                Memory.toArray(texts.bytesOf(reader.value()), reader.value().length());
+        byte[] library = reader.value().toArray();
         List<byte[]> words = List.of(Target.ascii("FUNCTION"), Target.ascii("LOAD"), Target.ascii("REPLACE"), library);
         copy.target().runEverywhere(new Command(0, words, List.of()));
     }

@@ -1,5 +1,6 @@
 package dev.torc.sync;
 
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.CollectionBuffer;
@@ -11,30 +12,28 @@ import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.util.List;
 
 /** Turns the reply to XINFO STREAM … FULL into a payload for RESTORE, with groups, consumers and pending entries. */
 final class StreamPayload {
-    private final Arena arena;
+
     private final Stream stream;
     private final Group group;
 
-    private StreamPayload(Arena arena, Stream stream) {
-        this.arena = arena;
+    private StreamPayload(Stream stream) {
+
         this.stream = stream;
         this.group = new Group(stream);
     }
 
     static byte[] of(RespValue full) throws IOException {
-        try (Arena arena = Arena.ofConfined();
-                PageHeap pages = new PageHeap(PageHeap.RANGE);
+        try (PageHeap pages = new PageHeap(PageHeap.RANGE);
                 CollectionBuffer buffer = new CollectionBuffer(pages, 0, new EncodingLimits());
                 Stream stream = new Stream(pages)) {
             Collection rows = buffer.begin(Record.STREAM);
             stream.open(rows);
             stream.create();
-            new StreamPayload(arena, stream).fill(full);
+            new StreamPayload(stream).fill(full);
             return Payload.of(Record.STREAM, rows, pages);
         }
     }
@@ -44,9 +43,10 @@ final class StreamPayload {
             List<RespValue> words = entry.item(1).items();
             stream.begin(words.size() / 2);
             for (int i = 0; i + 1 < words.size(); i += 2) {
-                byte[] name = TypedRead.bytes(words.get(i));
-                byte[] value = TypedRead.bytes(words.get(i + 1));
-                stream.field(Payload.copy(name, arena), name.length, Payload.copy(value, arena), value.length);
+                try (NativeBuffer name = copy(words.get(i));
+                        NativeBuffer value = copy(words.get(i + 1))) {
+                    stream.field(name.address(), (int) name.size(), value.address(), (int) value.size());
+                }
             }
             stream.add(id(entry.item(0)));
         }
@@ -61,33 +61,39 @@ final class StreamPayload {
     }
 
     private void addGroup(RespValue described) throws IOException {
-        byte[] name = TypedRead.bytes(field(described, "name"));
         RespValue read = described.get("entries-read");
-        long at = Payload.copy(name, arena);
-        if (group.open(at, name.length)) {
-            throw new IOException("XINFO STREAM names a group twice");
+        try (NativeBuffer name = copy(field(described, "name"))) {
+            if (group.open(name.address(), (int) name.size())) {
+                throw new IOException("XINFO STREAM names a group twice");
+            }
+            group.create(
+                    name.address(),
+                    (int) name.size(),
+                    id(field(described, "last-delivered-id")),
+                    read == null || read.isNull() ? Group.UNKNOWN : read.integer());
         }
-        group.create(
-                at,
-                name.length,
-                id(field(described, "last-delivered-id")),
-                read == null || read.isNull() ? Group.UNKNOWN : read.integer());
         for (RespValue consumer : field(described, "consumers").items()) {
             addConsumer(consumer);
         }
     }
 
     private void addConsumer(RespValue described) throws IOException {
-        byte[] name = TypedRead.bytes(field(described, "name"));
-        long consumer = group.createConsumer(
-                Payload.copy(name, arena),
-                name.length,
-                field(described, "seen-time").integer());
+        long consumer;
+        try (NativeBuffer name = copy(field(described, "name"))) {
+            consumer = group.createConsumer(
+                    name.address(),
+                    (int) name.size(),
+                    field(described, "seen-time").integer());
+        }
         for (RespValue pending : field(described, "pending").items()) {
             long deliveredMs = pending.item(1).integer();
             long deliveries = pending.item(2).integer();
             group.put(new Pending(id(pending.item(0)), consumer, deliveredMs, deliveries), null);
         }
+    }
+
+    private static NativeBuffer copy(RespValue word) throws IOException {
+        return NativeBuffer.copyOf(TypedRead.bytes(word));
     }
 
     private static RespValue field(RespValue map, String name) throws IOException {

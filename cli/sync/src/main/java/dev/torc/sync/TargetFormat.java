@@ -1,6 +1,6 @@
 package dev.torc.sync;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.nodes.NodeClient;
 import dev.torc.snapshot.rdb.CollectionReader;
@@ -11,7 +11,6 @@ import dev.torc.store.CollectionBuffer;
 import dev.torc.values.Collection;
 import dev.torc.values.EncodingLimits;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -68,23 +67,23 @@ record TargetFormat(boolean isTorc, boolean isValkey, int version, int typeMax) 
             return payload;
         }
         boolean isKnown = type <= typeMax && (type <= COMMON_TYPE_MAX || isOwnType);
-        return isKnown ? Payload.withVersion(payload, version) : rewritten(payload);
+        return isKnown ? DumpPayload.withVersion(payload, version) : rewritten(payload);
     }
 
     private byte[] rewritten(byte[] payload) {
-        try (Arena arena = Arena.ofConfined();
+        try (NativeBuffer copy = NativeBuffer.copyOf(payload);
                 PageHeap pages = new PageHeap(PageHeap.RANGE);
                 CollectionBuffer buffer = new CollectionBuffer(pages, 0, new EncodingLimits());
                 CollectionReader collections = new CollectionReader(pages, buffer)) {
             RdbReader reader = new RdbReader();
-            DumpPayload.read(reader, Payload.copy(payload, arena), payload.length);
+            DumpPayload.read(reader, copy.address(), payload.length);
             Collection collection = collections.read(reader);
             if (collection.isEmpty()) {
                 return payload;
             }
             byte[] plain = Payload.of(reader.type(), collection, pages);
             boolean hasFieldTimes = plain[0] > COMMON_TYPE_MAX;
-            return hasFieldTimes && isValkey ? hashForValkey(collection) : Payload.withVersion(plain, version);
+            return hasFieldTimes && isValkey ? hashForValkey(collection) : DumpPayload.withVersion(plain, version);
         } catch (RdbFormatException e) {
             return payload;
         }
@@ -94,8 +93,8 @@ record TargetFormat(boolean isTorc, boolean isValkey, int version, int typeMax) 
         Payload out = new Payload(Payload.EXPIRING_HASH_VALKEY).length(hash.count());
         for (int i = 0; i < hash.count(); i++) {
             long field = hash.entry(i);
-            out.string(Memory.toArray(hash.name(field), hash.nameLength(field)))
-                    .string(Memory.toArray(hash.value(field), hash.valueLength(field)))
+            out.string(hash.nameToArray(field))
+                    .string(hash.valueToArray(field))
                     .fixed(Double.isInfinite(hash.score(field)) ? -1 : (long) hash.score(field));
         }
         return out.finish(Payload.VERSION_VALKEY);

@@ -2,6 +2,7 @@ package dev.torc.links;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import java.util.Objects;
 
 /** A growing buffer outside of the Java heap. Clearing it frees memory beyond the usual size. */
 public final class Buffer implements AutoCloseable {
@@ -44,6 +45,20 @@ public final class Buffer implements AutoCloseable {
 
     public void append(long from, long bytes) {
         Memory.copy(from, extend(bytes), bytes);
+    }
+
+    public void append(byte[] from, int offset, int bytes) {
+        Memory.copy(from, offset, extend(bytes), bytes);
+    }
+
+    /** Reads a number from the bytes that the buffer has. */
+    public long getLong(long offset) {
+        return Memory.getLong(address + Objects.checkFromIndexSize(offset, Long.BYTES, length));
+    }
+
+    /** Overwrites bytes that the buffer has. */
+    public void putLong(long offset, long value) {
+        Memory.putLong(address + Objects.checkFromIndexSize(offset, Long.BYTES, length), value);
     }
 
     public void appendLong(long value) {

@@ -1,6 +1,6 @@
 package dev.torc.links;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 
 /**
  * How far the primary is.
@@ -27,10 +27,11 @@ public record Heartbeat(long position, long bytesAhead, long wallMs, long sentNs
         if (length != BYTES) {
             throw new LinkException("heartbeat of " + length + " bytes (expected: " + BYTES + ")");
         }
+        MemoryRange body = new MemoryRange().set(address, length);
         return new Heartbeat(
-                Memory.getLong(address),
-                Memory.getLong(address + 8),
-                Memory.getLong(address + 16),
-                Memory.getLong(address + 24));
+                body.getLong(address),
+                body.getLong(address + 8),
+                body.getLong(address + 16),
+                body.getLong(address + 24));
     }
 }

@@ -1,6 +1,6 @@
 package dev.torc.links;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 
 /** The body of {@link MessageType#HOLD}: 8 bytes with the number that the receiver must confirm. */
 public final class HoldNumber {
@@ -11,6 +11,6 @@ public final class HoldNumber {
         if (length != Long.BYTES) {
             throw new LinkException("hold of " + length + " bytes (expected: " + Long.BYTES + ")");
         }
-        return Memory.getLong(body);
+        return new MemoryRange().set(body, length).getLong(body);
     }
 }

@@ -1,6 +1,5 @@
 package dev.torc.links;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import java.io.EOFException;
 import java.io.IOException;
@@ -38,11 +37,11 @@ public final class Inbox implements AutoCloseable {
     public MessageType next() throws IOException {
         body.clear();
         read(Header.BYTES);
-        long header = body.address();
-        int first = Memory.getInt(header);
-        int checksum = Memory.getInt(header + 4);
-        long length = Memory.getLong(header + 8);
-        epoch = Memory.getLong(header + 16);
+
+        int first = (int) body.getLong(0);
+        int checksum = (int) (body.getLong(0) >>> Integer.SIZE);
+        long length = body.getLong(8);
+        epoch = body.getLong(16);
         MessageType found = MessageType.of(first & 0xFF);
         if (found == null || (first & ~0xFF) >>> 9 != 0) {
             throw new LinkException("message begins with " + Integer.toHexString(first)
@@ -80,7 +79,7 @@ public final class Inbox implements AutoCloseable {
                 end = n;
             }
             int n = (int) Math.min(left, end - start);
-            Memory.copy(piece, start, body.extend(n), n);
+            body.append(piece, start, n);
             start += n;
             left -= n;
         }

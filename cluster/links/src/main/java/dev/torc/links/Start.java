@@ -2,7 +2,7 @@ package dev.torc.links;
 
 import dev.torc.journal.Epoch;
 import dev.torc.journal.EpochTable;
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,28 +54,28 @@ public record Start(Mode mode, long process, long seed, long position, long keys
 
     /** @throws LinkException if the bytes are not a valid start */
     public static Start read(long address, long length) throws LinkException {
-        long count = length < FIXED ? -1 : Memory.getLong(address + 40);
+        MemoryRange body = new MemoryRange().set(address, length);
+        long count = length < FIXED ? -1 : body.getLong(address + 40);
         if (count < 0 || count > EpochTable.MAX || length != FIXED + count * ENTRY) {
             throw new LinkException("start of " + length + " bytes (expected: " + FIXED + " and " + ENTRY
                     + " for each of at most " + EpochTable.MAX + " epochs)");
         }
-        long mode = Memory.getLong(address);
-        long position = Memory.getLong(address + 24);
+        long mode = body.getLong(address);
+        long position = body.getLong(address + 24);
         if (mode < 1 || mode > MODES.length || position < 0) {
             throw new LinkException("start in mode " + mode + " at position " + position + " (expected: mode 1 to "
                     + MODES.length + ", a position from 0)");
         }
         List<EpochTable.Entry> entries = new ArrayList<>();
         for (long at = address + FIXED; at < address + length; at += ENTRY) {
-            entries.add(new EpochTable.Entry(
-                    new Epoch(Memory.getLong(at), Memory.getLong(at + 8)), Memory.getLong(at + 16)));
+            entries.add(new EpochTable.Entry(new Epoch(body.getLong(at), body.getLong(at + 8)), body.getLong(at + 16)));
         }
         return new Start(
                 MODES[(int) mode - 1],
-                Memory.getLong(address + 8),
-                Memory.getLong(address + 16),
+                body.getLong(address + 8),
+                body.getLong(address + 16),
                 position,
-                Memory.getLong(address + 32),
+                body.getLong(address + 32),
                 table(entries));
     }
 

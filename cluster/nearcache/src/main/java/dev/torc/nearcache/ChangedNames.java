@@ -1,7 +1,6 @@
 package dev.torc.nearcache;
 
 import dev.torc.journal.Effects;
-import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ final class ChangedNames {
     }
 
     private void add(Change change, long position) {
-        ByteBuffer name = ByteBuffer.wrap(Memory.toArray(change.key(), change.keyLength()));
+        ByteBuffer name = ByteBuffer.wrap(change.keyToArray());
         if (last.remove(name) == null) {
             bytes += name.capacity();
         }

@@ -1,9 +1,9 @@
 package dev.torc.nearcache;
 
 import dev.torc.journal.Effects;
-import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -55,13 +55,14 @@ final class OwnNames {
         switch (change.effect()) {
             case FLUSH, SWAP -> emptied = true;
             case INVALIDATE -> {
-                for (int i = 0; i < change.valueLength(); i += Integer.BYTES) {
-                    tags.add(Memory.getInt(change.value() + i));
+                ByteBuffer hashes = ByteBuffer.wrap(change.valueToArray()).order(ByteOrder.LITTLE_ENDIAN);
+                while (hashes.hasRemaining()) {
+                    tags.add(hashes.getInt());
                 }
             }
             case NOTE -> {}
             case SET, DELETE, EXPIRE_AT, SET_RANGE, EDIT, EXTEND -> {
-                byte[] key = Memory.toArray(change.key(), change.keyLength());
+                byte[] key = change.keyToArray();
                 if (change.db() == 0 && seen.add(ByteBuffer.wrap(key))) {
                     keys.add(key);
                     bytes += key.length;

@@ -2,7 +2,6 @@ package dev.torc.slots;
 
 import dev.torc.journal.Effects;
 import dev.torc.links.Buffer;
-import dev.torc.memory.Memory;
 import dev.torc.persistence.LoopLog;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
@@ -132,13 +131,12 @@ final class SlotWriter implements AutoCloseable {
         long count = 0;
         log.beginGroup();
         try {
-            long at = names.address();
-            long end = at + names.length();
-            while (at < end) {
-                long head = Memory.getLong(at);
+            long at = 0;
+            while (at < names.length()) {
+                long head = names.getLong(at);
                 int length = (int) head;
                 gone.begin(Change.Effect.DELETE, Change.Cause.COMMAND, (int) (head >>> 32), 0)
-                        .key(at + 8, length);
+                        .key(names.address() + at + 8, length);
                 ChangeReplay.applyLocked(keyspace, gone, key, 0);
                 at += 8 + length;
                 count++;

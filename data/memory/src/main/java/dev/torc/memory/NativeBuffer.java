@@ -3,6 +3,7 @@ package dev.torc.memory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NativeBuffer implements AutoCloseable {
     private static final int CACHE_LINE = 64;
+    private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
 
     /** A buffer without bytes, for a field whose buffer is allocated later. */
     public static final NativeBuffer EMPTY = permanent(0);
@@ -114,18 +116,26 @@ public final class NativeBuffer implements AutoCloseable {
         return this;
     }
 
+    /** Writes a number in little-endian order. */
+    public void putInt(long offset, int value) {
+        memory.set(INT, offset, value);
+    }
+
+    public int getInt(long offset) {
+        return memory.get(INT, offset);
+    }
+
+    /** Returns a buffer of the first bytes, which takes this one's place: closing it frees all the memory. */
+    public NativeBuffer prefix(long size) {
+        return new NativeBuffer(arena, memory.asSlice(0, size));
+    }
+
+    public byte[] toArray() {
+        return memory.toArray(ValueLayout.JAVA_BYTE);
+    }
+
     public byte[] toArray(long offset, int length) {
         return memory.asSlice(offset, length).toArray(ValueLayout.JAVA_BYTE);
-    }
-
-    /** Returns bytes as text, each byte one character. */
-    public String toLatin1(long offset, int length) {
-        return new String(toArray(offset, length), StandardCharsets.ISO_8859_1);
-    }
-
-    /** Returns the buffer as a segment, which checks its bounds and keeps the memory alive. */
-    public MemorySegment segment() {
-        return memory;
     }
 
     /** Frees a buffer that is {@link #confined} or {@link #shared}. */

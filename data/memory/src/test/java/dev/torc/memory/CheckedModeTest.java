@@ -108,7 +108,7 @@ class CheckedModeTest {
     @Test
     void aNativeBufferKnowsItsBoundsAndThatItIsClosed() {
         NativeBuffer buffer = NativeBuffer.copyOf("abc");
-        assertThat(buffer.toLatin1(1, 2)).isEqualTo("bc");
+        assertThat(buffer.toArray(1, 2)).containsExactly('b', 'c');
         assertThatThrownBy(() -> buffer.put(1, new byte[3])).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> buffer.toArray(1, 3)).isInstanceOf(IndexOutOfBoundsException.class);
 

@@ -1,6 +1,6 @@
 package dev.torc.snapshot;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import java.io.IOException;
@@ -66,10 +66,14 @@ final class Window implements AutoCloseable {
 
     private void grow() {
         long larger = pages.allocateBytes(size * 2);
-        Memory.copy(address, larger, filled);
+        new MemoryRange().set(larger, size * 2).copy(address, larger, filled);
         pages.free(address, PageHeap.pages(size));
         address = larger;
         size *= 2;
+    }
+
+    private MemoryRange range() {
+        return new MemoryRange().set(address, size);
     }
 
     void clear() {
@@ -79,7 +83,7 @@ final class Window implements AutoCloseable {
     /** Drops the first {@code used} bytes, and moves the rest to the start. */
     void drop(long used) {
         filled -= used;
-        Memory.copy(address + used, address, filled);
+        range().copy(address + used, address, filled);
     }
 
     /** Replaces the content by all bytes of {@code from} beyond its first {@code used} bytes. */
@@ -89,7 +93,7 @@ final class Window implements AutoCloseable {
             grow();
         }
         filled = from.filled - used;
-        Memory.copy(from.address + used, address, filled);
+        range().copy(from.address + used, address, filled);
     }
 
     @Override

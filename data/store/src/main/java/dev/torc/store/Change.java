@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 
 /**
@@ -198,6 +199,10 @@ public final class Change {
         return keyLength;
     }
 
+    public byte[] keyToArray() {
+        return Memory.toArray(key, keyLength);
+    }
+
     public int type() {
         return type;
     }
@@ -213,6 +218,10 @@ public final class Change {
 
     public int valueLength() {
         return valueLength;
+    }
+
+    public byte[] valueToArray() {
+        return Memory.toArray(value, valueLength);
     }
 
     /** Returns the expiry time in Unix milliseconds, or {@link Record#NEVER}. */

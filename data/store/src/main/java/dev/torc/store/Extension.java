@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import java.util.Arrays;
 
 /**
@@ -205,11 +206,23 @@ public final class Extension {
         return "fresh until " + freshUntilMs + ", tags " + Arrays.toString(Arrays.copyOf(tags, tagCount));
     }
 
+    /** Returns what {@link #write} writes; no bytes if there is nothing to write. */
+    public byte[] toArray() {
+        try (NativeBuffer buffer = NativeBuffer.confined(BYTES_MAX)) {
+            return toArray(write(buffer.address()));
+        }
+    }
+
     // ---- reading in place
 
     /** Returns the size in bytes of the extension at an address, or 0 for address 0. */
     public static int length(long extension) {
         return extension == 0 ? 0 : Memory.getUnsignedByte(extension);
+    }
+
+    /** Returns a copy of the extension at an address; no bytes for address 0. */
+    public static byte[] toArray(long extension) {
+        return Memory.toArray(extension, length(extension));
     }
 
     /** Returns until when the value is fresh, in Unix milliseconds. */

@@ -1,5 +1,7 @@
 package dev.torc.store;
 
+import dev.torc.memory.Memory;
+
 /**
  * A key as a command names it: bytes outside the Java heap, and their hash. The same object is reused for many keys.
  */
@@ -30,6 +32,11 @@ public final class Key {
 
     public int length() {
         return length;
+    }
+
+    /** Returns a copy of the key's bytes. */
+    public byte[] toArray() {
+        return Memory.toArray(address, length);
     }
 
     /** Returns the key's hash, whose top bits are the slot (see {@link Hasher}). */

@@ -159,6 +159,19 @@ public final class Record {
         return record + (layout & 31) + keyLength(layout);
     }
 
+    public static byte[] keyToArray(long record) {
+        long layout = layout(record);
+        return Memory.toArray(keyAddress(record, layout), keyLength(layout));
+    }
+
+    /**
+     * Returns a copy of the value's bytes as they lie in the record. {@link PackedValue} also reads all other values.
+     */
+    public static byte[] valueToArray(long record) {
+        long layout = layout(record);
+        return Memory.toArray(valueAddress(record, layout), valueLength(layout));
+    }
+
     /** Returns the size in bytes from the record's start to its value's end. The record's chunk may be larger. */
     public static long size(long layout) {
         return (layout & 31) + keyLength(layout) + valueLength(layout);

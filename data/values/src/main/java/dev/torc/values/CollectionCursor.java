@@ -193,6 +193,14 @@ public abstract class CollectionCursor {
         return form.value(entry);
     }
 
+    public final byte[] nameToArray(long entry) {
+        return Memory.toArray(name(entry), nameLength(entry));
+    }
+
+    public final byte[] valueToArray(long entry) {
+        return Memory.toArray(value(entry), valueLength(entry));
+    }
+
     // ---- walking
 
     /**

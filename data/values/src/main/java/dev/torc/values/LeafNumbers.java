@@ -1,7 +1,6 @@
 package dev.torc.values;
 
 import dev.torc.memory.NativeBuffer;
-import java.lang.foreign.ValueLayout;
 
 /**
  * Maps the numbers of leaves to those of their copies while a tree is copied. The table lies outside the Java heap,
@@ -16,11 +15,11 @@ final class LeafNumbers implements AutoCloseable {
     }
 
     void put(int leaf, int copy) {
-        numbers.segment().setAtIndex(ValueLayout.JAVA_INT, leaf, copy);
+        numbers.putInt(4L * leaf, copy);
     }
 
     int get(int leaf) {
-        return numbers.segment().getAtIndex(ValueLayout.JAVA_INT, leaf);
+        return numbers.getInt(4L * leaf);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.torc.values;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,18 +144,12 @@ public final class Operations implements AutoCloseable {
         run(to.kind(), to, address, length);
     }
 
-    /** Receives the name of an entry that was added, changed or removed. */
-    @FunctionalInterface
-    public interface NameVisitor {
-        void visit(long name, int length);
-    }
-
     /**
      * Visits the names of all entries that well-formed operations have changed.
      *
      * @return false if some operations name their entries by position only
      */
-    public static boolean forEachName(Kind kind, long address, int length, NameVisitor to) {
+    public static boolean forEachName(Kind kind, long address, int length, Consumer<byte[]> to) {
         Input in = new Input(address, address + length);
         while (in.at < in.end) {
             int operation = Memory.getByte(in.at++);
@@ -163,7 +158,7 @@ public final class Operations implements AutoCloseable {
             }
             in.at += operation == PUT ? kind.scoreBytes : 0;
             long name = in.string();
-            to.visit(name, in.length);
+            to.accept(Memory.toArray(name, in.length));
             if (operation == PUT && kind.hasValue) {
                 in.string();
             }

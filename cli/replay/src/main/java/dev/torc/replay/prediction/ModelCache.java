@@ -1,6 +1,6 @@
 package dev.torc.replay.prediction;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.replay.workload.TraceRequest;
 import dev.torc.store.Key;
@@ -10,8 +10,6 @@ import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.tier.ValueLog;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
@@ -32,13 +30,13 @@ final class ModelCache implements AutoCloseable {
     private static final int LFU_DECAY_MINUTES = 1;
 
     private final PageHeap pages = new PageHeap(ADDRESS_BYTES);
-    private final Arena arena = Arena.ofConfined();
+
     private final LongSupplier random = new SplittableRandom(1)::nextLong;
     private final Keyspace keyspace = new Keyspace(PARTITIONS, 1, pages, random, START_MS);
     private final Key key = new Key();
     private final @Nullable SsdTier tier;
-    private MemorySegment name = arena.allocate(1);
-    private MemorySegment zeros = arena.allocate(1);
+    private NativeBuffer name = NativeBuffer.confined(1);
+    private NativeBuffer zeros = NativeBuffer.confined(1);
     private long nowMs = START_MS;
     private long tidiedMs = START_MS;
     private long misses;
@@ -63,7 +61,7 @@ final class ModelCache implements AutoCloseable {
         nowMs = START_MS + elapsedMs;
         byte[] bytes = request.key().getBytes(StandardCharsets.ISO_8859_1);
         name = atLeast(name, bytes.length);
-        Memory.copy(bytes, 0, name.address(), bytes.length);
+        name.put(0, bytes);
         Partition partition = keyspace.partitionOf(key.set(name.address(), bytes.length, keyspace.hasher()));
         switch (request.operation()) {
             case FETCH -> {
@@ -101,8 +99,12 @@ final class ModelCache implements AutoCloseable {
         }
     }
 
-    private MemorySegment atLeast(MemorySegment memory, int bytes) {
-        return memory.byteSize() >= bytes ? memory : arena.allocate(2L * bytes);
+    private static NativeBuffer atLeast(NativeBuffer buffer, int bytes) {
+        if (buffer.size() >= bytes) {
+            return buffer;
+        }
+        buffer.close();
+        return NativeBuffer.confined(2L * bytes);
     }
 
     /** Does the work that a server does between requests. */
@@ -129,7 +131,8 @@ final class ModelCache implements AutoCloseable {
         if (tier != null) {
             tier.close();
         }
-        arena.close();
+        name.close();
+        zeros.close();
         pages.close();
     }
 }

@@ -1,6 +1,6 @@
 package dev.torc.replay.prediction;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.tier.Drive;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -31,28 +31,30 @@ final class SparseDrive implements Drive {
 
     @Override
     public void write(long offset, long address, int length) {
+        MemoryRange from = new MemoryRange().set(address, length);
         IntStream.Builder found = IntStream.builder();
         for (int at = 0; at < length; at += Long.BYTES) {
-            if (Memory.getLong(address + at) != 0) {
+            if (from.getLong(address + at) != 0) {
                 found.add(at);
             }
         }
         int write = (int) (offset / writeBytes);
         offsets[write] = found.build().toArray();
         words[write] = Arrays.stream(offsets[write])
-                .mapToLong(at -> Memory.getLong(address + at))
+                .mapToLong(at -> from.getLong(address + at))
                 .toArray();
     }
 
     @Override
     public void read(long offset, long address, int length) {
-        Memory.fill(address, length, 0);
+        MemoryRange to = new MemoryRange().set(address, length);
+        to.clear();
         for (int write = (int) (offset / writeBytes); (long) write * writeBytes < offset + length; write++) {
             int start = (int) ((long) write * writeBytes - offset);
             int[] at = offsets[write];
             int first = Arrays.binarySearch(at, -start);
             for (int i = first < 0 ? ~first : first; i < at.length && start + at[i] < length; i++) {
-                Memory.putLong(address + start + at[i], words[write][i]);
+                to.putLong(address + start + at[i], words[write][i]);
             }
         }
     }

@@ -4,7 +4,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.environment.Cluster;
 import dev.torc.commands.environment.ClusterView;
 import dev.torc.links.Login;
-import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
@@ -147,9 +146,7 @@ final class HotCopies {
                         || Record.valueLength(layout) > VALUE_MAX) {
                     return new Seen(null, Record.NEVER);
                 }
-                return new Seen(
-                        Memory.toArray(Record.valueAddress(record, layout), Record.valueLength(layout)),
-                        Record.expireAtMs(record, layout));
+                return new Seen(Record.valueToArray(record), Record.expireAtMs(record, layout));
             } finally {
                 partition.unlock();
             }

@@ -1,6 +1,5 @@
 package dev.torc.replication.copy;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
@@ -9,6 +8,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import dev.torc.values.Operations;
+import java.util.Arrays;
 
 /** A large collection that is being copied: first its key with some entries, then changes that add the others. */
 final class CollectionCopy implements AutoCloseable {
@@ -40,9 +40,9 @@ final class CollectionCopy implements AutoCloseable {
         this.hash = hash;
         this.keyLength = Record.keyLength(layout);
         long extension = Record.extension(record, layout);
-        this.key = new byte[keyLength + Extension.length(extension)];
-        Memory.copy(Record.keyAddress(record, layout), key, 0, keyLength);
-        Memory.copy(extension, key, keyLength, key.length - keyLength);
+        byte[] extensionBytes = Extension.toArray(extension);
+        this.key = Arrays.copyOf(Record.keyToArray(record), keyLength + extensionBytes.length);
+        System.arraycopy(extensionBytes, 0, key, keyLength, extensionBytes.length);
         this.type = Record.type(record);
         this.encoding = Record.encoding(record);
         this.expireAtMs = Record.expireAtMs(record, layout);

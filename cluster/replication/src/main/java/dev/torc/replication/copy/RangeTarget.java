@@ -3,7 +3,7 @@ package dev.torc.replication.copy;
 import dev.torc.journal.BadFrameException;
 import dev.torc.journal.Effects;
 import dev.torc.journal.FrameCheck;
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Hasher;
@@ -75,7 +75,8 @@ public final class RangeTarget {
             throw new BadFrameException("slice of " + length + " bytes (expected: at least " + HEADER + ")");
         }
         check.effects(address + HEADER, length - HEADER);
-        long upTo = Memory.getLong(address);
+        MemoryRange header = new MemoryRange().set(address, HEADER);
+        long upTo = header.getLong(address);
         if (started && Long.compareUnsigned(upTo, last) < 0) {
             throw new BadFrameException(
                     "slice up to " + Long.toHexString(upTo) + " (expected: at least " + Long.toHexString(last) + ")");
@@ -87,7 +88,7 @@ public final class RangeTarget {
         }
         started = true;
         last = upTo;
-        resumable = Memory.getLong(address + 8) == 0;
+        resumable = header.getLong(address + 8) == 0;
     }
 
     /** Applies the changes of a checked frame that concern copied keys. */

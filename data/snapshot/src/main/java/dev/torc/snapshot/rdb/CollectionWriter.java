@@ -1,6 +1,6 @@
 package dev.torc.snapshot.rdb;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.Record;
@@ -32,6 +32,7 @@ final class CollectionWriter {
     private final View view = new View();
     private final Collection collection = new Collection(view, 0);
     private final ListpackWriter listpack = new ListpackWriter();
+    private final MemoryRange intset = new MemoryRange();
     private NativeBuffer memory = NativeBuffer.EMPTY;
     private long[] integers = new long[0];
 
@@ -152,7 +153,7 @@ final class CollectionWriter {
             case Record.SORTED_SET -> sortedSet();
             case Record.EXPIRING_HASH -> expiringHash();
             default -> {
-                listpack.to(memory.address());
+                listpack.to(memory);
                 for (int i = 0; i < collection.count(); i++) {
                     long entry = collection.entry(i);
                     listpack.string(collection.name(entry), collection.nameLength(entry));
@@ -165,7 +166,7 @@ final class CollectionWriter {
     }
 
     private int list() {
-        listpack.to(memory.address());
+        listpack.to(memory);
         for (int i = 0; i < collection.count(); i++) {
             long entry = collection.entry(i);
             listpack.string(collection.name(entry), collection.nameLength(entry));
@@ -185,7 +186,7 @@ final class CollectionWriter {
      * binary scores.
      */
     private int sortedSet() {
-        listpack.to(memory.address());
+        listpack.to(memory);
         for (int i = 0; i < collection.count(); i++) {
             long entry = collection.entry(i);
             double score = collection.score(entry);
@@ -202,7 +203,7 @@ final class CollectionWriter {
 
     /** Redis wants those fields first that expire first, as they are here. */
     private int expiringHash() {
-        listpack.to(memory.address());
+        listpack.to(memory);
         for (int i = 0; i < collection.count(); i++) {
             long entry = collection.entry(i);
             double expireAtMs = collection.score(entry);
@@ -233,15 +234,16 @@ final class CollectionWriter {
         long most = integers[n - 1];
         int width =
                 least == (short) least && most == (short) most ? 2 : least == (int) least && most == (int) most ? 4 : 8;
+        intset.set(memory);
         long packed = memory.address();
-        Memory.putInt(packed, width);
-        Memory.putInt(packed + 4, n);
+        intset.putInt(packed, width);
+        intset.putInt(packed + 4, n);
         for (int i = 0; i < n; i++) {
             long to = packed + 8 + (long) i * width;
             switch (width) {
-                case 2 -> Memory.putShort(to, (int) integers[i]);
-                case 4 -> Memory.putInt(to, (int) integers[i]);
-                default -> Memory.putLong(to, integers[i]);
+                case 2 -> intset.putShort(to, (int) integers[i]);
+                case 4 -> intset.putInt(to, (int) integers[i]);
+                default -> intset.putLong(to, integers[i]);
             }
         }
         out.string(memory.address(), 8 + n * width);

@@ -3,6 +3,7 @@ package dev.torc.snapshot.rdb;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
+import dev.torc.store.PackedValue;
 import java.util.List;
 
 /**
@@ -16,11 +17,6 @@ public final class DumpPayload {
     private static final int ROOM_BEHIND = 2 * RdbWriter.ITEM_ROOM + Extension.BYTES_MAX + FOOTER_BYTES;
 
     private DumpPayload() {}
-
-    /** Returns the maximum size in bytes of the payload for a record's value. Not for streams. */
-    public static long room(int type, int valueLength) {
-        return RdbWriter.entryRoom(type, 0, valueLength) + ROOM_BEHIND;
-    }
 
     /** Returns the maximum size in bytes of the payload for a record's value of any type. */
     public static long room(RdbWriter writer, int type, long value, int valueLength) {
@@ -43,6 +39,33 @@ public final class DumpPayload {
         Memory.putShort(footer, Rdb.VERSION);
         Memory.putLong(footer + 2, Crc64.update(0, start, footer + 2 - start));
         writer.to(footer + FOOTER_BYTES);
+    }
+
+    /**
+     * Returns the uncompressed payload of a value, in a buffer that the caller closes.
+     *
+     * @param extension the record's extension, or 0 for none
+     */
+    public static NativeBuffer of(int type, int encoding, PackedValue value, long extension) {
+        RdbWriter writer = new RdbWriter(false);
+        NativeBuffer buffer = NativeBuffer.confined(room(writer, type, value.address(), value.length()));
+        try {
+            write(writer.to(buffer.address()), type, encoding, value.address(), value.length(), extension);
+            return buffer.prefix(writer.position() - buffer.address());
+        } catch (RuntimeException e) {
+            buffer.close();
+            throw e;
+        }
+    }
+
+    /** Returns a copy of a payload with another version, and the checksum for it. */
+    public static byte[] withVersion(byte[] payload, int version) {
+        try (NativeBuffer buffer = NativeBuffer.copyOf(payload)) {
+            long footer = buffer.address() + payload.length - FOOTER_BYTES;
+            Memory.putShort(footer, version);
+            Memory.putLong(footer + 2, Crc64.update(0, buffer.address(), payload.length - Rdb.CHECKSUM_BYTES));
+            return buffer.toArray();
+        }
     }
 
     /**

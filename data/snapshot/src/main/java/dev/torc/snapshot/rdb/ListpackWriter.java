@@ -1,6 +1,7 @@
 package dev.torc.snapshot.rdb;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.values.Bytes;
 
 /**
@@ -12,14 +13,16 @@ final class ListpackWriter {
     static final int HEADER = 6;
     private static final int COUNT_UNKNOWN = 0xFFFF;
 
+    private final MemoryRange target = new MemoryRange();
     private long start;
     private long at;
     private int count;
 
-    /** Begins a listpack at an address. It needs room for the elements' own bytes, 11 more for each element, and 7. */
-    ListpackWriter to(long address) {
-        start = address;
-        at = address + HEADER;
+    /** Begins a listpack in a buffer. It needs room for the elements' own bytes, 11 more for each element, and 7. */
+    ListpackWriter to(NativeBuffer buffer) {
+        target.set(buffer);
+        start = buffer.address();
+        at = start + HEADER;
         count = 0;
         return this;
     }
@@ -31,16 +34,16 @@ final class ListpackWriter {
         }
         long element = at;
         if (length < 1 << 6) {
-            Memory.putByte(at++, 0x80 | length);
+            target.putByte(at++, 0x80 | length);
         } else if (length < 1 << 12) {
-            Memory.putByte(at++, 0xE0 | length >>> 8);
-            Memory.putByte(at++, length);
+            target.putByte(at++, 0xE0 | length >>> 8);
+            target.putByte(at++, length);
         } else {
-            Memory.putByte(at, 0xF0);
-            Memory.putInt(at + 1, length);
+            target.putByte(at, 0xF0);
+            target.putInt(at + 1, length);
             at += 5;
         }
-        Memory.copy(address, at, length);
+        target.copy(address, at, length);
         at += length;
         end(element);
     }
@@ -48,15 +51,15 @@ final class ListpackWriter {
     void integer(long value) {
         long element = at;
         if (value >= 0 && value < 128) {
-            Memory.putByte(at++, (int) value);
+            target.putByte(at++, (int) value);
         } else if (value >= -4096 && value < 4096) {
-            Memory.putByte(at++, 0xC0 | (int) (value >>> 8) & 0x1F);
-            Memory.putByte(at++, (int) value);
+            target.putByte(at++, 0xC0 | (int) (value >>> 8) & 0x1F);
+            target.putByte(at++, (int) value);
         } else {
             int bytes = value == (short) value ? 2 : value == value << 40 >> 40 ? 3 : value == (int) value ? 4 : 8;
-            Memory.putByte(at++, bytes == 8 ? 0xF4 : 0xF1 + bytes - 2);
+            target.putByte(at++, bytes == 8 ? 0xF4 : 0xF1 + bytes - 2);
             for (int i = 0; i < bytes; i++) {
-                Memory.putByte(at++, (int) (value >>> 8 * i));
+                target.putByte(at++, (int) (value >>> 8 * i));
             }
         }
         end(element);
@@ -67,17 +70,17 @@ final class ListpackWriter {
         int length = (int) (at - element);
         int bytes = length <= 127 ? 1 : length < 16383 ? 2 : length < 2097151 ? 3 : length < 268435455 ? 4 : 5;
         for (int i = bytes - 1; i >= 0; i--) {
-            Memory.putByte(at++, length >>> 7 * i & 0x7F | (i == bytes - 1 ? 0 : 0x80));
+            target.putByte(at++, length >>> 7 * i & 0x7F | (i == bytes - 1 ? 0 : 0x80));
         }
         count++;
     }
 
     /** Ends the listpack and returns its size in bytes. */
     int finish() {
-        Memory.putByte(at++, 0xFF);
+        target.putByte(at++, 0xFF);
         int length = (int) (at - start);
-        Memory.putInt(start, length);
-        Memory.putShort(start + 4, Math.min(count, COUNT_UNKNOWN));
+        target.putInt(start, length);
+        target.putShort(start + 4, Math.min(count, COUNT_UNKNOWN));
         return length;
     }
 }

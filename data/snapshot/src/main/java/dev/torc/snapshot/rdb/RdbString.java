@@ -65,6 +65,9 @@ public final class RdbString {
 
     /** Copies the decoded string to the heap. */
     public byte[] toArray() {
+        if (isPlain()) {
+            return Memory.toArray(address, length);
+        }
         try (NativeBuffer buffer = NativeBuffer.confined(length)) {
             long copy = buffer.address();
             copyTo(copy);

@@ -1,5 +1,6 @@
 package dev.torc.snapshot.rdb;
 
+import dev.torc.memory.NativeBuffer;
 import dev.torc.values.stream.Entry;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
@@ -36,14 +37,14 @@ final class StreamBlock {
     }
 
     /**
-     * Writes the entries from {@code from} to before {@code to}, at least one, to an address. Returns the number of
-     * bytes written. That is at most the {@link #room} of all entries, that of the first one again, and a few bytes.
+     * Writes the entries from {@code from} to before {@code to}, at least one, to a buffer. Returns the number of bytes
+     * written. That is at most the {@link #room} of all entries, that of the first one again, and a few bytes.
      */
-    int write(Stream stream, int from, int to, long address) {
+    int write(Stream stream, int from, int to, NativeBuffer buffer) {
         StreamId firstId = stream.id(from);
         Entry first = stream.entry(from);
         long names = first.names();
-        listpack.to(address);
+        listpack.to(buffer);
         listpack.integer(to - from);
         listpack.integer(0);
         listpack.integer(first.fields());

@@ -158,7 +158,7 @@ public final class StreamPieces {
             room += StreamBlock.room(stream.entry(i));
         }
         to(room + StreamBlock.room(stream.entry(entry)));
-        length = block.write(stream, entry, end, memory.address());
+        length = block.write(stream, entry, end, memory);
         isString = true;
         entry = end;
         step = end == stream.end() ? Step.FACTS : Step.BLOCK_ID;

@@ -54,7 +54,7 @@ class DumpPayloadRedisTest {
 
     private static byte[] dump(RdbWriter writer, byte[] value) {
         try (Native in = Native.of(value);
-                Native out = new Native(DumpPayload.room(Record.STRING, value.length))) {
+                Native out = new Native(DumpPayload.room(writer, Record.STRING, in.address(), value.length))) {
             DumpPayload.write(writer.to(out.address()), Record.STRING, 0, in.address(), value.length, 0);
             assertThat(out.guardsHold()).isTrue();
             return Memory.toArray(out.address(), (int) (writer.position() - out.address()));

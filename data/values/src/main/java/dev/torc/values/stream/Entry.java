@@ -124,4 +124,12 @@ public final class Entry {
     public int valueLength() {
         return valueLength;
     }
+
+    public byte[] nameToArray() {
+        return Memory.toArray(name, nameLength);
+    }
+
+    public byte[] valueToArray() {
+        return Memory.toArray(value, valueLength);
+    }
 }

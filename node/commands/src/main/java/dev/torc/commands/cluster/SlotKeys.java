@@ -2,7 +2,6 @@ package dev.torc.commands.cluster;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.environment.ClusterView;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.KeyspaceWalks.Visitor;
 import dev.torc.store.Record;
@@ -41,8 +40,7 @@ final class SlotKeys {
             @Override
             public void visit(long record) {
                 if (!hasEnough()) {
-                    long layout = Record.layout(record);
-                    keys.add(Memory.toArray(Record.keyAddress(record, layout), Record.keyLength(layout)));
+                    keys.add(Record.keyToArray(record));
                 }
             }
 

@@ -1,7 +1,6 @@
 package dev.torc.commands.connection;
 
 import dev.torc.commands.call.Call;
-import dev.torc.memory.Memory;
 
 /** Checks clients' names: printable ASCII without blanks, so that CLIENT LIST can be parsed. */
 final class ClientNames {
@@ -14,8 +13,7 @@ final class ClientNames {
         if (call.length(i) > LENGTH_MAX) {
             return false;
         }
-        for (int j = 0; j < call.length(i); j++) {
-            int c = Memory.getByte(call.address(i) + j);
+        for (byte c : call.bytes(i)) {
             if (c < '!' || c > '~') {
                 return false;
             }

@@ -1,7 +1,6 @@
 package dev.torc.commands.region;
 
 import dev.torc.commands.call.Call;
-import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.Invalidations;
@@ -43,11 +42,13 @@ final class Forgetting {
         Invalidations invalidations = call.keyspace().invalidations();
         long number = invalidations.next(call.nowMs());
         int count = 0;
-        for (int i = 3; i < call.count(); i++) {
-            Memory.putInt(call.scratch() + (long) count * Integer.BYTES, (int) call.integer(i));
-            if (++count == TAGS_AT_ONCE || i == call.count() - 1) {
-                call.keyspace().invalidate(call.scratch(), count, number, Change.Cause.REGION);
-                count = 0;
+        try (NativeBuffer tags = NativeBuffer.confined(TAGS_AT_ONCE * (long) Integer.BYTES)) {
+            for (int i = 3; i < call.count(); i++) {
+                tags.putInt((long) count * Integer.BYTES, (int) call.integer(i));
+                if (++count == TAGS_AT_ONCE || i == call.count() - 1) {
+                    call.keyspace().invalidate(tags.address(), count, number, Change.Cause.REGION);
+                    count = 0;
+                }
             }
         }
         call.reply().ok();
@@ -66,7 +67,7 @@ final class Forgetting {
             long name = Record.keyAddress(record, layout);
             int length = Record.keyLength(layout);
             if (db == RegionCommands.DB && !config.isReplicated(name, length)) {
-                names.add(Memory.toArray(name, length));
+                names.add(Record.keyToArray(record));
             }
         });
         Key key = new Key();

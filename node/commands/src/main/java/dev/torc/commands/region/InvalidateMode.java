@@ -1,9 +1,10 @@
 package dev.torc.commands.region;
 
-import dev.torc.memory.Memory;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * Keys whose values stay in their region: an event only says which value is current. One per event loop.
@@ -36,19 +37,21 @@ final class InvalidateMode {
         return event;
     }
 
-    static boolean isEvent(long event, int length) {
-        int kind = length == 0 ? 0 : Memory.getByte(event);
+    static boolean isEvent(byte[] event) {
+        int length = event.length;
+        int kind = length == 0 ? 0 : event[0];
         return kind == VALUE && length == VALUE_BYTES || kind == NO_VALUE && length == 1;
     }
 
     /** Forgets a value that is not the current one. Returns whether there was one. The key's partition is locked. */
-    boolean merge(Partition partition, Key key, long event, long nowMs) {
+    boolean merge(Partition partition, Key key, byte[] event, long nowMs) {
         long record = partition.find(RegionCommands.DB, key, nowMs, Access.OBSERVE);
         if (record == 0) {
             partition.outdate(RegionCommands.DB, key); // a client may be loading the old value
             return false;
         }
-        if (Memory.getByte(event) == VALUE && Memory.getLong(event + 1) == digests.of(partition, record)) {
+        if (event[0] == VALUE
+                && ByteBuffer.wrap(event).order(ByteOrder.LITTLE_ENDIAN).getLong(1) == digests.of(partition, record)) {
             return false;
         }
         return partition.forget(RegionCommands.DB, key);

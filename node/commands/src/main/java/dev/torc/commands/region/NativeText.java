@@ -1,8 +1,6 @@
 package dev.torc.commands.region;
 
-import dev.torc.memory.Memory;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
+import dev.torc.memory.NativeBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** A Latin-1 text as bytes outside the Java heap, one after the other. */
@@ -10,7 +8,7 @@ final class NativeText {
     /** Memory beyond this size is given back with the next text. */
     private static final int KEPT_BYTES = 64 << 10;
 
-    private MemorySegment memory = MemorySegment.NULL; // the garbage collector frees it with this object
+    private NativeBuffer memory = NativeBuffer.EMPTY;
     private int length;
 
     /** Copies a text and returns its address, which is valid until the next call. */
@@ -21,11 +19,15 @@ final class NativeText {
 
     long of(byte[] bytes) {
         length = bytes.length;
-        if (memory.byteSize() <= length || memory.byteSize() > KEPT_BYTES) {
-            memory = Arena.ofAuto().allocate(Math.max(length + 1L, 1 << 10), 8);
+        if (memory.size() <= length || memory.size() > KEPT_BYTES) {
+            memory = NativeBuffer.automatic(Math.max(length + 1L, 1 << 10));
         }
-        Memory.copy(bytes, 0, memory.address(), length);
-        return memory.address();
+        return memory.put(0, bytes).address();
+    }
+
+    /** Returns bytes as text, each byte one character. */
+    static String latin1(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     int length() {

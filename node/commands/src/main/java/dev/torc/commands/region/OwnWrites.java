@@ -1,14 +1,13 @@
 package dev.torc.commands.region;
 
-import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeSink;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.Record;
 import dev.torc.values.Operations;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Notes what commands do to keys in replicate mode. It follows the store's changes, and keeps them apart by thread.
@@ -18,18 +17,21 @@ final class OwnWrites implements ChangeSink {
     /** The writes of the command that a thread runs. */
     static final class OfThread {
         boolean isOpen;
-        final List<Write> writes = new ArrayList<>();
+        private Map<String, Write> writes = new LinkedHashMap<>();
 
         private Write of(Change change) {
-            byte[] key = Memory.toArray(change.key(), change.keyLength());
-            for (Write known : writes) {
-                if (Arrays.equals(known.key, key)) {
-                    return known;
-                }
+            byte[] key = change.keyToArray();
+            return writes.computeIfAbsent(NativeText.latin1(key), _ -> new Write(key));
+        }
+
+        /** Removes the writes and returns them, in the order in which their keys were first written. */
+        Iterable<Write> take() {
+            if (writes.isEmpty()) {
+                return List.of();
             }
-            Write added = new Write(key);
-            writes.add(added);
-            return added;
+            Iterable<Write> taken = writes.values();
+            writes = new LinkedHashMap<>(); // clearing would cost each later command the size of the largest table
+            return taken;
         }
     }
 
@@ -71,6 +73,6 @@ final class OwnWrites implements ChangeSink {
                         CollectionEditor.kind(change.type()),
                         change.value(),
                         change.valueLength(),
-                        (name, length) -> write.addElement(Memory.toLatin1(name, length)));
+                        name -> write.addElement(NativeText.latin1(name)));
     }
 }

@@ -6,7 +6,6 @@ import dev.torc.commands.call.Locking;
 import dev.torc.commands.region.state.Stamp;
 import dev.torc.commands.region.state.StateFormat;
 import dev.torc.commands.state.StateKey;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Key;
@@ -87,31 +86,30 @@ public final class RegionCommands {
     private void merge(Call call, int i) {
         Key key = call.key(i);
         boolean isReplicated = regions.config().isReplicated(key.address(), key.length());
-        String refusal = isReplicated ? mergeState(call, key, i + 1) : mergeDigest(call, key, i + 1);
+        byte[] event = call.bytes(i + 1);
+        String refusal = isReplicated ? mergeState(call, key, event) : mergeDigest(call, key, event);
         if (refusal != null) {
             regions.figures().refused.increment();
             call.reply().error(refusal);
         }
     }
 
-    private @Nullable String mergeDigest(Call call, Key key, int i) {
-        if (!InvalidateMode.isEvent(call.address(i), call.length(i))) {
-            return isState(call, i) ? RegionErrors.OTHER_MODE : RegionErrors.BAD_EVENT;
+    private @Nullable String mergeDigest(Call call, Key key, byte[] bytes) {
+        if (!InvalidateMode.isEvent(bytes)) {
+            return isState(bytes) ? RegionErrors.OTHER_MODE : RegionErrors.BAD_EVENT;
         }
-        reply(call, invalidated.merge(call.partition(key), key, call.address(i), call.nowMs()));
+        reply(call, invalidated.merge(call.partition(key), key, bytes, call.nowMs()));
         return null;
     }
 
-    private static boolean isState(Call call, int i) {
-        return call.length(i) > 0 && Memory.getByte(call.address(i)) == StateFormat.KIND;
+    private static boolean isState(byte[] event) {
+        return event.length > 0 && event[0] == StateFormat.KIND;
     }
 
-    private @Nullable String mergeState(Call call, Key key, int i) {
-        Told event = isState(call, i) ? Told.read(call.bytes(i)) : null;
+    private @Nullable String mergeState(Call call, Key key, byte[] bytes) {
+        Told event = isState(bytes) ? Told.read(bytes) : null;
         if (event == null) {
-            return InvalidateMode.isEvent(call.address(i), call.length(i))
-                    ? RegionErrors.OTHER_MODE
-                    : RegionErrors.BAD_EVENT;
+            return InvalidateMode.isEvent(bytes) ? RegionErrors.OTHER_MODE : RegionErrors.BAD_EVENT;
         }
         long newest = event.state().newest();
         if (RegionClock.isTooFarAhead(newest, call.nowMs())) {

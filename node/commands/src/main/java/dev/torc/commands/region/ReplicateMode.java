@@ -5,12 +5,10 @@ import dev.torc.commands.region.state.Expiry;
 import dev.torc.commands.region.state.KeyState;
 import dev.torc.commands.region.state.Merge;
 import dev.torc.commands.region.state.Stamp;
-import dev.torc.store.Extension;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import java.lang.foreign.Arena;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -30,8 +28,6 @@ final class ReplicateMode {
     private final Regions regions;
     private final StampRecords stamps;
     private final Values values;
-    private final long scratch =
-            Arena.ofAuto().allocate(Extension.BYTES_MAX + 1L).address();
 
     ReplicateMode(Regions regions, Keyspace keyspace) {
         this.regions = regions;
@@ -61,7 +57,7 @@ final class ReplicateMode {
             return known == null ? KeyState.UNKNOWN : withoutValue(known);
         }
         int type = Record.plainType(record);
-        String extension = values.extension(record, scratch);
+        String extension = values.extension(record);
         long expireAtMs = Record.expireAtMs(record, Record.layout(record));
         if (known == null || known.type() != type) {
             long base = known == null ? Stamp.NONE : known.base();

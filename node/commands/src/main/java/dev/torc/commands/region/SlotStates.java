@@ -4,7 +4,6 @@ import dev.torc.commands.caching.Xxh3;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.region.state.KeyState;
 import dev.torc.commands.region.state.Stamp;
-import dev.torc.memory.Memory;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -102,7 +101,7 @@ final class SlotStates {
                     int length = Record.keyLength(layout);
                     boolean isWanted = db == RegionCommands.DB || db == Keyspace.HIDDEN && wantsEvents;
                     if (isWanted && regions.config().isReplicated(name, length)) {
-                        found.add(Memory.toLatin1(name, length));
+                        found.add(NativeText.latin1(Record.keyToArray(record)));
                     }
                 });
                 next = done == end ? 0 : done + 1;

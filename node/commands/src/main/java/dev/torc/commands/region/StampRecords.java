@@ -4,7 +4,6 @@ import dev.torc.commands.region.state.Element;
 import dev.torc.commands.region.state.Expiry;
 import dev.torc.commands.region.state.KeyState;
 import dev.torc.commands.region.state.Part;
-import dev.torc.memory.Memory;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
@@ -72,13 +71,12 @@ final class StampRecords {
             return null;
         }
         if (Record.type(record) == Record.STRING) {
-            long layout = Record.layout(record);
-            return head(Memory.toArray(Record.valueAddress(record, layout), Record.valueLength(layout)));
+            return head(Record.valueToArray(record));
         }
         Collection stamps = editor.open(db, key, Record.HASH, record, nowMs);
         try {
             long entry = find(stamps, HEAD);
-            KeyState head = head(Memory.toArray(stamps.value(entry), stamps.valueLength(entry)));
+            KeyState head = head(stamps.valueToArray(entry));
             return head.changed(head.type(), only == null ? all(stamps) : some(stamps, only));
         } finally {
             editor.close();
@@ -93,7 +91,7 @@ final class StampRecords {
         Map<String, Element> elements = new HashMap<>();
         for (int i = stamps.next(0); i >= 0; i = stamps.next(i + 1)) {
             long entry = stamps.entry(i);
-            String name = Memory.toLatin1(stamps.name(entry), stamps.nameLength(entry));
+            String name = NativeText.latin1(stamps.nameToArray(entry));
             if (!name.equals(HEAD)) {
                 elements.put(name.substring(1), element(stamps, entry));
             }
@@ -113,8 +111,8 @@ final class StampRecords {
     }
 
     private static Element element(Collection stamps, long entry) {
-        long value = stamps.value(entry);
-        return new Element(Long.reverseBytes(Memory.getLong(value)), Memory.getByte(value + 8) != 0, 0, "");
+        ByteBuffer value = ByteBuffer.wrap(stamps.valueToArray(entry));
+        return new Element(value.getLong(), value.get() != 0, 0, "");
     }
 
     private static KeyState head(byte[] bytes) {
@@ -190,7 +188,7 @@ final class StampRecords {
             List<String> old = new ArrayList<>();
             long next = stamps.cursorAfter(cursor, ELEMENTS_AT_ONCE);
             stamps.scan(cursor, ELEMENTS_AT_ONCE, entry -> {
-                String name = Memory.toLatin1(stamps.name(entry), stamps.nameLength(entry));
+                String name = NativeText.latin1(stamps.nameToArray(entry));
                 if (!name.equals(HEAD) && element(stamps, entry).stamp() < before) {
                     old.add(name);
                 }

@@ -2,7 +2,6 @@ package dev.torc.commands.region;
 
 import dev.torc.commands.region.state.KeyState;
 import dev.torc.commands.region.state.Stamp;
-import dev.torc.memory.Memory;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -123,7 +122,7 @@ public final class StampTidying {
             task = Task.TRIM;
         }
         if (task != null) {
-            jobs.add(new Job(Memory.toLatin1(key.address(), key.length()), task));
+            jobs.add(new Job(NativeText.latin1(key.toArray()), task));
         }
     }
 

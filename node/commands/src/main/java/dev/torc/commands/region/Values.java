@@ -2,12 +2,11 @@ package dev.torc.commands.region;
 
 import dev.torc.commands.region.state.Element;
 import dev.torc.commands.region.state.KeyState;
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
-import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.CollectionView;
@@ -21,7 +20,6 @@ import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
-import java.lang.foreign.Arena;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -61,29 +59,22 @@ final class Values {
     /** Returns a string's bytes, or a list or stream as DUMP has it. */
     String text(Partition partition, long record) {
         if (Record.type(record) == Record.STRING) {
-            long layout = Record.layout(record);
-            return Memory.toLatin1(Record.valueAddress(record, layout), Record.valueLength(layout));
+            return NativeText.latin1(Record.valueToArray(record));
         }
         try (PackedValue value = new PackedValue(keyspace.pages());
-                Arena arena = Arena.ofConfined()) {
-            value.of(partition, record);
-            RdbWriter writer = new RdbWriter(false);
-            long room = DumpPayload.room(writer, Record.type(record), value.address(), value.length());
-            long start = arena.allocate(room).address();
-            DumpPayload.write(
-                    writer.to(start), Record.type(record), Record.encoding(record), value.address(), value.length(), 0);
-            return Memory.toLatin1(start, (int) (writer.position() - start));
+                NativeBuffer payload =
+                        DumpPayload.of(Record.type(record), Record.encoding(record), value.of(partition, record), 0)) {
+            return NativeText.latin1(payload.toArray());
         }
     }
 
     /** Returns an entry's extension without memcached's number, which differs between regions. */
-    String extension(long record, long scratch) {
+    String extension(long record) {
         long own = Record.extension(record, Record.layout(record));
         if (own == 0) {
             return "";
         }
-        long written = extension.read(own).unique(0).write(scratch);
-        return Memory.toLatin1(written, Extension.length(written));
+        return NativeText.latin1(extension.read(own).unique(0).toArray());
     }
 
     /**
@@ -97,7 +88,7 @@ final class Values {
         if (only == null) {
             for (int i = in.next(0); i >= 0; i = in.next(i + 1)) {
                 long entry = in.entry(i);
-                elements.put(Memory.toLatin1(in.name(entry), in.nameLength(entry)), element(in, entry));
+                elements.put(NativeText.latin1(in.nameToArray(entry)), element(in, entry));
             }
         } else {
             for (String name : only) {
@@ -119,7 +110,7 @@ final class Values {
         boolean isHash = kind == Kind.HASH || kind == Kind.EXPIRING_HASH;
         double score =
                 kind == Kind.SORTED_SET || kind == Kind.EXPIRING_HASH ? in.score(entry) : isHash ? Kind.NEVER : 0;
-        return new Element(0, true, score, isHash ? Memory.toLatin1(in.value(entry), in.valueLength(entry)) : "");
+        return new Element(0, true, score, isHash ? NativeText.latin1(in.valueToArray(entry)) : "");
     }
 
     // ---- writing

@@ -9,7 +9,7 @@ import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.spec.CommandTable;
 import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyPositions;
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -170,7 +170,7 @@ public final class CommandCommand {
     }
 
     private static String text(Arguments args, int i) {
-        return Memory.toLatin1(args.address(i), args.length(i));
+        return new MemoryRange().set(args.address(i), args.length(i)).toLatin1();
     }
 
     /** The arguments from {@code start} on. */

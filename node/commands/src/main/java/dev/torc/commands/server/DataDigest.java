@@ -1,6 +1,5 @@
 package dev.torc.commands.server;
 
-import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Keyspace;
@@ -53,9 +52,8 @@ public final class DataDigest {
             for (int p = 0; p < keyspace.partitions(); p++) {
                 Partition partition = keyspace.partition(p);
                 keyspace.walks().forEach(partition, number, nowMs, record -> {
-                    long layout = Record.layout(record);
                     byte[] digest = new byte[BYTES];
-                    mix(digest, Memory.toArray(Record.keyAddress(record, layout), Record.keyLength(layout)));
+                    mix(digest, Record.keyToArray(record));
                     mixValue(digest, partition, record);
                     xorInto(total, sha1.digest(digest));
                 });
@@ -95,8 +93,8 @@ public final class DataDigest {
             Entry entry = of.entry(i);
             mix(digest, entry.id().toString().replace('-', '.').getBytes(StandardCharsets.US_ASCII));
             while (entry.next()) {
-                mix(digest, Memory.toArray(entry.name(), entry.nameLength()));
-                mix(digest, Memory.toArray(entry.value(), entry.valueLength()));
+                mix(digest, entry.nameToArray());
+                mix(digest, entry.valueToArray());
             }
         }
     }
@@ -105,7 +103,7 @@ public final class DataDigest {
     private void mixElements(byte[] digest, Collection of) {
         for (int i = of.next(0); i >= 0; i = of.next(i + 1)) {
             long entry = of.entry(i);
-            byte[] name = Memory.toArray(of.name(entry), of.nameLength(entry));
+            byte[] name = of.nameToArray(entry);
             byte[] element = new byte[BYTES];
             switch (of.kind()) {
                 case LIST -> mix(digest, name);
@@ -117,7 +115,7 @@ public final class DataDigest {
                 }
                 case HASH, EXPIRING_HASH -> {
                     mix(element, name);
-                    mix(element, Memory.toArray(of.value(entry), of.valueLength(entry)));
+                    mix(element, of.valueToArray(entry));
                     if (of.kind() == Kind.EXPIRING_HASH && of.score(entry) != Kind.NEVER) {
                         xorInto(element, sha1.digest(FIELD_EXPIRES));
                     }

@@ -3,8 +3,14 @@ package dev.torc.commands.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.caching.PatternInvalidations;
+import dev.torc.memory.Guards;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.store.Extension;
 import dev.torc.store.Slots;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +57,35 @@ class ReplicateModeTest {
         assertThat(us.event("k"))
                 .as("the other region has nothing of its own to tell")
                 .isEmpty();
+    }
+
+    /** Memory that the garbage collector has freed goes to the next buffers of its size. Nothing may write to them. */
+    @Test
+    void tellingATaggedKeyWritesToNoMemoryThatWasCollected() {
+        List<Region> regions = Stream.generate(() -> new Region("eu", "region-replicate", "*"))
+                .limit(20)
+                .toList();
+        for (Region region : regions) {
+            region.run("set k v");
+            region.run("tag k blue");
+            region.event("k");
+        }
+        List<NativeBuffer> others = new ArrayList<>();
+        for (int round = 0; round < 5; round++) {
+            System.gc();
+            for (int i = 0; i < 2_000; i++) {
+                others.add(NativeBuffer.confined(Extension.BYTES_MAX + 1 - 2 * Guards.BYTES));
+            }
+        }
+
+        for (Region region : regions) {
+            us.merge("k", region.event("k"));
+            region.close();
+        }
+
+        others.forEach(NativeBuffer::close); // verifies the guard words
+        us.run("invalidate tag blue");
+        assertThat(us.run("get k")).isEqualTo(NULL);
     }
 
     @Test
