@@ -55,9 +55,9 @@ public final class WriteStamps {
         } finally {
             noted.isOpen = false; // what follows are no commands
             try {
-                noted.writes.forEach(write -> stamp(call, write));
+                noted.take().forEach(write -> stamp(call, write));
             } finally {
-                noted.writes.clear();
+
                 noted.isOpen = isInner;
             }
         }
