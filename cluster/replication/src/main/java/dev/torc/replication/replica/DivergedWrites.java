@@ -4,98 +4,63 @@ import dev.torc.journal.Effects;
 import dev.torc.journal.Journal;
 import dev.torc.journal.JournalReader;
 import dev.torc.journal.PositionGoneException;
-import dev.torc.links.Buffer;
-import dev.torc.memory.Memory;
-import dev.torc.replication.copy.RangeSource;
-import dev.torc.snapshot.rdb.DumpPayload;
-import dev.torc.snapshot.rdb.RdbWriter;
-import dev.torc.store.Change;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
-import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
+import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the changes that only this server has before it copies another one's data. This server was primary, and its
- * last changes reached nobody. The file contains commands, so {@code redis-cli --pipe} can restore them. For each
- * changed key it has the current value.
+ * last changes reached nobody. The file contains commands, so {@code redis-cli --pipe} can restore them. It has each
+ * changed key once, with its current value.
  */
 final class DivergedWrites {
-    private final Keyspace keyspace;
-    private final OutputStream out;
-    private final Effects effects = new Effects();
-    private final Key key = new Key();
-    private int db = -1;
-    private long changes;
+    /** So many files are kept in a folder. */
+    static final int FILES_MAX = 10;
 
-    private DivergedWrites(Keyspace keyspace, OutputStream out) {
-        this.keyspace = keyspace;
-        this.out = out;
-    }
+    /** Bytes of the Java heap for the names of changed keys. If they need more, all keys are saved. */
+    private static final long NAMES_BYTES_MAX = 32 << 20;
+
+    private static final int SLICE_BYTES = 32 << 10;
+    private static final Pattern FILE_NAME = Pattern.compile("diverged-\\d+\\.resp");
 
     /**
-     * Writes the file.
+     * @param count number of changes, or of keys if all keys were saved
+     * @param hasAllKeys whether the file has all keys, because the changes were too many to tell which differ
+     */
+    record Saved(Path file, long count, boolean hasAllKeys) {}
+
+    private DivergedWrites() {}
+
+    /**
+     * Writes a file, or deletes it if it cannot be written completely. Otherwise repeated attempts would fill the disk.
      *
      * @param from first position that the other server does not have
-     * @return number of changes
-     * @throws PositionGoneException if the journal no longer has the changes
      */
-    static long save(Keyspace keyspace, Journal journal, long from, Path file)
-            throws IOException, PositionGoneException {
-        long end = journal.endPosition();
-        try (JournalReader reader = journal.reader(from)) {
-            return write(keyspace, file, writes -> {
-                while (reader.position() < end) {
-                    if (reader.poll((frame, length, position, next) -> writes.add(frame)) == 0) {
-                        Thread.onSpinWait();
-                    }
-                }
-            });
-        }
-    }
-
-    /** Writes all keys. Returns their number. */
-    static long saveAll(Keyspace keyspace, Path file) throws IOException {
-        try (RangeSource source = new RangeSource(keyspace, 0, -1);
-                Buffer slice = new Buffer(keyspace.pages())) {
-            return write(keyspace, file, writes -> {
-                while (!source.isComplete()) {
-                    slice.clear();
-                    source.next(slice, () -> 0);
-                    writes.addKeys(slice);
-                }
-            });
-        }
-    }
-
-    private interface Content<E extends Exception> {
-        void addTo(DivergedWrites writes) throws IOException, E;
-    }
-
-    /**
-     * Writes the file, or deletes it if it cannot be written completely. Otherwise repeated attempts would fill the
-     * disk.
-     */
-    private static <E extends Exception> long write(Keyspace keyspace, Path file, Content<E> content)
-            throws IOException, E {
+    static Saved save(Keyspace keyspace, Journal journal, long from, Path folder, long wallMs) throws IOException {
+        Path file = folder.resolve("diverged-" + wallMs + ".resp");
+        ChangedKeys changed = changesSince(journal, from);
         boolean whole = false;
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-            DivergedWrites writes = new DivergedWrites(keyspace, out);
-            content.addTo(writes);
+            KeyCommands commands = new KeyCommands(keyspace, out);
+            long count = changed == null ? writeAll(keyspace, commands) : write(changed, commands);
             out.flush();
             whole = true;
-            return writes.changes;
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
+            return new Saved(file, count, changed == null);
         } finally {
             if (!whole) {
                 Files.deleteIfExists(file);
@@ -103,110 +68,91 @@ final class DivergedWrites {
         }
     }
 
-    private void addKeys(Buffer slice) throws IOException {
-        effects.of(slice.address() + RangeSource.HEADER, slice.length() - RangeSource.HEADER);
-        while (effects.hasNext()) {
-            Change change = effects.next();
-            if (change.effect()
-                    == Change.Effect.SET) { // other effects are pieces of large strings, which are written completely
-                add(change);
-                changes++;
+    /** Returns null if the journal no longer has the changes, or if they concern too many keys. */
+    private static @Nullable ChangedKeys changesSince(Journal journal, long from) throws IOException {
+        ChangedKeys changed = new ChangedKeys(NAMES_BYTES_MAX);
+        Effects effects = new Effects();
+        long end = journal.endPosition();
+        try (JournalReader reader = journal.reader(from)) {
+            while (reader.position() < end && !changed.isOverfull()) {
+                int frames = reader.poll((frame, _, _, _) -> {
+                    effects.of(frame);
+                    while (effects.hasNext()) {
+                        changed.add(effects.next());
+                    }
+                });
+                if (frames == 0) {
+                    Thread.onSpinWait();
+                }
+            }
+        } catch (PositionGoneException e) {
+            return null;
+        }
+        return changed.isOverfull() ? null : changed;
+    }
+
+    private static long write(ChangedKeys changed, KeyCommands to) throws IOException {
+        for (ChangedKeys.DatabaseCommand command : changed.commands()) {
+            if (command.db() == command.other()) {
+                to.flush(command.db());
+            } else {
+                to.swap(command.db(), command.other());
             }
         }
-    }
-
-    private void add(long frame) {
-        try {
-            effects.of(frame);
-            while (effects.hasNext()) {
-                add(effects.next());
-                changes++;
+        for (Map.Entry<Integer, Set<String>> names : changed.names().entrySet()) {
+            for (String name : names.getValue()) {
+                to.key(names.getKey(), name);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
+        return changed.changes();
     }
 
-    private void add(Change change) throws IOException {
-        if (change.db() == Keyspace.HIDDEN) {
-            return; // no command can write there
-        }
-        if (change.db() != db) {
-            db = change.db();
-            command(text("SELECT"), text(db));
-        }
-        switch (change.effect()) {
-            case FLUSH -> command(text("FLUSHDB"));
-            case SWAP -> command(text("SWAPDB"), text(db), text(change.offset()));
-            case NOTE -> {}
-            case INVALIDATE -> {} // a command would need the tags' names
-            default -> addKey(change);
-        }
-    }
-
-    private void addKey(Change change) throws IOException {
-        key.set(change.key(), change.keyLength(), keyspace.hasher());
-        byte[] name = Memory.toArray(change.key(), change.keyLength());
-        byte @Nullable [] value = null;
-        long expireAtMs = Record.NEVER;
-        boolean isString = true;
-        Partition partition = keyspace.partitionOf(key);
-        partition.lock();
-        try {
-            long record = partition.findDeadOrAlive(change.db(), key);
-            if (record != 0) {
-                isString = Record.type(record) == Record.STRING;
-                long layout = Record.layout(record);
-                value = isString ? PackedValue.string(partition, record) : payload(partition, record);
-                expireAtMs = Record.expireAtMs(record, layout);
+    /** Writes all keys, and returns their number. */
+    private static long writeAll(Keyspace keyspace, KeyCommands to) throws IOException {
+        record Name(int db, String text) {}
+        RangeWalk walk = new RangeWalk(keyspace);
+        long keys = 0;
+        long next = 0;
+        do {
+            List<Name> names = new ArrayList<>();
+            Partition partition = keyspace.partitionOf(next);
+            partition.lock();
+            try {
+                next = 1
+                        + walk.slice(next, -1, SLICE_BYTES, SLICE_BYTES, (db, _, record) -> {
+                            if (db != Keyspace.HIDDEN) {
+                                names.add(new Name(
+                                        db, new String(Record.keyToArray(record), StandardCharsets.ISO_8859_1)));
+                            }
+                        });
+            } finally {
+                partition.unlock();
             }
-        } finally {
-            partition.unlock();
-        }
-        if (value == null) {
-            command(text("DEL"), name);
-        } else if (!isString) {
-            long ttl = expireAtMs == Record.NEVER ? 0 : expireAtMs;
-            command(text("RESTORE"), name, text(ttl), value, text("REPLACE"), text("ABSTTL"));
-        } else if (expireAtMs == Record.NEVER) {
-            command(text("SET"), name, value);
-        } else {
-            command(text("SET"), name, value, text("PXAT"), text(expireAtMs));
-        }
+            for (Name name : names) {
+                to.key(name.db, name.text);
+            }
+            keys += names.size();
+        } while (next != 0);
+        return keys;
     }
 
-    /** Returns a collection in the format of DUMP. */
-    private byte[] payload(Partition partition, long record) {
-        try (Buffer buffer = new Buffer(keyspace.pages());
-                PackedValue value = new PackedValue(keyspace.pages())) {
-            value.of(partition, record);
-            long start = buffer.extend(DumpPayload.room(Record.type(record), value.length()));
-            RdbWriter writer = new RdbWriter(false).to(start);
-            DumpPayload.write(
-                    writer,
-                    Record.type(record),
-                    Record.encoding(record),
-                    value.address(),
-                    value.length(),
-                    Record.extension(record, Record.layout(record)));
-            return Memory.toArray(start, (int) (writer.position() - start));
+    /** Deletes the oldest files beyond {@link #FILES_MAX} in the folder of a new one, and returns them. */
+    static List<Path> deleteOldest(Path newest) throws IOException {
+        List<Path> surplus;
+        try (Stream<Path> files = Files.list(newest.toAbsolutePath().getParent())) {
+            Comparator<String> byTime =
+                    Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+            surplus = files.map(file -> file.getFileName().toString())
+                    .filter(FILE_NAME.asMatchPredicate())
+                    .filter(name -> !name.equals(newest.getFileName().toString())) // the clock may have gone back
+                    .sorted(byTime.reversed())
+                    .skip(FILES_MAX - 1)
+                    .map(newest::resolveSibling)
+                    .toList();
         }
-    }
-
-    private void command(byte[]... words) throws IOException {
-        out.write(text("*" + words.length + "\r\n"));
-        for (byte[] word : words) {
-            out.write(text("$" + word.length + "\r\n"));
-            out.write(word);
-            out.write(text("\r\n"));
+        for (Path file : surplus) {
+            Files.deleteIfExists(file);
         }
-    }
-
-    private static byte[] text(long number) {
-        return text(Long.toString(number));
-    }
-
-    private static byte[] text(String words) {
-        return words.getBytes(StandardCharsets.ISO_8859_1);
+        return surplus;
     }
 }

@@ -222,25 +222,16 @@ final class ReplicaData {
     }
 
     private void saveDiverged(Journal journal, long from) throws IOException {
-        Path file = FileNames.path(server.settings().persistence.directory.value())
-                .resolve("diverged-" + server.wallMs() + ".resp");
-        long saved;
-        try {
-            saved = DivergedWrites.save(keyspace, journal, from, file);
-            server.log()
-                    .warn(
-                            "{} changes were only here, as this server was primary before; they are in {} now",
-                            saved,
-                            file);
-        } catch (PositionGoneException e) {
-            saved = DivergedWrites.saveAll(keyspace, file);
-            server.log()
-                    .warn(
-                            "More changes were only here than the journal keeps, as this server was primary before; all {} keys are in {} now",
-                            saved,
-                            file);
+        Path folder = FileNames.path(server.settings().persistence.directory.value());
+        DivergedWrites.Saved saved = DivergedWrites.save(keyspace, journal, from, folder, server.wallMs());
+        String message = saved.hasAllKeys()
+                ? "Too many changes to list were only here, as this server was primary before; all {} keys are in {} now"
+                : "{} changes were only here, as this server was primary before; they are in {} now";
+        server.log().warn(message, saved.count(), saved.file());
+        divergedWrites.addAndGet(saved.count());
+        for (Path deleted : DivergedWrites.deleteOldest(saved.file())) {
+            server.log().warn("Deleted {}: only the newest {} such files are kept", deleted, DivergedWrites.FILES_MAX);
         }
-        divergedWrites.addAndGet(saved);
     }
 
     private void empty() {

@@ -1,0 +1,170 @@
+package dev.torc.replication;
+
+import static dev.torc.replication.FollowTest.awaitTrue;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.server.TestClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A primary writes on after its replica has left it, and then follows that replica. */
+class DivergedWritesTest {
+    private static final int MEGABYTE = 1 << 20;
+
+    @TempDir
+    Path directory;
+
+    private Node old;
+    private Node next;
+
+    @BeforeEach
+    void start() throws IOException {
+        old = new Node(directory, "old");
+        next = new Node(directory, "next");
+        next.follow(old);
+        awaitTrue(next::isLinked);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        old.close();
+        next.close();
+    }
+
+    /** In memory the entries share their field names. The file repeats the names in each block. */
+    @Test
+    void aStreamThatIsLargerInTheFileThanInMemoryIsSaved() throws IOException {
+        part();
+        String[] names = {"a".repeat(2_000), "b".repeat(2_000)};
+        try (TestClient client = old.connect()) {
+            for (int i = 1; i <= 1_000; i++) {
+                client.ask("xadd events " + i + "-0 " + names[i / 10 % 2] + " v");
+            }
+        }
+        String digest = old.ask("debug digest");
+
+        replay(rejoin());
+
+        assertThat(next.ask("xlen events")).isEqualTo(":1000");
+        assertThat(next.ask("debug digest")).isEqualTo(digest);
+    }
+
+    @Test
+    void aKeyIsSavedOnceHoweverOftenItChanged() throws IOException {
+        try (TestClient client = old.connect()) {
+            for (int i = 0; i < 1_000; i++) {
+                client.ask("rpush list " + "x".repeat(1_000));
+            }
+        }
+        part();
+        try (TestClient client = old.connect()) {
+            for (int i = 0; i < 200; i++) {
+                client.ask("rpush list " + i);
+            }
+        }
+
+        Path file = rejoin();
+
+        assertThat(Files.size(file)).isLessThan(MEGABYTE);
+        assertThat(old.info("diverged_writes_saved")).isEqualTo("200");
+        replay(file);
+        assertThat(next.ask("llen list")).isEqualTo(":1200");
+    }
+
+    @Test
+    void keysFollowTheFlushesAndSwapsOfTheirDatabases() throws IOException {
+        old.ask("mset flushed 1 again 1");
+        part();
+        for (String command : List.of(
+                "set again 2",
+                "flushdb",
+                "set again 3",
+                "set swapped 4",
+                "swapdb 0 1",
+                "set swapped 5",
+                "set gone 6",
+                "del gone")) {
+            assertThat(old.ask(command)).doesNotStartWith("-");
+        }
+        String digest = old.ask("debug digest");
+
+        replay(rejoin());
+
+        assertThat(next.ask("debug digest")).isEqualTo(digest);
+    }
+
+    @Test
+    void aStringKeepsItsTagsAndItsExpiryTime() throws IOException {
+        part();
+        old.ask("set tagged v pxat 4000000000000");
+        old.ask("tag tagged blue");
+
+        replay(rejoin());
+
+        assertThat(next.ask("pexpiretime tagged")).isEqualTo(":4000000000000");
+        next.ask("invalidate tag blue");
+        assertThat(next.ask("exists tagged")).isEqualTo(":0");
+    }
+
+    @Test
+    void allKeysAreSavedIfTheNamesOfTheChangedOnesTakeTooMuchMemory() throws IOException {
+        part();
+        old.ask("debug populate 3400 " + "k".repeat(10_000));
+
+        rejoin();
+
+        assertThat(old.info("diverged_writes_saved"))
+                .as("with the key that both had")
+                .isEqualTo("3401");
+    }
+
+    @Test
+    void theNewestTenFilesAreKept() throws IOException {
+        for (int ms = 991; ms <= 1_002; ms++) {
+            Files.createFile(old.home.resolve("diverged-" + ms + ".resp"));
+        }
+        Path renamed = Files.createFile(old.home.resolve("diverged-to-keep.resp"));
+        part();
+        old.ask("set lost 1");
+
+        rejoin();
+
+        assertThat(savedFiles()).hasSize(10).contains(old.home.resolve("diverged-994.resp"));
+        assertThat(old.home.resolve("diverged-993.resp")).doesNotExist();
+        assertThat(renamed).exists();
+    }
+
+    private void part() throws IOException {
+        old.ask("set both 1");
+        awaitTrue(() -> next.ask("get both").equals("1"));
+        assertThat(next.ask("replicaof no one")).isEqualTo("+OK");
+    }
+
+    /** Lets the old primary follow, and returns a file that it has saved. */
+    private Path rejoin() throws IOException {
+        old.follow(next);
+        awaitTrue(() -> old.isLinked() && old.digest() == next.digest());
+        return savedFiles().getFirst();
+    }
+
+    private List<Path> savedFiles() throws IOException {
+        try (var files = Files.list(old.home)) {
+            return files.filter(file -> file.getFileName().toString().matches("diverged-\\d+\\.resp"))
+                    .toList();
+        }
+    }
+
+    private void replay(Path file) throws IOException {
+        try (TestClient pipe = next.connect()) {
+            pipe.send(Files.readString(file, StandardCharsets.ISO_8859_1) + "select 0\r\nset replayed 1\r\n");
+            awaitTrue(() -> next.ask("del replayed").equals(":1"));
+        }
+    }
+}
