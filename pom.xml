@@ -155,6 +155,10 @@
             <trimStackTrace>false</trimStackTrace>
             <!-- Servers that tests start inherit the checked mode. -->
             <environmentVariables><TORC_CHECKED>true</TORC_CHECKED></environmentVariables>
+            <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <junit.jupiter.extensions.autodetection.include>dev.torc.*</junit.jupiter.extensions.autodetection.include>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
       </plugins>

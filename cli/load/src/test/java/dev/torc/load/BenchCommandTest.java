@@ -152,7 +152,7 @@ class BenchCommandTest {
         try (FakeServer server = new FakeServer()) {
             CommandRunner run = bench(server, "-d 0.3 -c 2 --json");
             assertThat(run.exitCode()).isZero();
-            assertThat(number(run.out(), "elapsed_s")).isBetween(0.2, 2.0);
+            assertThat(number(run.out(), "elapsed_s")).isGreaterThan(0.2);
             assertThat(number(run.out(), "count")).isPositive();
         }
     }

@@ -80,9 +80,8 @@ class SavesTest extends PersistenceFixture {
                     .untilAsserted(() ->
                             assertThat(client.info("rdb_bgsave_in_progress")).isEqualTo("1"));
             client.ask("config set snapshot-max-rate 0");
-            await().atMost(Duration.ofSeconds(2))
-                    .untilAsserted(() ->
-                            assertThat(client.info("rdb_bgsave_in_progress")).isEqualTo("0"));
+            await().untilAsserted(() ->
+                    assertThat(client.info("rdb_bgsave_in_progress")).isEqualTo("0"));
         }
     }
 

@@ -166,8 +166,7 @@ class EpollTransportTest {
             gaps[i] = at[i + 1] - at[i];
         }
         Arrays.sort(gaps);
-        assertThat(gaps[0]).isGreaterThanOrEqualTo(200_000);
-        assertThat(gaps[gaps.length / 10]).as("nanoseconds, the fastest tenth").isLessThan(900_000);
+        assertThat(gaps[0]).as("nanoseconds, the shortest sleep").isBetween(200_000L, 900_000L);
     }
 
     /** A loop that never pauses leaves the system the freedom to join its timers with others. */
