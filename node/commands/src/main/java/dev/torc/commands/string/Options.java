@@ -33,6 +33,7 @@ final class Options {
     static final int TAGS = 1 << 13;
     static final int FRESH = 1 << 14;
     static final int LEASE = 1 << 15;
+    static final int KEEP_FLAGS = 1 << 16;
 
     /** Options that store more than value and expiry. */
     static final int EXTENSIONS = TAGS | FRESH;
@@ -43,7 +44,7 @@ final class Options {
     /** Options that decide whether the value is stored. They exclude each other. */
     static final int CONDITIONS = NX | XX | LEASE | COMPARISONS;
 
-    static final int OF_SET = CONDITIONS | GET | KEEP_TTL | TIMES | EXTENSIONS;
+    static final int OF_SET = CONDITIONS | GET | KEEP_TTL | KEEP_FLAGS | TIMES | EXTENSIONS;
     static final int OF_MSETEX = NX | XX | KEEP_TTL | TIMES;
     static final int OF_GETEX = PERSIST | TIMES;
 
@@ -141,6 +142,9 @@ final class Options {
         }
         if (call.is(i, "lease")) {
             return LEASE;
+        }
+        if (call.is(i, "keepflags")) {
+            return KEEP_FLAGS;
         }
         return call.is(i, "fresh") ? FRESH : comparison(call, i);
     }

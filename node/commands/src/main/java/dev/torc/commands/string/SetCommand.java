@@ -34,8 +34,9 @@ final class SetCommand {
         Key key = call.key();
         boolean get = Options.has(options, Options.GET);
         boolean keep = Options.has(options, Options.KEEP_TTL);
+        boolean keepsFlags = Options.has(options, Options.KEEP_FLAGS);
         long record = 0;
-        if (get || keep || Options.has(options, Options.CONDITIONS)) {
+        if (get || keep || keepsFlags || Options.has(options, Options.CONDITIONS)) {
             // Storing counts as a use by itself: a look-up is one only where nothing may be stored.
             boolean onlyNew = Options.has(options, Options.NX);
             Access access = get ? Access.READ : onlyNew ? Access.WRITE : Access.PEEK;
@@ -53,7 +54,7 @@ final class SetCommand {
             return;
         }
         long until = keep && record != 0 ? Record.expireAtMs(record, Record.layout(record)) : expireAtMs;
-        long kept = keep && record != 0 ? Record.extension(record, Record.layout(record)) : 0;
+        long kept = (keep || keepsFlags) && record != 0 ? Record.extension(record, Record.layout(record)) : 0;
         if (Options.has(options, Options.LEASE)) {
             call.partition(key).load(() -> storeExtended(call, options, kept, freshUntilMs, until));
         } else if (kept != 0 || Options.has(options, Options.EXTENSIONS)) {
@@ -68,7 +69,12 @@ final class SetCommand {
 
     /** @param kept the old extension, of which parts stay that the options do not replace; 0 if there is none */
     private static void storeExtended(Call call, long options, long kept, long freshUntilMs, long expireAtMs) {
-        Extension extension = new Extension().read(kept).flags(0).unique(0);
+        Extension extension = new Extension().read(kept).unique(0);
+        int flags = Options.has(options, Options.KEEP_FLAGS) ? extension.flags() : 0;
+        if (!Options.has(options, Options.KEEP_TTL)) {
+            extension.clear();
+        }
+        extension.flags(flags);
         if (Options.has(options, Options.FRESH)) {
             extension.freshUntilMs(freshUntilMs);
         }

@@ -98,6 +98,7 @@ class SharedDataTest {
         List<List<String>> changes = List.of(
                 List.of("SET", "k", "11"),
                 List.of("SET", "k", "11", "KEEPTTL"),
+                List.of("SET", "k", "11", "KEEPTTL", "KEEPFLAGS"),
                 List.of("GETSET", "k", "11"),
                 List.of("APPEND", "k", "1"),
                 List.of("APPEND", "k", ""),
@@ -134,6 +135,18 @@ class SharedDataTest {
         assertThat(memcached.ask("mg k f v\r\n")).isEqualTo("VA 2 f7\r\n13\r\n");
         redis("SET", "k", "1", "KEEPTTL");
         assertThat(memcached.ask("mg k f t\r\n")).startsWith("HD f0 t");
+    }
+
+    @Test
+    void keepFlagsKeepsTheFlagsAlone() {
+        set("k", 7, "1");
+        redis.expire("k", 100);
+        redis("TAG", "k", "t");
+        redis("SET", "k", "2", "KEEPFLAGS");
+        redis("INVALIDATE", "TAG", "t");
+        assertThat(memcached.ask("mg k f t v\r\n")).isEqualTo("VA 1 f7 t-1\r\n2\r\n");
+        redis("SET", "new", "3", "KEEPFLAGS");
+        assertThat(memcached.ask("mg new f v\r\n")).isEqualTo("VA 1 f0\r\n3\r\n");
     }
 
     @Test
