@@ -4,9 +4,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.torc.commands.call.ServerState;
+import dev.torc.transport.HttpPorts;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,11 +27,6 @@ import org.slf4j.Logger;
  * <p>Other paths can belong to pages of the program around, see {@link #serveOthers}.
  */
 public final class AdminServer implements AutoCloseable {
-    static {
-        // Otherwise each reply on a kept connection waits 40 ms for the client's delayed acknowledgement.
-        System.setProperty("sun.net.httpserver.nodelay", "true");
-    }
-
     private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
     private static final String TEXT_TYPE = "text/plain; charset=utf-8";
     private static final int OK = 200;
@@ -66,7 +61,7 @@ public final class AdminServer implements AutoCloseable {
             throws IOException {
         this.log = log;
         try {
-            http = HttpServer.create(new InetSocketAddress(bind, port), 0);
+            http = HttpPorts.bind(bind, port);
         } catch (IOException | RuntimeException e) {
             throw new IOException(
                     "cannot listen on admin-bind " + bind + ", admin-port " + port + ": " + e.getMessage(), e);
