@@ -1,10 +1,17 @@
 package dev.torc.console;
 
+import static dev.torc.console.Route.Effect.AS_ITS_COMMAND;
+import static dev.torc.console.Route.Effect.CHANGES;
+import static dev.torc.console.Route.Effect.CHANGES_UNLESS_PREVIEW;
+import static dev.torc.console.Route.Effect.LOGS_IN;
+import static dev.torc.console.Route.Effect.LOOKS;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.torc.console.actions.ActionsApi;
 import dev.torc.console.actions.ClusterControl;
 import dev.torc.console.actions.Managers;
+import dev.torc.console.http.Allowance;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Guard;
 import dev.torc.console.http.PageFiles;
@@ -14,7 +21,10 @@ import dev.torc.console.live.LiveApi;
 import dev.torc.console.live.Watcher;
 import dev.torc.console.shell.ShellApi;
 import dev.torc.console.sql.SqlApi;
+import dev.torc.console.users.Commands;
 import dev.torc.console.users.Logins;
+import dev.torc.console.users.Right;
+import dev.torc.console.users.Trusted;
 import dev.torc.console.users.User;
 import dev.torc.nodes.AskedOwners;
 import dev.torc.nodes.NodeAccess;
@@ -22,12 +32,13 @@ import dev.torc.nodes.RefusedException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +48,12 @@ public final class Console implements HttpHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
     private static final long CLEAN_S = 10;
 
+    /** Longest body with a value. Larger values are for clients of Redis's protocol. */
+    private static final int VALUE_BODY = 32 << 20;
+
+    /** Longest body with a query, or with tags. */
+    private static final int TEXT_BODY = 256 << 10;
+
     /**
      * What the console is for.
      *
@@ -44,7 +61,7 @@ public final class Console implements HttpHandler, AutoCloseable {
      * @param access how the console itself reaches them. Users log in with their own names
      * @param names by which browsers reach the console, besides addresses and localhost
      * @param isReadOnly whether nobody may change anything
-     * @param trustsNetwork whether other machines need no password where the servers have none
+     * @param trusted says at each request who needs no password where the servers have none
      * @param environment shown on all pages; "production" gets a warning colour. Empty for none
      * @param managers connects to a cluster's managers
      * @param backups where new backups get a folder: a folder of this machine, or s3://BUCKET/FOLDER
@@ -54,14 +71,10 @@ public final class Console implements HttpHandler, AutoCloseable {
             NodeAccess access,
             Set<String> names,
             boolean isReadOnly,
-            boolean trustsNetwork,
+            Supplier<Trusted> trusted,
             String environment,
             ClusterControl.Opener managers,
             String backups) {}
-
-    private interface Route {
-        void serve(Exchange exchange, User user) throws IOException;
-    }
 
     private final Options options;
     private final Guard guard;
@@ -70,7 +83,8 @@ public final class Console implements HttpHandler, AutoCloseable {
     private final Watcher watcher;
     private final Managers managers;
     private final SqlApi sql;
-    private final Map<String, Route> routes = new LinkedHashMap<>();
+    private final Gate gate;
+    private final AtomicLong heldBytes = new AtomicLong();
     private final ScheduledExecutorService cleaner = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("console-cleaner").factory());
 
@@ -78,7 +92,7 @@ public final class Console implements HttpHandler, AutoCloseable {
     public Console(Options options) {
         this.options = options;
         this.guard = new Guard(options.names);
-        this.logins = new Logins(options.nodes, options.access, options.isReadOnly, options.trustsNetwork);
+        this.logins = new Logins(options.nodes, options.access, options.isReadOnly, options.trusted);
         ShellApi shell = new ShellApi();
         this.watcher = new Watcher(
                 options.nodes.stream()
@@ -89,16 +103,28 @@ public final class Console implements HttpHandler, AutoCloseable {
         this.managers = new Managers(watcher, options.managers);
         this.sql = new SqlApi(options.nodes);
         LiveApi live = new LiveApi(watcher, managers::knowledge);
-        routes.put("cluster", live::cluster);
-        routes.put("activity", live::activity);
-        routes.put("actions", new ActionsApi(managers, options.backups)::serve);
-        routes.put("keys", KeysApi::keys);
-        routes.put("prefixes", KeysApi::prefixes);
-        routes.put("invalidate", KeysApi::invalidate);
-        routes.put("commands", shell::commands);
-        routes.put("command", shell::run);
-        routes.put("sql", sql::serve);
+        ActionsApi actions = new ActionsApi(managers, options.backups);
+        this.gate = new Gate(
+                logins,
+                List.of(
+                        Route.get("session", this::session),
+                        Route.of("POST", "session", LOGS_IN, Gate.SMALL_BODY, this::logIn),
+                        Route.get("cluster", live::cluster, Right.WATCH),
+                        Route.get("activity", live::activity, Right.INSPECT),
+                        Route.of("POST", "actions", CHANGES, Gate.SMALL_BODY, actions::serve, Right.OPERATE),
+                        Route.get("keys", KeysApi::get),
+                        Route.of("PUT", "keys", CHANGES, VALUE_BODY, KeysApi::put),
+                        Route.of("DELETE", "keys", CHANGES, 0, KeysApi::delete),
+                        Route.get("prefixes", KeysApi::prefixes),
+                        Route.of("POST", "invalidate", CHANGES_UNLESS_PREVIEW, TEXT_BODY, KeysApi::invalidate),
+                        Route.get("commands", shell::commands),
+                        Route.of("POST", "command", AS_ITS_COMMAND, VALUE_BODY, shell::run),
+                        Route.of("POST", "sql", LOOKS, TEXT_BODY, sql::serve)));
         cleaner.scheduleWithFixedDelay(this::clean, CLEAN_S, CLEAN_S, TimeUnit.SECONDS);
+    }
+
+    List<Route> routes() {
+        return gate.routes();
     }
 
     private void clean() {
@@ -106,19 +132,20 @@ public final class Console implements HttpHandler, AutoCloseable {
             logins.clean();
             managers.rest();
             sql.closeIdle();
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             LOG.warn("the console's idle connections were not closed", e);
         }
     }
 
     @Override
     public void handle(HttpExchange http) throws IOException {
-        try (http) {
+        try (http;
+                Allowance allowance = new Allowance(heldBytes)) {
             http.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
             http.getResponseHeaders().set("Referrer-Policy", "no-referrer");
             Exchange exchange = null;
             try {
-                exchange = new Exchange(http);
+                exchange = new Exchange(http, allowance);
                 guard.check(exchange);
                 serve(exchange);
             } catch (Problem e) {
@@ -133,9 +160,10 @@ public final class Console implements HttpHandler, AutoCloseable {
     }
 
     private static int status(IOException e) {
-        boolean isPassword =
-                e instanceof RefusedException && String.valueOf(e.getMessage()).contains("WRONGPASS");
-        return isPassword ? Problem.UNAUTHORIZED : Problem.BAD_GATEWAY;
+        int status = e instanceof RefusedException refused
+                ? Commands.problem(refused.error()).status()
+                : 0;
+        return status == Problem.UNAUTHORIZED || status == Problem.TOO_MANY ? status : Problem.BAD_GATEWAY;
     }
 
     private static void refuse(HttpExchange http, @Nullable Exchange exchange, Problem problem) throws IOException {
@@ -158,52 +186,24 @@ public final class Console implements HttpHandler, AutoCloseable {
             files.send(exchange, exchange.length() > 2 ? "no/such/page" : path);
             return;
         }
-        String name = exchange.part(1);
-        if (name.equals("session")) {
-            session(exchange);
-            return;
-        }
-        Route route = routes.get(name);
-        if (route == null) {
-            throw new Problem(
-                    Problem.NOT_FOUND,
-                    "there is no /v1/" + name + " (expected: session, " + String.join(", ", routes.keySet()) + ")");
-        }
-        route.serve(exchange, logins.of(exchange));
+        gate.serve(exchange);
     }
 
-    /** GET says who is logged in, POST logs in, DELETE logs out. */
-    private void session(Exchange exchange) throws IOException {
-        switch (exchange.method()) {
-            case "GET" -> {
-                User user = logins.of(exchange);
-                Map<String, Object> data = new LinkedHashMap<>();
-                data.put("user", user.name());
-                data.put("readOnly", user.isReadOnly());
-                for (User.Right right : User.Right.values()) {
-                    data.put(right.name().toLowerCase(Locale.ROOT), user.may(right));
-                }
-                data.put("environment", options.environment);
-                data.put("nodes", options.nodes);
-                exchange.reply(200, data);
-            }
-            case "POST" -> {
-                Map<String, @Nullable Object> request = exchange.json();
-                Object user = request.get("user");
-                Object password = request.get("password");
-                String token = logins.begin(
-                        exchange,
-                        user == null ? null : user.toString(),
-                        password == null ? null : password.toString(),
-                        Boolean.TRUE.equals(request.get("readOnly")));
-                exchange.reply(200, Map.of("token", token));
-            }
-            case "DELETE" -> {
-                logins.end(exchange);
-                exchange.reply(200, Map.of("ended", true));
-            }
-            default -> throw new Problem(Problem.METHOD_NOT_ALLOWED, "expected: GET, POST or DELETE");
-        }
+    /** Says who is logged in, and which buttons the page should show. */
+    private void session(Exchange exchange, User user) throws IOException {
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("user", user.name());
+        data.put("readOnly", user.isReadOnly());
+        data.put("watch", user.may(Right.WATCH));
+        data.put("inspect", user.may(Right.INSPECT));
+        data.put("operate", !user.isReadOnly() && user.may(Right.OPERATE));
+        data.put("environment", options.environment);
+        data.put("nodes", options.nodes);
+        exchange.reply(200, data);
+    }
+
+    private void logIn(Exchange exchange, User user) throws IOException {
+        exchange.reply(200, Map.of("token", logins.begin(exchange, user)));
     }
 
     @Override
@@ -212,10 +212,6 @@ public final class Console implements HttpHandler, AutoCloseable {
         watcher.close();
         managers.close();
         sql.close();
-        try {
-            logins.close();
-        } catch (IOException e) {
-            LOG.debug("a connection was not closed", e);
-        }
+        logins.close();
     }
 }

@@ -1,18 +1,13 @@
 package dev.torc.console;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.torc.transport.HttpPorts;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A console on a port of its own. */
 public final class ConsoleServer implements AutoCloseable {
-    static {
-        // Otherwise each reply on a kept connection waits 40 ms for the browser's delayed acknowledgement.
-        System.setProperty("sun.net.httpserver.nodelay", "true");
-    }
-
     private final Console console;
     private final HttpServer http;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -26,7 +21,7 @@ public final class ConsoleServer implements AutoCloseable {
     public ConsoleServer(String bind, int port, Console console) throws IOException {
         this.console = console;
         try {
-            http = HttpServer.create(new InetSocketAddress(bind, port), 0);
+            http = HttpPorts.bind(bind, port);
         } catch (IOException | RuntimeException e) {
             throw new IOException("cannot listen on " + bind + ", port " + port + ": " + e.getMessage(), e);
         }

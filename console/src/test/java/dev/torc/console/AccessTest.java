@@ -1,5 +1,6 @@
 package dev.torc.console;
 
+import static dev.torc.console.RunningConsole.basic;
 import static dev.torc.console.RunningConsole.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,17 +9,12 @@ import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may do what, and which requests are refused. */
 class AccessTest {
-    private static String basic(String user, String password) {
-        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
-    }
-
     @Test
     void usersHaveTheirRightsAtTheServer(@TempDir Path directory) throws Exception {
         try (RunningConsole console = new RunningConsole(directory, false)) {
@@ -155,8 +151,22 @@ class AccessTest {
         }
     }
 
+    /** An admin port has no --host that would tell of a proxy. */
+    @Test
+    void aRequestWithSignsOfAProxyIsNotFromThisMachine(@TempDir Path directory) throws Exception {
+        try (RunningConsole console = new RunningConsole(directory, false)) {
+            for (String header : List.of("X-Forwarded-For", "Forwarded", "X-Real-IP")) {
+                assertThat(console.send("GET", "/v1/keys", "", header, "127.0.0.1")
+                                .statusCode())
+                        .isEqualTo(403);
+            }
+            assertThat(statusOf(console.port(), "GET /v1/keys HTTP/1.0\r\nHost: 127.0.0.1:1\r\n\r\n"))
+                    .contains(" 403 ");
+        }
+    }
+
     private static int status(RunningConsole console, String path, String... headers) throws IOException {
-        RemoteExchange exchange = new RemoteExchange(path, headers);
+        RemoteExchange exchange = new RemoteExchange("GET", path, headers);
         console.handler.handle(exchange);
         return exchange.getResponseCode();
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("NullAway.Init")
 class ApiTest {
@@ -60,6 +61,12 @@ class ApiTest {
         for (String wrong : List.of(
                 "{\"type\": \"zset\", \"value\": [{\"member\": \"a\", \"score\": \"high\"}]}",
                 "{\"type\": \"stream\", \"value\": [{\"id\": \"2-0\", \"fields\": {\"f\": 1}}, {\"id\": \"1-0\", \"fields\": {\"f\": 1}}]}",
+                "{\"type\": \"zset\", \"value\": [{\"member\": \"a\", \"score\": \"1f\"}]}",
+                "{\"type\": \"zset\", \"value\": [{\"member\": \"a\", \"score\": \"1e-999\"}]}",
+                "{\"type\": \"stream\", \"value\": [{\"fields\": {\"f\": 1}}, {\"id\": \"1-0\", \"fields\": {\"f\": 1}}]}",
+                "{\"value\": \"half of a pair: \\ud83d\"}",
+                "{\"value\": {\"f\": 1, \"f\": 2}}",
+                "{\"value\": \"x\", \"tags\": [null]}",
                 "{\"value\": []}",
                 "{\"value\": \"x\", \"ttl\": -1}",
                 "{\"value\": \"x\"",
@@ -69,6 +76,45 @@ class ApiTest {
             assertThat(response.body()).contains("expected");
         }
         assertThat(console.ask("GET", "k")).isEqualTo("old");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1234567890123456789", "123456789012345678901234567890", "1.10", "1e3", "-0", "0.00001"})
+    void aNumberIsStoredAsItWasWritten(String number) throws Exception {
+        map(console.json("PUT", "/v1/keys/n", "{\"value\": " + number + "}"));
+        assertThat(console.ask("GET", "n")).isEqualTo(number);
+        assertThat(map(console.json("POST", "/v1/command", "{\"command\": [\"ECHO\", " + number + "]}"))
+                        .get("reply"))
+                .isEqualTo(number);
+    }
+
+    @Test
+    void tagsAndPatternsMayBeAnyBytes() throws Exception {
+        map(console.send("PUT", "/v1/keys/a%FE?tag=%FE", "x"));
+        map(console.json("PUT", "/v1/keys/a%FF", "{\"value\": \"x\", \"tags\": [{\"base64\": \"/w==\"}]}"));
+        assertThat((List<?>) console.get("/v1/keys?prefix=a%FF").get("keys")).hasSize(1);
+        map(console.json("POST", "/v1/invalidate", "{\"tags\": [{\"base64\": \"/g==\"}]}"));
+        assertThat(console.send("GET", "/v1/keys/a%FE", "").statusCode()).isEqualTo(404);
+        assertThat(console.send("GET", "/v1/keys/a%FF", "").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aUserWithoutTransactionsLeavesTheOldCollection() throws Exception {
+        console.ask("RPUSH", "jobs", "old");
+        console.setUser("ann", "~* +del");
+        assertThat(console.as(RunningConsole.basic("ann", "secret"), "PUT", "/v1/keys/jobs", "{\"value\": [1]}")
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(console.ask("LLEN", "jobs")).isEqualTo("1");
+    }
+
+    @Test
+    void aPreviewThatIsNotSpelledRightChangesNothing() throws Exception {
+        console.ask("SET", "k", "v", "TAGS", "1", "t");
+        assertThat(console.json("POST", "/v1/invalidate", "{\"tags\": [\"t\"], \"preview\": \"true\"}")
+                        .statusCode())
+                .isEqualTo(400);
+        assertThat(console.ask("EXISTS", "k")).isEqualTo("1");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -83,11 +84,9 @@ class ClusterStateTest {
     void aServerThatIsGoneIsSaidToBe() throws Exception {
         server("");
         console.stopServer();
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            Map<?, ?> node = (Map<?, ?>) ((List<?>) server("").get("nodes")).getFirst();
-            assertThat(node.get("health")).isEqualTo("failed");
-            assertThat(String.valueOf(node.get("problem"))).contains("127.0.0.1");
-        });
+        HttpResponse<String> reply = console.send("GET", "/v1/cluster", "");
+        assertThat(reply.statusCode()).as("nobody can confirm the login").isEqualTo(502);
+        assertThat(reply.body()).contains("127.0.0.1:" + console.node.port());
     }
 
     @Test

@@ -12,20 +12,37 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/** A GET that seems to come from another machine. There is no connection. */
+/** A request that seems to come from another machine. There is no connection. */
 final class RemoteExchange extends HttpExchange {
     private final Headers request = new Headers();
     private final Headers reply = new Headers();
     private final URI uri;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+    private final String method;
+    private ByteArrayInputStream sent = new ByteArrayInputStream(new byte[0]);
+    private int sentLength;
     private int status = -1;
 
-    RemoteExchange(String path, String... headers) {
+    RemoteExchange(String method, String path, String... headers) {
+        this.method = method;
         uri = URI.create(path);
         request.set("Host", "localhost");
         for (int i = 0; i < headers.length; i += 2) {
             request.set(headers[i], headers[i + 1]);
         }
+    }
+
+    /** Gives the request a body of JSON, whose length no header tells. */
+    RemoteExchange with(byte[] json) {
+        request.set("Content-Type", "application/json");
+        sent = new ByteArrayInputStream(json);
+        sentLength = json.length;
+        return this;
+    }
+
+    /** Returns how many bytes of the body the console has read. */
+    int bytesRead() {
+        return sentLength - sent.available();
     }
 
     @Override
@@ -55,7 +72,7 @@ final class RemoteExchange extends HttpExchange {
 
     @Override
     public String getRequestMethod() {
-        return "GET";
+        return method;
     }
 
     @Override
@@ -68,7 +85,7 @@ final class RemoteExchange extends HttpExchange {
 
     @Override
     public InputStream getRequestBody() {
-        return new ByteArrayInputStream(new byte[0]);
+        return sent;
     }
 
     @Override

@@ -3,8 +3,11 @@ package dev.torc.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.console.http.JsonReader;
+import dev.torc.console.users.Trusted;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.NodeClient;
+import dev.torc.terminal.Json;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.net.URI;
@@ -13,7 +16,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +31,7 @@ final class RunningConsole implements AutoCloseable {
     final Console handler;
     private final ConsoleServer console;
     private final HttpClient http = HttpClient.newHttpClient();
+    private NodeAccess asking = LocalServers.ACCESS;
 
     /** Starts a server of Torc too. */
     RunningConsole(Path directory, boolean isReadOnly) throws IOException {
@@ -46,7 +52,7 @@ final class RunningConsole implements AutoCloseable {
                 new NodeAccess(null, null),
                 Set.of(),
                 isReadOnly,
-                false,
+                () -> Trusted.THIS_MACHINE,
                 "test",
                 (settings, access) -> {
                     throw new IOException("there are no managers in this test");
@@ -73,6 +79,27 @@ final class RunningConsole implements AutoCloseable {
         return send(method, path, body, "Content-Type", "application/json");
     }
 
+    /** Sends JSON with the header Authorization. */
+    HttpResponse<String> as(String login, String method, String path, String body) throws Exception {
+        return send(method, path, body, "Content-Type", "application/json", "Authorization", login);
+    }
+
+    /** Returns the header Authorization for a name and a password. */
+    static String basic(String user, String password) {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Logs in, and returns the header Authorization with the token. */
+    String bearer(String user, String password) throws Exception {
+        String request = new Json().put("user", user).put("password", password).toString();
+        return "Bearer " + map(json("POST", "/v1/session", request)).get("token");
+    }
+
+    /** Gives a user the password "secret" and these rules. */
+    void setUser(String name, String rules) throws IOException {
+        ask(("ACL SETUSER " + name + " reset on >secret " + rules).strip().split(" ", -1));
+    }
+
     /** Returns the reply of a request that succeeds, with its numbers, strings, lists and maps. */
     Map<?, ?> get(String path) throws Exception {
         return map(send("GET", path, ""));
@@ -84,7 +111,14 @@ final class RunningConsole implements AutoCloseable {
     }
 
     String ask(String... words) throws IOException {
-        return LocalServers.ask(node, words);
+        try (NodeClient client = asking.connect(node)) {
+            return client.call(words).text();
+        }
+    }
+
+    /** Has {@link #ask} log in as a user of {@link #setUser}. */
+    void askAs(String user) {
+        asking = new NodeAccess("secret", null, user);
     }
 
     /** The server's address refuses connections from then on. */

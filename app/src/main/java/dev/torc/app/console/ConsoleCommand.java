@@ -4,6 +4,7 @@ import dev.torc.app.cluster.ConsoleControl;
 import dev.torc.app.process.Signals;
 import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
+import dev.torc.console.users.Trusted;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.terminal.Terminal;
 import java.io.IOException;
@@ -52,7 +53,8 @@ public final class ConsoleCommand implements Callable<Integer> {
             names = "--host",
             paramLabel = "NAME",
             split = ",",
-            description = "a name by which browsers reach this page, such as cache.example.com")
+            description =
+                    "a name by which browsers reach this page, such as cache.example.com; then the servers need a password")
     private List<String> hosts = List.of();
 
     @Option(
@@ -123,13 +125,14 @@ public final class ConsoleCommand implements Callable<Integer> {
         Set<String> names = new HashSet<>();
         hosts.forEach(host -> names.add(host.toLowerCase(Locale.ROOT)));
         names.add(bind.toLowerCase(Locale.ROOT));
+        Trusted who = trustsNetwork ? Trusted.NETWORK : hosts.isEmpty() ? Trusted.THIS_MACHINE : Trusted.NOBODY;
         try {
             return new Console(new Console.Options(
                     nodes,
                     new NodeAccess(secret, access.tls(), user),
                     names,
                     isReadOnly,
-                    trustsNetwork,
+                    () -> who,
                     environment,
                     ConsoleControl::open,
                     backups));

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.torc.app.cluster.ConsoleControl;
 import dev.torc.console.Console;
+import dev.torc.console.users.Trusted;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * nothing for it.
  */
 public final class ServerConsole implements HttpHandler, AutoCloseable {
+    private static final Pattern LOOPBACK = Pattern.compile("-?(127\\..*|::1|localhost)");
+
     private final TorcServer server;
     private @Nullable Console console;
 
@@ -51,7 +55,7 @@ public final class ServerConsole implements HttpHandler, AutoCloseable {
                             settings.network.adminBind.value().toLowerCase(Locale.ROOT),
                             settings.cluster.announceHostname.value().toLowerCase(Locale.ROOT))),
                     false,
-                    !settings.network.protectedMode.isOn(),
+                    () -> trusted(settings),
                     "",
                     ConsoleControl::open,
                     FileNames.path(settings.persistence.directory.value())
@@ -60,6 +64,14 @@ public final class ServerConsole implements HttpHandler, AutoCloseable {
             console = known;
         }
         return known;
+    }
+
+    /** Other machines get no more here than at the server's own port, where they may need a certificate. */
+    static Trusted trusted(Settings settings) {
+        boolean isOpen = !settings.network.protectedMode.isOn()
+                && settings.network.port.longValue() != 0
+                && !settings.network.bind.value().stream().allMatch(LOOPBACK.asMatchPredicate());
+        return isOpen ? Trusted.NETWORK : Trusted.THIS_MACHINE;
     }
 
     @Override

@@ -7,21 +7,38 @@ import dev.torc.app.console.Browser;
 import dev.torc.app.logging.LogProvider;
 import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
+import dev.torc.console.users.Trusted;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.nodes.AskedOwners;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.FreePort;
+import dev.torc.proxy.ProxyServer;
+import dev.torc.proxy.ProxySettings;
+import dev.torc.proxy.client.ClientSettings;
+import dev.torc.proxy.client.Tenants;
+import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.topology.AskedNodes;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
+import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,7 +71,11 @@ class ConsolePageTest {
         try (ClusterObserver observer = ManagerAccess.observe(plan)) {
             TryClusterTest.awaitComplete(observer);
         }
-        console = new ConsoleServer(
+        console = consoleOf(node);
+    }
+
+    private static ConsoleServer consoleOf(String node) throws IOException {
+        return new ConsoleServer(
                 "127.0.0.1",
                 0,
                 new Console(new Console.Options(
@@ -62,7 +83,7 @@ class ConsolePageTest {
                         ACCESS,
                         Set.of(),
                         false,
-                        false,
+                        () -> Trusted.THIS_MACHINE,
                         "production",
                         ConsoleControl::open,
                         directory.resolve("backups").toString())));
@@ -208,6 +229,69 @@ class ConsolePageTest {
         browser.press("Fail over");
         browser.until("document.querySelector('#toasts')?.textContent.includes('is primary of shard-1 now')");
         browser.until(primaryOfFirst() + " !== " + Browser.quoted(before));
+    }
+
+    /** Returns the status with which the API answers the page. */
+    private @Nullable Object status(String path, String body) throws Exception {
+        String post =
+                ", {method: 'POST', headers: {'Content-Type': 'application/json'}, body: " + Browser.quoted(body) + "}";
+        return browser.evaluate(
+                "fetch('" + path + "'" + (body.isEmpty() ? "" : post) + ").then(reply => reply.status)");
+    }
+
+    @Test
+    void aTenantOfAProxyCannotFailAShardOver() throws Exception {
+        List<NodeAddress> seeds =
+                List.of(NodeAddress.of("127.0.0.1", primaryOf("any").port()));
+        ClientSettings clients = new ClientSettings(
+                Tenants.open(), 100, 0, 10_000, -1, new LinkSettings(null, null, false, 1_000, 5_000));
+        int port = FreePort.find();
+        try (ProxyServer _ = new ProxyServer(
+                        "test",
+                        new ProxySettings("127.0.0.1", port, 0, 0, 0, 1, 64 << 20, null, null, clients),
+                        listener -> new AskedNodes(seeds, new NodeLogin(null, null, null), listener));
+                ConsoleServer ofProxy = consoleOf("127.0.0.1:" + port)) {
+            browser.open("http://127.0.0.1:" + ofProxy.port() + "/#/overview");
+            browser.until("document.querySelector('.node.primary')");
+            assertThat(status("v1/actions", "{\"action\": \"failover\", \"of\": \"shard-1\", \"preview\": true}"))
+                    .isEqualTo(403L);
+        }
+    }
+
+    @Test
+    void otherNodesCheckLoginsWhileTheNamedOneIsAway() throws Exception {
+        Node node = primaryOf("any");
+        List<Closeable> way = new CopyOnWriteArrayList<>();
+        try (ServerSocket seed = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+                ConsoleServer other = consoleOf("127.0.0.1:" + seed.getLocalPort())) {
+            way.add(seed);
+            Thread.ofVirtual().start(() -> forward(seed, node, way));
+            browser.open("http://127.0.0.1:" + other.port() + "/#/overview");
+            browser.until("document.querySelector('.node.primary')");
+            for (Closeable part : way) {
+                part.close();
+            }
+            assertThat(status("v1/cluster", "")).isEqualTo(200L);
+        }
+    }
+
+    /** Passes connections on to a node, until the listener is closed. */
+    private static void forward(ServerSocket listener, Node node, List<Closeable> opened) {
+        try {
+            while (true) {
+                Socket near = listener.accept();
+                Socket far = new Socket(node.host(), node.port());
+                opened.addAll(List.of(near, far));
+                for (List<Socket> ends : List.of(List.of(near, far), List.of(far, near))) {
+                    Thread.ofVirtual()
+                            .start(new FutureTask<>(() -> ends.getFirst()
+                                    .getInputStream()
+                                    .transferTo(ends.getLast().getOutputStream())));
+                }
+            }
+        } catch (IOException e) {
+            // the listener is closed
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,7 @@ public final class Browser implements AutoCloseable {
     private final List<String> problems = new CopyOnWriteArrayList<>();
 
     /** Starts Chromium, or skips the test where it is not installed. */
-    public Browser(Path profile) throws Exception {
+    public Browser(Path profile, String... flags) throws Exception {
         Path program = Stream.of("/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome")
                 .map(Path::of)
                 .filter(Files::isExecutable)
@@ -47,16 +48,18 @@ public final class Browser implements AutoCloseable {
                 .orElse(null);
         Programs.require(program != null, "chromium is not installed (Debian's package chromium)");
         Files.createDirectories(profile);
-        process = new ProcessBuilder(
-                        String.valueOf(program),
-                        "--headless=new",
-                        "--no-sandbox",
-                        "--disable-gpu",
-                        "--disable-dev-shm-usage",
-                        "--window-size=1400,900",
-                        "--remote-debugging-port=0",
-                        "--user-data-dir=" + profile,
-                        "about:blank")
+        List<String> line = new ArrayList<>(List.of(
+                String.valueOf(program),
+                "--headless=new",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-dev-shm-usage",
+                "--window-size=1400,900",
+                "--remote-debugging-port=0",
+                "--user-data-dir=" + profile,
+                "about:blank"));
+        line.addAll(List.of(flags));
+        process = new ProcessBuilder(line)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -149,7 +152,8 @@ public final class Browser implements AutoCloseable {
     public void until(String expression) {
         await(expression)
                 .atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(200))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(50))
                 .until(() -> Boolean.TRUE.equals(evaluate("Boolean(" + expression + ")")));
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.nodes;
 
 import dev.torc.protocol.client.ErrorReplyException;
+import dev.torc.protocol.client.ReplyMemory;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.transport.ClientSockets;
@@ -77,6 +78,11 @@ public final class NodeClient implements AutoCloseable {
         } catch (IOException e) {
             throw named(e);
         }
+    }
+
+    /** Counts the memory of all further replies there too. */
+    public void countRepliesIn(ReplyMemory memory) {
+        client.countRepliesIn(memory);
     }
 
     /** Queues a command. {@link #receive} sends it at the latest. */

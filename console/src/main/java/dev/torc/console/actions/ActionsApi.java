@@ -6,7 +6,6 @@ import dev.torc.backup.Sources;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.User;
-import dev.torc.console.users.User.Right;
 import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
@@ -24,7 +23,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,13 +50,9 @@ public final class ActionsApi {
 
     /** Serves {@code /v1/actions}. */
     public void serve(Exchange exchange, User user) throws IOException {
-        exchange.require("POST");
-        user.require(Right.OPERATE);
-        Map<String, @Nullable Object> request = exchange.json();
-        Action action = Action.of(request);
-        boolean isPreview = Boolean.TRUE.equals(request.get("preview"));
+        Action action = Action.of(exchange.json());
+        boolean isPreview = exchange.isPreview();
         if (!isPreview) {
-            user.requireChanges();
             LOG.info("{} asks at the console for: {}", user.name(), action.command());
         }
         List<String> lines;

@@ -1,8 +1,9 @@
 package dev.torc.console.http;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Bytes {
     private static final String BASE64 = "base64";
 
+    /** Characters that are checked at a time. */
+    private static final int PIECE = 4_096;
+
     private Bytes() {}
 
     /** Returns the value for JSON: a string or a map. */
@@ -25,15 +29,14 @@ public final class Bytes {
 
     /** Decodes UTF-8, or returns null if the bytes are something else. */
     public static @Nullable String text(byte[] bytes) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer rest = ByteBuffer.wrap(bytes);
+        CharBuffer piece = CharBuffer.allocate(Math.clamp(bytes.length, 2, PIECE));
+        CoderResult result;
+        do {
+            result = decoder.decode(rest, piece.clear(), true);
+        } while (result.isOverflow());
+        return result.isError() ? null : new String(bytes, StandardCharsets.UTF_8);
     }
 
     /**
@@ -43,6 +46,9 @@ public final class Bytes {
      */
     public static byte[] fromJson(@Nullable Object value, String what) throws Problem {
         if (value instanceof String || value instanceof Number || value instanceof Boolean) {
+            if (value.toString().codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+                throw Problem.badRequest(what + " has half of a surrogate pair (expected: Unicode, or base64)");
+            }
             return value.toString().getBytes(StandardCharsets.UTF_8);
         }
         if (value instanceof Map<?, ?> map && map.size() == 1 && map.get(BASE64) instanceof String encoded) {

@@ -2,34 +2,46 @@ package dev.torc.console.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.torc.terminal.Json;
+import dev.torc.terminal.Quantity;
+import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** One request and its reply. Paths and parameters are decoded to bytes, since keys need not be text. */
 public final class Exchange {
-    /** Longest body. Larger values are for clients of Redis's protocol. */
-    public static final int BODY_MAX = 32 << 20;
-
     private static final String JSON = "application/json";
+    private static final int PIECE = 64 << 10;
 
-    /** Replies below this length gain nothing from compression. */
-    private static final int COMPRESSED_MIN = 2_000;
+    /** Heap that a byte of the body takes: in its piece, and in the whole. */
+    private static final int BODY_WEIGHT = 2;
+
+    /** Further heap that a byte of JSON takes at worst: as text, as a value, and as bytes again. */
+    private static final int JSON_WEIGHT = 5;
+
+    private static final List<String> PROXY_HEADERS =
+            List.of("Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP");
 
     private final HttpExchange http;
+    private final Allowance allowance;
     private final List<byte[]> path = new ArrayList<>();
     private final Map<String, List<byte[]>> query = new LinkedHashMap<>();
+    private byte[] body = new byte[0];
+    private @Nullable Map<String, @Nullable Object> json;
 
     /** @throws Problem if the address is not encoded as it should be */
-    public Exchange(HttpExchange http) throws Problem {
+    public Exchange(HttpExchange http, Allowance allowance) throws Problem {
         this.http = http;
+        this.allowance = allowance;
         for (String part : http.getRequestURI().getRawPath().substring(1).split("/", -1)) {
             path.add(decoded(part, false));
         }
@@ -60,7 +72,7 @@ public final class Exchange {
             } else if (c == '+' && plusIsBlank) {
                 out.write(' ');
             } else {
-                out.writeBytes(String.valueOf(c).getBytes(StandardCharsets.UTF_8));
+                out.write(c); // the JDK reads each byte of the request line as one character
             }
         }
         return out.toByteArray();
@@ -70,11 +82,8 @@ public final class Exchange {
         return http.getRequestMethod();
     }
 
-    /** @throws Problem if the request has another method */
-    public void require(String method) throws Problem {
-        if (!method().equals(method) && !(method.equals("GET") && method().equals("HEAD"))) {
-            throw new Problem(Problem.METHOD_NOT_ALLOWED, "expected: " + method);
-        }
+    public Allowance allowance() {
+        return allowance;
     }
 
     /** Returns the number of the path's parts between its slashes. */
@@ -95,8 +104,25 @@ public final class Exchange {
         return http.getRequestHeaders().getFirst(name);
     }
 
+    /** Returns all values of a header. */
+    public List<String> headers(String name) {
+        return http.getRequestHeaders().getOrDefault(name, List.of());
+    }
+
+    /**
+     * Whether the request comes from this machine, with no sign of a proxy. What a proxy's headers say is never
+     * believed, as visitors can send them too. Without any configuration nginx sends none, but speaks HTTP/1.0.
+     */
     public boolean isFromThisMachine() {
-        return http.getRemoteAddress().getAddress().isLoopbackAddress();
+        return http.getRemoteAddress().getAddress().isLoopbackAddress()
+                && !http.getProtocol().equals("HTTP/1.0")
+                && PROXY_HEADERS.stream().allMatch(name -> header(name) == null);
+    }
+
+    /** Whether the browser or a proxy says that the request began with TLS. */
+    public boolean isByHttps() {
+        return headers("Origin").stream().anyMatch(origin -> origin.startsWith("https://"))
+                || headers("X-Forwarded-Proto").stream().anyMatch(scheme -> scheme.startsWith("https"));
     }
 
     // ---- parameters
@@ -117,10 +143,8 @@ public final class Exchange {
     }
 
     /** Returns all values of a parameter that may be repeated. */
-    public List<String> texts(String name) {
-        return query.getOrDefault(name, List.of()).stream()
-                .map(value -> new String(value, StandardCharsets.UTF_8))
-                .toList();
+    public List<byte[]> allOf(String name) {
+        return query.getOrDefault(name, List.of());
     }
 
     /** Returns a whole number from 1 to a maximum. */
@@ -142,28 +166,71 @@ public final class Exchange {
         return type != null && type.split(";", 2)[0].strip().equalsIgnoreCase(JSON);
     }
 
-    public byte[] body() throws IOException {
-        byte[] body = http.getRequestBody().readNBytes(BODY_MAX + 1);
-        if (body.length > BODY_MAX) {
-            throw new Problem(Problem.TOO_LARGE, "the body has more than " + (BODY_MAX >> 20) + " MB (expected: less)");
+    /**
+     * Reads the body, which is empty for {@link #body} and {@link #json} until then.
+     *
+     * @param bytesMax 0 to leave it unread
+     */
+    public void readBody(int bytesMax) throws IOException {
+        if (bytesMax == 0) {
+            return;
         }
+        List<byte[]> pieces = new ArrayList<>();
+        int length = 0;
+        byte[] piece;
+        do {
+            piece = http.getRequestBody().readNBytes(Math.min(PIECE, bytesMax + 1 - length));
+            length += piece.length;
+            if (length > bytesMax) {
+                throw new Problem(
+                        Problem.TOO_LARGE, "the body (expected: at most " + Quantity.written(bytesMax) + " here)");
+            }
+            allowance.take((long) BODY_WEIGHT * piece.length);
+            pieces.add(piece);
+        } while (piece.length > 0);
+        ByteBuffer whole = ByteBuffer.allocate(length);
+        pieces.forEach(whole::put);
+        body = whole.array();
+    }
+
+    public byte[] body() {
         return body;
     }
 
-    /** Returns the body, which must be a JSON object. */
+    /** Returns the body, which must be a JSON object. {@link #body} is empty afterwards. */
     @SuppressWarnings("unchecked")
-    public Map<String, @Nullable Object> json() throws IOException {
+    public Map<String, @Nullable Object> json() throws Problem {
+        if (json != null) {
+            return json;
+        }
         if (!isJson()) {
             throw new Problem(Problem.WRONG_CONTENT_TYPE, "the body needs the header 'Content-Type: application/json'");
         }
-        String text = Bytes.text(body());
+        allowance.take((long) JSON_WEIGHT * body.length);
+        String text = Bytes.text(body);
+        body = new byte[0];
         if (text == null) {
             throw Problem.badRequest("the body is not in UTF-8");
         }
-        if (JsonReader.read(text) instanceof Map<?, ?> map) {
-            return (Map<String, @Nullable Object>) map;
+        if (JsonReader.read(text, allowance) instanceof Map<?, ?> map) {
+            json = (Map<String, @Nullable Object>) map;
+            return json;
         }
         throw Problem.badRequest("the body (expected: a JSON object)");
+    }
+
+    /** Whether the request only asks what would happen. */
+    public boolean isPreview() throws Problem {
+        return flag(json(), "preview");
+    }
+
+    /** Returns a member that is true or false; false if it is missing. */
+    public static boolean flag(Map<String, @Nullable Object> request, String name) throws Problem {
+        return switch (request.get(name)) {
+            case null -> false;
+            case Boolean flag -> flag;
+            default -> throw Problem.badRequest(name + " (expected: true or false, without quotes)");
+        };
     }
 
     // ---- reply
@@ -173,32 +240,19 @@ public final class Exchange {
     }
 
     /** Replies with JSON. */
-    public void reply(int status, Object json) throws IOException {
+    public void reply(int status, Object data) throws IOException {
         replyHeader("Cache-Control", "no-store");
-        reply(
-                status,
-                JSON,
-                (json instanceof Json ? json.toString() : Json.indented(json)).getBytes(StandardCharsets.UTF_8));
+        replyHeader("Content-Type", JSON);
+        try (Writer out =
+                new BufferedWriter(new OutputStreamWriter(new ReplyStream(http, status, 0), StandardCharsets.UTF_8))) {
+            out.write(data instanceof Json ? data.toString() : Json.indented(data));
+        }
     }
 
-    public void reply(int status, String type, byte[] body) throws IOException {
+    public void reply(int status, String type, byte[] bytes) throws IOException {
         replyHeader("Content-Type", type);
-        byte[] sent = body;
-        String accepted = header("Accept-Encoding");
-        if (body.length >= COMPRESSED_MIN && accepted != null && accepted.contains("gzip")) {
-            ByteArrayOutputStream packed = new ByteArrayOutputStream(body.length / 4);
-            try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
-                gzip.write(body);
-            }
-            sent = packed.toByteArray();
-            replyHeader("Content-Encoding", "gzip");
-        }
-        boolean isHead = method().equals("HEAD");
-        http.sendResponseHeaders(status, isHead || sent.length == 0 ? -1 : sent.length);
-        if (!isHead && sent.length > 0) {
-            try (OutputStream out = http.getResponseBody()) {
-                out.write(sent);
-            }
+        try (OutputStream out = new ReplyStream(http, status, bytes.length)) {
+            out.write(bytes);
         }
     }
 }

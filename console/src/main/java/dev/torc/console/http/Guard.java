@@ -1,7 +1,9 @@
 package dev.torc.console.http;
 
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The {@code Host} has to be an address, {@code localhost} or a name that the operator gave. Otherwise a site
  *       could point its own name at this address and read the replies (DNS rebinding).
- *   <li>An {@code Origin} has to be this server. Browsers send it with all requests that change something.
+ *   <li>An {@code Origin} has to be that host, or a name that the operator gave, since a proxy may replace the
+ *       {@code Host}. Browsers send it with all requests that change something.
  *   <li>Browsers say by {@code Sec-Fetch-Site} that a request comes from another site. Only links may.
  *   <li>POST needs a content type that no HTML form can send.
  * </ul>
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Guard {
     private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-fA-F:.%]+]");
     private static final Pattern PORT = Pattern.compile(":[0-9]{1,5}$");
+    private static final Pattern ORIGIN = Pattern.compile("https?://(.+?)(:[0-9]{1,5})?");
 
     private final Set<String> names;
 
@@ -52,12 +56,27 @@ public final class Guard {
     }
 
     private boolean isOurs(String host) {
-        String name = PORT.matcher(host).replaceFirst("").toLowerCase(Locale.ROOT);
-        return name.equals("localhost") || ADDRESS.matcher(name).matches() || names.contains(name);
+        String name = withoutPort(host);
+        return isAddress(name) || names.contains(name);
     }
 
-    private static boolean isFrom(String origin, String host) {
-        return origin.equalsIgnoreCase("http://" + host) || origin.equalsIgnoreCase("https://" + host);
+    private static String withoutPort(String host) {
+        return PORT.matcher(host).replaceFirst("").toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean isAddress(String name) {
+        return name.equals("localhost") || ADDRESS.matcher(name).matches();
+    }
+
+    private boolean isFrom(String origin, String host) {
+        Matcher parts = ORIGIN.matcher(origin.toLowerCase(Locale.ROOT));
+        if (!parts.matches()) {
+            return false;
+        }
+        String name = parts.group(1);
+        boolean isReplaced = isAddress(withoutPort(host));
+        return (name + Objects.toString(parts.group(2), "")).equalsIgnoreCase(host)
+                || isReplaced && names.contains(name) && !isAddress(name);
     }
 
     /** Whether somebody followed a link to the page itself, which shows nothing to the other site. */

@@ -1,28 +1,61 @@
 package dev.torc.console.http;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses JSON (RFC 8259) into maps, lists, strings, booleans and null. Whole numbers become {@link Long}, others
- * {@link Double}.
+ * Parses JSON (RFC 8259) into maps, lists, strings, numbers, booleans and null. A number's {@code toString} is the text
+ * that was read, since it may be stored as a value. It is a {@link Long} or a {@link Double} where these do that.
  */
 public final class JsonReader {
     private static final int DEPTH_MAX = 64;
+    private static final int NUMBER_LENGTH_MAX = 1_000;
+
+    /** Heap that a value takes beside its characters: here, and as a word of a command. */
+    private static final int VALUE_BYTES = 160;
+
+    private static final Pattern WHOLE = Pattern.compile("0|-?[1-9][0-9]{0,17}");
+
+    /** A number that neither {@link Long} nor {@link Double} writes as it was read. */
+    private static final class Written extends BigDecimal {
+        private static final long serialVersionUID = 1;
+
+        private final String text;
+
+        Written(String text) {
+            super(text);
+            this.text = text;
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
 
     private final String text;
+    private final Allowance allowance;
     private int at;
 
-    private JsonReader(String text) {
+    private JsonReader(String text, Allowance allowance) {
         this.text = text;
+        this.allowance = allowance;
     }
 
     /** @throws Problem if the text is not one JSON value; the message says where */
     public static @Nullable Object read(String text) throws Problem {
-        JsonReader reader = new JsonReader(text);
+        return read(text, new Allowance(new AtomicLong()));
+    }
+
+    /** @throws Problem also if the values need more than the allowance gives */
+    static @Nullable Object read(String text, Allowance allowance) throws Problem {
+        JsonReader reader = new JsonReader(text, allowance);
         Object value = reader.value(0);
         reader.skipBlanks();
         if (reader.at < text.length()) {
@@ -64,6 +97,7 @@ public final class JsonReader {
         if (depth > DEPTH_MAX) {
             throw wrong("at most " + DEPTH_MAX + " levels");
         }
+        allowance.take(VALUE_BYTES);
         skipBlanks();
         char first = peek();
         return switch (first) {
@@ -94,6 +128,10 @@ public final class JsonReader {
         do {
             skipBlanks();
             String name = string();
+            if (members.containsKey(name)) {
+                throw wrong("each name once in an object");
+            }
+            allowance.take(VALUE_BYTES);
             require(':');
             members.put(name, value(depth + 1));
         } while (take(','));
@@ -119,7 +157,11 @@ public final class JsonReader {
             throw wrong("a string");
         }
         at++;
-        StringBuilder out = new StringBuilder();
+        int end = at;
+        while (end < text.length() && text.charAt(end) != '"') {
+            end += text.charAt(end) == '\\' ? 2 : 1;
+        }
+        StringBuilder out = new StringBuilder(end - at); // one that grows would need twice the memory
         while (true) {
             char c = peek();
             if (at >= text.length() || c < ' ') {
@@ -166,12 +208,16 @@ public final class JsonReader {
         while (at < text.length() && "+-0123456789.eE".indexOf(text.charAt(at)) >= 0) {
             at++;
         }
+        if (at - start > NUMBER_LENGTH_MAX) {
+            throw wrong("a number of at most " + NUMBER_LENGTH_MAX + " characters");
+        }
         String digits = text.substring(start, at);
         try {
-            if (digits.matches("-?[0-9]{1,18}")) {
+            if (WHOLE.matcher(digits).matches()) {
                 return Long.parseLong(digits);
             }
-            return Double.parseDouble(digits);
+            double number = Double.parseDouble(digits);
+            return Double.toString(number).equals(digits) ? (Number) number : new Written(digits);
         } catch (NumberFormatException e) {
             at = start;
             throw wrong("a value");

@@ -19,11 +19,21 @@ public final class Problem extends IOException {
     public static final int BAD_GATEWAY = 502;
     public static final int UNAVAILABLE = 503;
 
+    /** Messages repeat what was wrong, which may be as long as a body. */
+    private static final int MESSAGE_MAX = 1_000;
+
     private final int status;
 
     public Problem(int status, String message) {
-        super(message);
+        super(shortened(message));
         this.status = status;
+    }
+
+    private static String shortened(String message) {
+        return message.length() <= MESSAGE_MAX
+                ? message
+                : message.substring(0, MESSAGE_MAX / 2) + " ... "
+                        + message.substring(message.length() - MESSAGE_MAX / 2);
     }
 
     /** Creates a problem with what the caller sent. */

@@ -1,5 +1,7 @@
 package dev.torc.console.keys;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 /** Patterns as KEYS, SCAN and INVALIDATE MATCH have them. */
 final class Glob {
     private Glob() {}
@@ -9,7 +11,7 @@ final class Glob {
         return text.replaceAll("([\\\\*?\\[\\]])", "\\\\$1");
     }
 
-    static String startingWith(String prefix) {
-        return quoted(prefix) + "*";
+    static byte[] startingWith(byte[] prefix) {
+        return (quoted(new String(prefix, ISO_8859_1)) + "*").getBytes(ISO_8859_1);
     }
 }

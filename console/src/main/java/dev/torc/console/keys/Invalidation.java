@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes all keys miss that match a pattern or have a tag, or first says how many that would be. */
@@ -23,12 +24,13 @@ final class Invalidation {
 
     private static final int PIECE = 1_000;
     private static final int EXAMPLES = 10;
+    private static final int TAGS_MAX = 1_000;
 
     private final Commands commands;
-    private final String pattern;
-    private final List<String> tags;
+    private final byte[] pattern;
+    private final List<byte[]> tags;
 
-    private Invalidation(Commands commands, String pattern, List<String> tags) {
+    private Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
         this.commands = commands;
         this.pattern = pattern;
         this.tags = tags;
@@ -36,21 +38,24 @@ final class Invalidation {
 
     /** @throws Problem unless the request has one of prefix, match and tags */
     static Invalidation of(Commands commands, Map<String, @Nullable Object> request) throws Problem {
-        Object prefix = request.get("prefix");
-        Object match = request.get("match");
-        Object tags = request.get("tags");
-        if (prefix instanceof String text && !text.isEmpty() && match == null && tags == null) {
-            return new Invalidation(commands, Glob.startingWith(text), List.of());
+        byte[] prefix = bytes(request, "prefix");
+        byte[] match = bytes(request, "match");
+        List<byte[]> tags = KeysApi.tags(request);
+        if (tags.size() > TAGS_MAX) {
+            throw Problem.badRequest(tags.size() + " tags (expected: at most " + TAGS_MAX + " at a time)");
         }
-        if (match instanceof String text && !text.isEmpty() && prefix == null && tags == null) {
-            return new Invalidation(commands, text, List.of());
-        }
-        if (tags instanceof List<?> list && !list.isEmpty() && match == null && prefix == null) {
-            return new Invalidation(
-                    commands, "*", list.stream().map(String::valueOf).toList());
+        long given = Stream.of("prefix", "match", "tags")
+                .filter(name -> request.get(name) != null)
+                .count();
+        if (given == 1 && prefix.length + match.length + tags.size() > 0) {
+            return new Invalidation(commands, match.length > 0 ? match : Glob.startingWith(prefix), tags);
         }
         throw Problem.badRequest("the request (expected: one of {\"prefix\": \"user:\"}, {\"match\": \"user:*:cart\"}"
                 + " and {\"tags\": [\"news\"]})");
+    }
+
+    private static byte[] bytes(Map<String, @Nullable Object> request, String name) throws Problem {
+        return request.get(name) == null ? new byte[0] : Bytes.fromJson(request.get(name), name);
     }
 
     /** Invalidates at once by tag, and in the background by pattern. All shards take part. */
@@ -61,7 +66,11 @@ final class Invalidation {
         words.add(tags.isEmpty() ? "MATCH" : "TAG");
         words.addAll(tags.isEmpty() ? List.of(pattern) : tags);
         checked(commands.at(node, List.<byte[][]>of(command(words.toArray()))).getFirst());
-        return Map.of("invalidated", tags.isEmpty() ? pattern : tags);
+        return Map.of(
+                "invalidated",
+                tags.isEmpty()
+                        ? Bytes.toJson(pattern)
+                        : tags.stream().map(Bytes::toJson).toList());
     }
 
     /**
@@ -86,6 +95,8 @@ final class Invalidation {
             long seen = 0;
             long here = 0;
             do {
+                long held = commands.allowance().held();
+                int shown = examples.size();
                 List<byte[]> matching = withTags(node, walk.next(PIECE));
                 seen += PIECE;
                 here += matching.size();
@@ -93,6 +104,9 @@ final class Invalidation {
                     if (examples.size() < EXAMPLES) {
                         examples.add(Bytes.toJson(key));
                     }
+                }
+                if (examples.size() == shown) { // nothing of this piece is kept
+                    commands.allowance().giveBack(commands.allowance().held() - held);
                 }
             } while (!walk.isDone() && walk.node().equals(node) && System.nanoTime() < end);
             boolean isComplete = walk.isDone() || !walk.node().equals(node);

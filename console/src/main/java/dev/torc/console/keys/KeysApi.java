@@ -9,8 +9,10 @@ import dev.torc.console.users.User;
 import dev.torc.protocol.client.RespValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,29 +35,20 @@ public final class KeysApi {
 
     private KeysApi() {}
 
-    /** Serves {@code /v1/keys}. */
-    public static void keys(Exchange exchange, User user) throws IOException {
-        boolean isOne = exchange.length() > 2 && (exchange.length() > 3 || exchange.bytes(2).length > 0);
-        switch (exchange.method()) {
-            case "GET", "HEAD" -> {
-                if (isOne) {
-                    get(exchange, user.commands(), key(exchange));
-                } else {
-                    search(exchange, user.commands());
-                }
-            }
-            case "PUT" -> {
-                user.requireChanges();
-                put(exchange, user.commands(), key(exchange));
-            }
-            case "DELETE" -> {
-                user.requireChanges();
-                byte[] key = key(exchange);
-                long deleted = user.commands().run(key, "UNLINK", key).integer();
-                exchange.reply(200, Map.of("deleted", deleted == 1));
-            }
-            default -> throw new Problem(Problem.METHOD_NOT_ALLOWED, "expected: GET, PUT or DELETE");
+    /** Serves {@code GET /v1/keys}: one key, or a search. */
+    public static void get(Exchange exchange, User user) throws IOException {
+        if (exchange.length() > 3 || exchange.bytes(2).length > 0) {
+            get(exchange, user.commands(), key(exchange));
+        } else {
+            search(exchange, user.commands());
         }
+    }
+
+    /** Serves {@code DELETE /v1/keys}. */
+    public static void delete(Exchange exchange, User user) throws IOException {
+        byte[] key = key(exchange);
+        long deleted = user.commands().run(key, "UNLINK", key).integer();
+        exchange.reply(200, Map.of("deleted", deleted == 1));
     }
 
     /** Returns the rest of the path. A slash in a key needs no encoding. */
@@ -81,7 +74,7 @@ public final class KeysApi {
                             .read(key, exchange.text("from"), exchange.number("count", COUNT, COUNT_MAX)));
             return;
         }
-        RespValue value = commands.run(key, "GET", key);
+        RespValue value = commands.forBytes().run(key, "GET", key);
         byte[] bytes = value.bytes();
         if (bytes == null) {
             throw new Problem(Problem.NOT_FOUND, "there is no such key");
@@ -92,39 +85,47 @@ public final class KeysApi {
     }
 
     private static void search(Exchange exchange, Commands commands) throws IOException {
-        String prefix = exchange.text("prefix");
-        String pattern = exchange.text("match", prefix == null ? "*" : Glob.startingWith(prefix));
+        byte[] prefix = Objects.requireNonNullElse(exchange.bytesOf("prefix"), new byte[0]);
+        byte[] pattern = Objects.requireNonNullElse(exchange.bytesOf("match"), Glob.startingWith(prefix));
         exchange.reply(
                 200,
                 new Search(commands)
                         .find(pattern, exchange.text("next", ""), exchange.number("count", COUNT, COUNT_MAX)));
     }
 
-    private static void put(Exchange exchange, Commands commands, byte[] key) throws IOException {
-        ValueWriter writer = new ValueWriter(commands);
+    /** Serves {@code PUT /v1/keys}. */
+    public static void put(Exchange exchange, User user) throws IOException {
+        byte[] key = key(exchange);
+        ValueWriter writer = new ValueWriter(user.commands());
         if (exchange.isJson()) {
             Map<String, @Nullable Object> request = exchange.json();
             if (!request.containsKey("value")) {
                 throw Problem.badRequest("the request has no value (expected: {\"value\": ..., \"ttl\": 60})");
             }
-            Object tags = request.get("tags");
-            if (tags != null && !(tags instanceof List)) {
-                throw Problem.badRequest("tags (expected: a list of strings)");
-            }
-            List<String> names = tags instanceof List<?> list
-                    ? list.stream().map(String::valueOf).toList()
-                    : List.of();
+            List<byte[]> names = tags(request);
             String type = request.get("type") == null ? null : String.valueOf(request.get("type"));
             writer.write(key, type, request.get("value"), Options.of(request.get("ttl"), names));
         } else {
-            writer.write(key, exchange.body(), Options.of(exchange.text("ttl"), exchange.texts("tag")));
+            writer.write(key, exchange.body(), Options.of(exchange.text("ttl"), exchange.allOf("tag")));
         }
         exchange.reply(200, Map.of("key", Bytes.toJson(key)));
     }
 
+    /** Returns a request's member "tags"; empty if there is none. */
+    static List<byte[]> tags(Map<String, @Nullable Object> request) throws Problem {
+        Object given = request.get("tags");
+        if (given != null && !(given instanceof List)) {
+            throw Problem.badRequest("tags (expected: a list of strings)");
+        }
+        List<byte[]> tags = new ArrayList<>();
+        for (Object tag : given instanceof List<?> list ? list : List.of()) {
+            tags.add(Bytes.fromJson(tag, "a tag"));
+        }
+        return tags;
+    }
+
     /** Serves {@code /v1/prefixes}. */
     public static void prefixes(Exchange exchange, User user) throws IOException {
-        exchange.require("GET");
         String separator = exchange.text("separator", ":");
         if (separator.length() != 1) {
             throw Problem.badRequest("separator=" + separator + " (expected: one character)");
@@ -137,14 +138,7 @@ public final class KeysApi {
 
     /** Serves {@code /v1/invalidate}. */
     public static void invalidate(Exchange exchange, User user) throws IOException {
-        exchange.require("POST");
-        Map<String, @Nullable Object> request = exchange.json();
-        Invalidation invalidation = Invalidation.of(user.commands(), request);
-        if (Boolean.TRUE.equals(request.get("preview"))) {
-            exchange.reply(200, invalidation.preview());
-            return;
-        }
-        user.requireChanges();
-        exchange.reply(200, invalidation.run());
+        Invalidation invalidation = Invalidation.of(user.commands(), exchange.json());
+        exchange.reply(200, exchange.isPreview() ? invalidation.preview() : invalidation.run());
     }
 }

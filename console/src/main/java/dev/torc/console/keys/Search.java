@@ -30,10 +30,10 @@ final class Search {
      * Returns {@code keys}, each with type, time to live and bytes, and {@code next} if there may be more. A page may
      * be empty while others are not: the search ends after two seconds.
      */
-    Map<String, Object> find(String pattern, String from, int count) throws IOException {
+    Map<String, Object> find(byte[] pattern, String from, int count) throws IOException {
         Walk walk = new Walk(commands, pattern, from);
         long deadline = System.nanoTime() + PATIENCE_NS;
-        int step = pattern.equals("*") ? count : Math.max(count, LOOKED_AT);
+        int step = pattern.length == 1 && pattern[0] == '*' ? count : Math.max(count, LOOKED_AT);
         List<Object> found = new ArrayList<>();
         while (!walk.isDone() && found.size() < count && System.nanoTime() < deadline) {
             Node node = walk.node();

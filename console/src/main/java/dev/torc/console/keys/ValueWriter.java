@@ -23,6 +23,8 @@ final class ValueWriter {
     private static final int PIECE = 1_000;
     private static final int TAGS_MAX = 50;
     private static final Pattern ID = Pattern.compile("([0-9]{1,19})(?:-([0-9]{1,19}))?");
+    private static final Pattern DECIMAL =
+            Pattern.compile("[+-]?([0-9]{1,400}(?:\\.[0-9]{0,400})?|\\.[0-9]{1,400})(?:[eE][+-]?[0-9]{1,4})?");
 
     private final Commands commands;
 
@@ -35,9 +37,9 @@ final class ValueWriter {
      *
      * @param ttlMillis 0 for no end
      */
-    record Options(long ttlMillis, List<String> tags) {
+    record Options(long ttlMillis, List<byte[]> tags) {
         /** @param seconds null for no end */
-        static Options of(@Nullable Object seconds, List<String> tags) throws Problem {
+        static Options of(@Nullable Object seconds, List<byte[]> tags) throws Problem {
             if (tags.size() > TAGS_MAX) {
                 throw Problem.badRequest(tags.size() + " tags (expected: at most " + TAGS_MAX + ")");
             }
@@ -47,7 +49,7 @@ final class ValueWriter {
             try {
                 double parsed = Double.parseDouble(seconds.toString());
                 if (parsed >= 0.001 && parsed < 1e12) {
-                    return new Options((long) (parsed * 1000), tags);
+                    return new Options(Math.round(parsed * 1000), tags);
                 }
             } catch (NumberFormatException e) {
                 // refused below
@@ -80,7 +82,6 @@ final class ValueWriter {
             return;
         }
         List<byte[][]> all = new ArrayList<>();
-        all.add(command("MULTI"));
         all.add(command("DEL", key));
         switch (wanted) {
             case "list" -> add(all, "RPUSH", key, strings(value), 1);
@@ -99,8 +100,7 @@ final class ValueWriter {
             words.addAll(options.tags);
             all.add(command(words.toArray()));
         }
-        all.add(command("EXEC"));
-        List<RespValue> replies = commands.together(key, all);
+        List<RespValue> replies = commands.atOnce(key, all);
         for (RespValue reply : replies) {
             checked(reply); // the first error says more than that of EXEC
         }
@@ -169,15 +169,20 @@ final class ValueWriter {
     /** The old value is deleted before the server sees the new one, so errors have to be found here. */
     private static byte[] score(@Nullable Object value) throws Problem {
         String text = String.valueOf(value);
-        boolean isInfinite = text.matches("[+-]?inf");
-        try {
-            if (isInfinite || Double.isFinite(Double.parseDouble(text))) {
-                return Bytes.fromJson(value, "a score");
-            }
-        } catch (NumberFormatException e) {
-            // refused below
+        if (text.matches("[+-]?inf") || isDouble(text)) {
+            return Bytes.fromJson(value, "a score");
         }
         throw Problem.badRequest("score " + text + " (expected: a number, inf or -inf)");
+    }
+
+    /** Whether a text is a decimal number that is neither too large nor too small for a score. */
+    private static boolean isDouble(String text) {
+        Matcher parts = DECIMAL.matcher(text);
+        if (!parts.matches()) {
+            return false;
+        }
+        double number = Double.parseDouble(text);
+        return Double.isFinite(number) && (number != 0 || parts.group(1).matches("[0.]+"));
     }
 
     /** Checks an entry's id, for the reason that {@link #score} has. Returns it as one that can be compared. */
@@ -196,12 +201,17 @@ final class ValueWriter {
 
     private static void entries(List<byte[][]> all, byte[] key, @Nullable Object value) throws Problem {
         BigInteger last = BigInteger.ZERO;
+        boolean followsAutomatic = false;
         for (Object item : list(value)) {
             if (!(item instanceof Map<?, ?> map) || map.get("fields") == null) {
                 throw Problem.badRequest("an entry (expected: {\"id\": \"1-0\", \"fields\": {\"field\": \"value\"}})");
             }
             List<byte[]> words = new ArrayList<>();
             boolean isAutomatic = map.get("id") == null;
+            if (followsAutomatic && !isAutomatic) {
+                throw Problem.badRequest("an entry with an id follows one without (expected: those with ids first)");
+            }
+            followsAutomatic = isAutomatic;
             last = isAutomatic ? last : position(String.valueOf(map.get("id")), last);
             words.add(Bytes.fromJson(isAutomatic ? "*" : map.get("id"), "an id"));
             words.addAll(fields(map.get("fields")));
@@ -210,7 +220,7 @@ final class ValueWriter {
             }
             add(all, "XADD", key, words, words.size());
         }
-        if (all.size() == 2) {
+        if (all.size() == 1) {
             throw Problem.badRequest("the stream is empty (expected: at least one entry)");
         }
     }

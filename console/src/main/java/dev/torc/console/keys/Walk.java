@@ -19,12 +19,12 @@ final class Walk {
 
     private final Commands commands;
     private final List<Node> primaries;
-    private final String pattern;
+    private final byte[] pattern;
     private int shard;
     private String cursor;
 
     /** @param from a position of an earlier walk; anything else begins */
-    Walk(Commands commands, String pattern, String from) throws IOException {
+    Walk(Commands commands, byte[] pattern, String from) throws IOException {
         this.commands = commands;
         this.primaries = commands.primaries();
         this.pattern = pattern;

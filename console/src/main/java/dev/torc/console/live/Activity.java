@@ -3,12 +3,8 @@ package dev.torc.console.live;
 import static dev.torc.console.users.Commands.command;
 
 import dev.torc.console.http.Bytes;
-import dev.torc.console.http.Problem;
 import dev.torc.console.users.Commands;
 import dev.torc.nodes.LoadMeter;
-import dev.torc.nodes.NodeAccess;
-import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.Work;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -19,16 +15,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Gatherers;
 
-/** What keeps the nodes busy: one list each of hot keys, big keys, slow requests and clients, for all nodes. */
+/**
+ * What keeps the nodes busy: one list each of hot keys, big keys, slow requests and clients, for all nodes. The lists
+ * show others' data, so the nodes are asked as the user who wants them.
+ */
 final class Activity {
-    /** Pages that ask within this time get the same lists. */
-    private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(2);
-
     private static final int SHOWN_MAX = 200;
     private static final int A_NODE = 50;
+
+    /** Nodes that are asked together. */
+    private static final int AT_A_TIME = 32;
 
     /** Uses a second from which a key is worth a line. */
     private static final int HOT = 10;
@@ -36,18 +34,10 @@ final class Activity {
     /** CLIENT LIST of more clients would cost the node too much. */
     private static final int CLIENTS_MAX = 2_000;
 
-    private static final int ANSWER_MS = 3_000;
-    private static final long REPLY_MAX = 8 << 20;
     private static final Set<String> CLIENT_FIELDS =
             Set.of("id", "addr", "name", "age", "idle", "db", "cmd", "user", "tot-mem", "flags", "lib-name");
 
-    private final Watcher watcher;
-    private @Nullable Map<String, Object> known;
-    private long knownNanos;
-
-    Activity(Watcher watcher) {
-        this.watcher = watcher;
-    }
+    private Activity() {}
 
     private static final class Lists {
         final List<Map<String, Object>> hotKeys = new ArrayList<>();
@@ -57,15 +47,7 @@ final class Activity {
         final List<Object> problems = new ArrayList<>();
     }
 
-    synchronized Map<String, Object> now() throws IOException {
-        if (known != null && System.nanoTime() - knownNanos < KEPT_NS) {
-            return known;
-        }
-        Watcher.View view = watcher.view();
-        NodeAccess access = watcher.access();
-        if (access == null) {
-            throw new Problem(Problem.UNAUTHORIZED, "nobody has logged in who may see this");
-        }
+    static Map<String, Object> of(Watcher.View view, Commands commands) throws IOException {
         List<Members.Member> members = view.members().shards().stream()
                 .flatMap(shard -> shard.nodes().stream())
                 .filter(member -> {
@@ -74,7 +56,7 @@ final class Activity {
                 })
                 .toList();
         Lists all = new Lists();
-        for (Lists of : Work.together(members, member -> ask(access, member, view), () -> {})) {
+        for (Lists of : askAll(members, view, commands)) {
             all.hotKeys.addAll(of.hotKeys);
             all.bigKeys.addAll(of.bigKeys);
             all.slow.addAll(of.slow);
@@ -87,8 +69,6 @@ final class Activity {
         data.put("slow", first(all.slow, "at"));
         data.put("clients", first(all.clients, "tot-mem"));
         data.put("problems", all.problems);
-        known = data;
-        knownNanos = System.nanoTime();
         return data;
     }
 
@@ -103,26 +83,40 @@ final class Activity {
         return entry.get(field) instanceof Long number ? number : 0;
     }
 
-    private static Lists ask(NodeAccess access, Members.Member member, Watcher.View view) {
+    private static List<Lists> askAll(List<Members.Member> members, Watcher.View view, Commands commands) {
+        return members.stream()
+                .gather(Gatherers.mapConcurrent(AT_A_TIME, member -> ask(commands, member, view)))
+                .toList();
+    }
+
+    private static Lists ask(Commands commands, Members.Member member, Watcher.View view) {
         Lists lists = new Lists();
         Node node = member.node();
         String address = Commands.address(node);
         NodeWatch watch = view.watches().get(node);
         Figures figures = watch == null ? null : watch.newest();
         boolean hasMany = figures != null && figures.clients() > CLIENTS_MAX;
-        try (NodeClient client = access.connect(node, ANSWER_MS, REPLY_MAX)) {
-            client.send(command("SLOWLOG", "GET", A_NODE));
-            client.send(command("TORC", "HOTKEYS", "COUNT", A_NODE, "MIN", HOT));
-            client.send(command("TORC", "BIGKEYS", "COUNT", A_NODE));
-            client.send(hasMany ? command("PING") : command("CLIENT", "LIST"));
-            slow(client.receive(), address, lists);
-            RespValue hot = client.receive();
-            RespValue big = client.receive();
+        try {
+            List<RespValue> replies = commands.at(
+                    node,
+                    List.of(
+                            command("SLOWLOG", "GET", A_NODE),
+                            command("TORC", "HOTKEYS", "COUNT", A_NODE, "MIN", HOT),
+                            command("TORC", "BIGKEYS", "COUNT", A_NODE),
+                            hasMany ? command("PING") : command("CLIENT", "LIST")));
+            for (RespValue reply : replies) {
+                if (reply.isError() && !reply.text().startsWith("ERR unknown")) { // Redis has no TORC
+                    lists.problems.add(address + ": " + reply.text());
+                }
+            }
+            slow(replies.get(0), address, lists);
+            RespValue hot = replies.get(1);
+            RespValue big = replies.get(2);
             if (member.isPrimary()) { // replicas have the same keys
                 keys(hot, address, "uses-per-second", "usesPerSecond", lists.hotKeys);
                 keys(big, address, "bytes", "bytes", lists.bigKeys);
             }
-            RespValue clients = client.receive();
+            RespValue clients = replies.get(3);
             if (hasMany) {
                 lists.problems.add(address + " has more than " + CLIENTS_MAX + " clients: they are not listed");
             } else {

@@ -2,8 +2,8 @@ package dev.torc.console.live;
 
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
+import dev.torc.console.users.Right;
 import dev.torc.console.users.User;
-import dev.torc.console.users.User.Right;
 import java.io.IOException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,23 +17,28 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class LiveApi {
+    /** Heap that the figures of one node and one moment take in a reply. */
+    private static final int FIGURES_BYTES = 800;
+
     private final Watcher watcher;
-    private final Activity activity;
     private final Supplier<Knowledge> managers;
 
     /** @param managers returns at once what they know */
     public LiveApi(Watcher watcher, Supplier<Knowledge> managers) {
         this.watcher = watcher;
-        this.activity = new Activity(watcher);
         this.managers = managers;
     }
 
     /** Serves {@code /v1/cluster}. */
     public void cluster(Exchange exchange, User user) throws IOException {
-        exchange.require("GET");
-        user.require(Right.WATCH);
-        exchange.reply(
-                200, new Picture(watcher.view(), managers.get(), user.may(Right.INSPECT)).toMap(since(exchange)));
+        Long since = since(exchange);
+        Watcher.View view = watcher.view();
+        long points = since == null
+                ? 0
+                : Math.clamp((System.currentTimeMillis() - since) / Watcher.PERIOD_MS, 0, NodeWatch.HISTORY_MAX);
+        exchange.allowance()
+                .take((view.watches().size() + points * view.members().shards().size()) * FIGURES_BYTES);
+        exchange.reply(200, new Picture(view, managers.get(), node -> user.mayAt(node, Right.HOT_KEYS)).toMap(since));
     }
 
     private static @Nullable Long since(Exchange exchange) throws Problem {
@@ -49,8 +54,6 @@ public final class LiveApi {
 
     /** Serves {@code /v1/activity}. */
     public void activity(Exchange exchange, User user) throws IOException {
-        exchange.require("GET");
-        user.require(Right.INSPECT);
-        exchange.reply(200, activity.now());
+        exchange.reply(200, Activity.of(watcher.view(), user.commands()));
     }
 }

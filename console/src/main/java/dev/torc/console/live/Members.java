@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
  *
  * @param isCluster false for a server, which is a single shard with all slots
  * @param spares nodes in no shard
+ * @param isBehindProxy whether a proxy named the nodes
  */
-record Members(boolean isCluster, List<Shard> shards, List<Member> spares) {
+record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boolean isBehindProxy) {
     private static final Pattern REPLICA = Pattern.compile("slave[0-9]+:ip=(.+),port=([0-9]{1,5}),state=.*");
     private static final Pattern BEHIND = Pattern.compile("shard[0-9]+:primary=(.+):([0-9]{1,5}),replicas=.*");
     private static final int ANSWER_MS = 2_000;
@@ -47,7 +48,7 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares) {
                     shards.add(shard);
                 }
             }
-            return new Members(true, shards, spares);
+            return new Members(true, shards, spares, false);
         } catch (RefusedException e) {
             String info = client.call("INFO", "server", "replication", "proxy").text();
             return info.contains("torc_role:proxy") ? behind(access, asked, info) : alone(access, asked, info);
@@ -67,7 +68,7 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares) {
                 try (NodeClient client = access.connect(node, ANSWER_MS)) {
                     Members members = ask(access, node, client);
                     if (members.isCluster) {
-                        return members;
+                        return new Members(true, members.shards, members.spares, true);
                     }
                 } catch (IOException e) {
                     return alone(access, proxy, ""); // the nodes do not know the proxy's users
@@ -75,7 +76,7 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares) {
             }
             shards.add(new Shard(List.of(), List.of(new Member(node, true, "online"))));
         }
-        return shards.isEmpty() ? alone(access, proxy, "") : new Members(true, shards, List.of());
+        return shards.isEmpty() ? alone(access, proxy, "") : new Members(true, shards, List.of(), true);
     }
 
     private static Members alone(NodeAccess access, Node asked, String replication) {
@@ -88,7 +89,7 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares) {
                 nodes.add(new Member(node, false, "online"));
             }
         });
-        return new Members(false, List.of(new Shard(List.of(List.of(0, LAST_SLOT)), nodes)), List.of());
+        return new Members(false, List.of(new Shard(List.of(List.of(0, LAST_SLOT)), nodes)), List.of(), false);
     }
 
     /** @param name empty if the node was not named */

@@ -32,7 +32,6 @@ final class NodeWatch implements AutoCloseable {
     /** @param key as JSON, see {@link Bytes} */
     record HotKey(Object key, long perSecond) {}
 
-    private final NodeAccess access;
     private final Node node;
 
     /** Held while the node is asked, so that a slow one is not asked twice. */
@@ -44,13 +43,12 @@ final class NodeWatch implements AutoCloseable {
     private volatile String problem = "";
     private final Deque<Figures> history = new ArrayDeque<>();
 
-    NodeWatch(NodeAccess access, Node node) {
-        this.access = access;
+    NodeWatch(Node node) {
         this.node = node;
     }
 
     /** Asks the node how it is. If it does not answer, {@link #problem} says why. */
-    void look(boolean isPrimary) {
+    void look(NodeAccess access, boolean isPrimary) {
         if (!asking.tryLock()) {
             return;
         }

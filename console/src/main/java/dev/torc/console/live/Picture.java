@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes and their figures as JSON, with shards that stand out and what causes it. */
@@ -24,15 +25,15 @@ final class Picture {
     private final Members members;
     private final Map<Node, NodeWatch> watches;
     private final Knowledge managers;
-    private final boolean showsKeys;
+    private final Predicate<Node> showsKeys;
 
     /**
      * Creates the picture of a moment.
      *
      * @param managers what they know
-     * @param showsKeys whether its reader may see which keys others use
+     * @param showsKeys whether its reader may see which keys others use at a node
      */
-    Picture(Watcher.View view, Knowledge managers, boolean showsKeys) {
+    Picture(Watcher.View view, Knowledge managers, Predicate<Node> showsKeys) {
         this.showsKeys = showsKeys;
         this.members = view.members();
         this.watches = view.watches();
@@ -110,8 +111,8 @@ final class Picture {
         NodeWatch primary = shard.nodes().isEmpty()
                 ? null
                 : watches.get(shard.nodes().getFirst().node());
-        if (primary != null && showsKeys) {
-            addCause(primary, figures, data);
+        if (primary != null) {
+            addCause(shard.nodes().getFirst().node(), primary, figures, data);
         }
         if (primary != null && since != null) {
             data.put(
@@ -125,13 +126,13 @@ final class Picture {
         return data;
     }
 
-    private static void addCause(NodeWatch primary, @Nullable Figures figures, Map<String, Object> data) {
+    private void addCause(Node node, NodeWatch primary, @Nullable Figures figures, Map<String, Object> data) {
         if (figures == null || primary.hotKeys().isEmpty()) {
             return;
         }
         HotKey hottest = primary.hotKeys().getFirst();
         double part = figures.operations() <= 0 ? 0 : Math.min(1, hottest.perSecond() / figures.operations());
-        if (hottest.perSecond() >= CAUSE_MIN && part >= CAUSE_PART) {
+        if (hottest.perSecond() >= CAUSE_MIN && part >= CAUSE_PART && showsKeys.test(node)) {
             data.put("busiestKey", Map.of("key", hottest.key(), "usesPerSecond", hottest.perSecond(), "part", part));
         }
     }

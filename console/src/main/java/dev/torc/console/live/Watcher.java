@@ -48,6 +48,7 @@ public final class Watcher implements AutoCloseable {
     private final Map<Node, NodeWatch> watches = new HashMap<>();
     private @Nullable Thread thread;
     private @Nullable Members members;
+    private boolean isBehindProxy;
     private volatile int rounds;
     private String problem = "";
     private volatile long lookedNanos;
@@ -144,10 +145,14 @@ public final class Watcher implements AutoCloseable {
                     .map(Members.Member::node)
                     .toList();
             watches.entrySet().removeIf(entry -> !known.contains(entry.getKey()) && gone.add(entry.getValue()));
+            isBehindProxy |= now.isBehindProxy();
+            if (now.isCluster() && !isBehindProxy) { // a proxy has users of its own
+                logins.watched(known.subList(0, Math.min(known.size(), ASKED_MAX)));
+            }
             for (Members.Shard shard : now.shards()) {
                 for (Members.Member member : shard.nodes()) {
-                    NodeWatch watch = watches.computeIfAbsent(member.node(), node -> new NodeWatch(access, node));
-                    looks.add(threads.submit(() -> watch.look(member.isPrimary())));
+                    NodeWatch watch = watches.computeIfAbsent(member.node(), NodeWatch::new);
+                    looks.add(threads.submit(() -> watch.look(access, member.isPrimary())));
                 }
             }
         }

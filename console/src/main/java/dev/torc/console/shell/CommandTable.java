@@ -87,6 +87,9 @@ final class CommandTable {
 
     private static final List<String> HARMLESS_GROUPS = List.of("command", "cluster|", "pubsub|");
 
+    /** No command has a longer name. */
+    private static final int NAME_MAX = 200;
+
     /** More are not names of commands. */
     private static final int KNOWN_MAX = 2_000;
 
@@ -131,7 +134,9 @@ final class CommandTable {
     }
 
     private static String name(List<byte[]> words, int i) {
-        return i < words.size() ? new String(words.get(i), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT) : "";
+        byte[] word = i < words.size() ? words.get(i) : new byte[0];
+        return new String(word, 0, Math.min(word.length, NAME_MAX), StandardCharsets.ISO_8859_1)
+                .toLowerCase(Locale.ROOT);
     }
 
     private Info ask(Commands commands, String name, String both) throws IOException {

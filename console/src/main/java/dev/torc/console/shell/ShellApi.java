@@ -31,13 +31,11 @@ public final class ShellApi {
 
     /** Serves {@code /v1/commands}. */
     public void commands(Exchange exchange, User user) throws IOException {
-        exchange.require("GET");
         exchange.reply(200, CommandDocs.read(user.commands()));
     }
 
     /** Serves {@code /v1/command}. */
     public void run(Exchange exchange, User user) throws IOException {
-        exchange.require("POST");
         Map<String, @Nullable Object> request = exchange.json();
         if (!(request.get("command") instanceof List<?> list) || list.isEmpty()) {
             throw Problem.badRequest("command (expected: {\"command\": [\"GET\", \"key\"]})");
@@ -47,15 +45,18 @@ public final class ShellApi {
             words.add(Bytes.fromJson(word, "a word of the command"));
         }
         CommandTable.Info info = table.find(user.commands(), words);
-        if (user.isReadOnly() && !info.changesNothing()) {
+        if (!info.changesNothing()) {
             user.requireChanges();
         }
         Object node = request.get("node");
-        exchange.reply(200, run(user.commands(), info, words, node == null ? null : node.toString()));
+        exchange.reply(
+                200, run(user, info, words, node == null ? null : node.toString(), Exchange.flag(request, "typed")));
     }
 
     private static Map<String, @Nullable Object> run(
-            Commands commands, CommandTable.Info info, List<byte[]> words, @Nullable String at) throws IOException {
+            User user, CommandTable.Info info, List<byte[]> words, @Nullable String at, boolean isTyped)
+            throws IOException {
+        Commands commands = user.commands();
         byte[][] sent = words.toArray(byte[][]::new);
         byte[] key = at == null ? key(commands, info, words) : null;
         RespValue reply;
@@ -69,10 +70,11 @@ public final class ShellApi {
                     : key != null
                             ? commands.primaryOf(key)
                             : commands.primaries().getFirst();
+            LocalOnly.check(user, node, info, words);
             reply = commands.alone(node, sent);
         }
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
-        data.put("reply", json(checked(reply)));
+        data.put("reply", json(checked(reply), isTyped));
         data.put("node", Commands.address(node));
         return data;
     }
@@ -101,17 +103,25 @@ public final class ShellApi {
         throw Problem.badRequest("there is no primary " + address);
     }
 
-    /** Returns a reply as JSON: maps and sets of RESP are lists. */
-    static @Nullable Object json(RespValue value) throws IOException {
+    /**
+     * Returns a reply as JSON: maps and sets of RESP are lists.
+     *
+     * @param isTyped whether a status, an error and an integer are objects that name their type, and hold text
+     */
+    private static @Nullable Object json(RespValue value, boolean isTyped) throws IOException {
         if (value.isNull()) {
             return null;
         }
         if (value.type().hasItems()) {
             List<@Nullable Object> items = new ArrayList<>();
             for (RespValue item : value.items()) {
-                items.add(json(item));
+                items.add(json(item, isTyped));
             }
             return items;
+        }
+        if (isTyped && (value.isError() || !value.type().hasBody())) {
+            String type = value.isError() ? "error" : value.type() == RespType.INTEGER ? "integer" : "status";
+            return Map.of(type, value.text());
         }
         byte[] bytes = value.bytes();
         return value.type() == RespType.INTEGER

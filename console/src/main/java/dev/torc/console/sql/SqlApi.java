@@ -31,6 +31,9 @@ public final class SqlApi implements AutoCloseable {
     private static final long TURN_WAIT_S = 10;
     private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(5);
 
+    /** Heap that a query takes at most: a reply of a node, and the longest result. */
+    private static final int QUERY_BYTES = 96 << 20;
+
     private final List<String> nodes;
     private final SqlProcess process = new SqlProcess(SqlProcess.DEFAULT_HEAP_MEGABYTES);
     private final Semaphore turn = new Semaphore(1, true);
@@ -42,7 +45,6 @@ public final class SqlApi implements AutoCloseable {
     }
 
     public void serve(Exchange exchange, User user) throws IOException {
-        exchange.require("POST");
         Map<String, @Nullable Object> request = exchange.json();
         if (!(request.get("query") instanceof String sql) || sql.isBlank() || sql.length() > QUERY_LENGTH_MAX) {
             throw Problem.badRequest("query (expected: SQL of up to " + QUERY_LENGTH_MAX + " characters)");
@@ -53,7 +55,7 @@ public final class SqlApi implements AutoCloseable {
                 number(request, "rows", usual.rows(), ROWS_MAX),
                 number(request, "rate", usual.keysPerSecond(), usual.keysPerSecond()),
                 number(request, "sample", usual.sample(), SAMPLE_MAX));
-        Result result = run(sql, user, limits, Boolean.TRUE.equals(request.get("replicas")));
+        Result result = run(sql, user, limits, Exchange.flag(request, "replicas"));
         exchange.reply(
                 200,
                 new Json()
@@ -74,6 +76,7 @@ public final class SqlApi implements AutoCloseable {
     private Result run(String sql, User user, Limits limits, boolean prefersReplicas) throws IOException {
         awaitTurn();
         try (Shards shards = new Shards(user.access(), nodes, prefersReplicas, 0)) {
+            user.commands().allowance().take(QUERY_BYTES);
             return process.run(sql, new ShardReader(shards, limits), limits, _ -> {});
         } catch (QueryException e) {
             throw Problem.badRequest(String.valueOf(e.getMessage()));

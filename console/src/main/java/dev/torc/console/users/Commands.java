@@ -2,11 +2,13 @@ package dev.torc.console.users;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.console.http.Allowance;
 import dev.torc.console.http.Problem;
 import dev.torc.nodes.AskedOwners;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.Owners;
+import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.ReplyMemory;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
@@ -14,26 +16,49 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one user's commands: those on a key to the primary of its slot. If slots have moved, it asks who has them now
- * and sends the commands again, as the old primary has not executed them.
+ * Sends the commands of one request as its user: those on a key to the primary of its slot. If slots have moved, it
+ * asks who has them now and sends the commands again, as the old primary has not executed them.
  */
-public final class Commands implements AutoCloseable {
+public final class Commands {
     private static final int ATTEMPTS = 20;
     private static final long PAUSE_MS = 50;
 
-    private final Connections connections;
-    private final List<AskedOwners> seeds;
-    private volatile Owners.@Nullable Table table;
-    private volatile @Nullable AskedOwners answering;
+    /** Heap that a byte of a reply takes at worst: as it is read, and as text for JSON. */
+    private static final int TEXT_WEIGHT = 6;
 
-    /** @param seeds addresses of any nodes, {@code HOST:PORT} */
-    Commands(NodeAccess access, List<String> seeds) {
-        this.connections = new Connections(access);
-        this.seeds = seeds.stream().map(seed -> AskedOwners.at(access, seed)).toList();
+    /** Heap that a byte of a reply takes while it is read. */
+    private static final int BYTES_WEIGHT = 2;
+
+    private final KnownNodes nodes;
+    private final Connections connections;
+    private final Allowance allowance;
+    private final int weight;
+
+    Commands(KnownNodes nodes, Connections connections, Allowance allowance) {
+        this(nodes, connections, allowance, TEXT_WEIGHT);
+    }
+
+    private Commands(KnownNodes nodes, Connections connections, Allowance allowance, int weight) {
+        this.nodes = nodes;
+        this.connections = connections;
+        this.allowance = allowance;
+        this.weight = weight;
+    }
+
+    /** Returns the same for replies that are passed on as bytes, which takes less memory. */
+    public Commands forBytes() {
+        return new Commands(nodes, connections, allowance, BYTES_WEIGHT);
+    }
+
+    /** Returns what the replies are counted in. */
+    public Allowance allowance() {
+        return allowance;
+    }
+
+    NodeAccess access() {
+        return nodes.access();
     }
 
     /** A command as bytes. */
@@ -51,41 +76,17 @@ public final class Commands implements AutoCloseable {
 
     /** Returns the primaries of all slots. */
     public List<Node> primaries() throws IOException {
-        owners();
-        AskedOwners asked = answering;
-        return asked == null ? List.of() : asked.primaries();
-    }
-
-    /** Asks the nodes anew who has which slot. */
-    private Owners.Table refresh() throws IOException {
-        IOException problem = new IOException("no node is known");
-        for (AskedOwners seed : seeds) {
-            try {
-                Owners.Table now = seed.now();
-                answering = seed;
-                table = now;
-                return now;
-            } catch (IOException e) {
-                problem = e;
-            }
-        }
-        throw problem;
-    }
-
-    private Owners.Table owners() throws IOException {
-        Owners.Table known = table;
-        return known == null ? refresh() : known;
+        return nodes.asked().primaries();
     }
 
     /** Returns who tells which node has which slot. */
     public AskedOwners asked() throws IOException {
-        owners();
-        return Objects.requireNonNull(answering);
+        return nodes.asked();
     }
 
     /** Returns the node that has a key. */
     public Node primaryOf(byte[] key) throws IOException {
-        return owners().primary(Slots.of(key));
+        return nodes.owners().primary(Slots.of(key));
     }
 
     /**
@@ -99,19 +100,40 @@ public final class Commands implements AutoCloseable {
 
     /** Runs commands on keys of one slot, and returns their replies, which may be errors. */
     public List<RespValue> together(byte[] key, List<byte[][]> commands) throws IOException {
+        return following(key, primary -> at(primary, commands));
+    }
+
+    /** Runs commands on keys of one slot between MULTI and EXEC. Returns the replies to them and to EXEC. */
+    public List<RespValue> atOnce(byte[] key, List<byte[][]> commands) throws IOException {
+        List<byte[][]> all = new ArrayList<>(commands);
+        all.add(command("EXEC"));
+        return following(
+                key,
+                primary -> on(primary, false, client -> {
+                    // If MULTI is refused, commands that were sent with it would run one by one.
+                    List<RespValue> begun = exchange(client, List.<byte[][]>of(command("MULTI")));
+                    return begun.getFirst().isError() ? begun : exchange(client, all);
+                }));
+    }
+
+    private interface Step<T> {
+        List<RespValue> run(T at) throws IOException;
+    }
+
+    private List<RespValue> following(byte[] key, Step<Node> step) throws IOException {
         for (int attempt = 1; ; attempt++) {
             Node primary = primaryOf(key);
             List<RespValue> replies;
             try {
-                replies = at(primary, commands);
+                replies = step.run(primary);
             } catch (IOException e) {
-                table = null; // another node may have its role by now
+                nodes.forgetOwners();
                 throw e;
             }
             if (attempt == ATTEMPTS || replies.stream().noneMatch(Commands::isMoved)) {
                 return replies;
             }
-            refresh();
+            nodes.refresh();
             pause();
         }
     }
@@ -122,47 +144,124 @@ public final class Commands implements AutoCloseable {
 
     /** Runs commands at a node, and returns their replies, which may be errors. */
     public List<RespValue> at(Node node, List<byte[][]> commands) throws IOException {
-        NodeClient client = connections.take(node);
-        List<RespValue> replies = new ArrayList<>(commands.size());
+        return on(node, true, client -> exchange(client, commands));
+    }
+
+    /** Runs a command on a connection of its own, since it may change the connection's state. */
+    public RespValue alone(Node node, byte[][] command) throws IOException {
+        return on(node, false, client -> exchange(client, List.<byte[][]>of(command)))
+                .getFirst();
+    }
+
+    /** @param isKept whether the connection is as it was afterwards, so that it can be used again */
+    private List<RespValue> on(Node node, boolean isKept, Step<NodeClient> step) throws IOException {
+        allowance.take(Connections.BUFFER_BYTES);
+        NodeClient client = null;
         try {
-            for (byte[][] command : commands) {
-                client.send(command);
+            client = connections.take(access(), node);
+            client.countRepliesIn(bytes -> allowance.take(weight * bytes));
+            List<RespValue> replies = step.run(client);
+            if (isKept) {
+                client.countRepliesIn(ReplyMemory.UNCOUNTED);
+                connections.giveBack(access(), node, client);
+                client = null;
             }
-            for (int i = 0; i < commands.size(); i++) {
-                replies.add(client.receive());
+            return replies;
+        } catch (IOException e) {
+            throw e.getCause() instanceof Problem full
+                    ? new Problem(Problem.BAD_GATEWAY, "the command has run, but its reply is dropped: " + full.text())
+                    : e;
+        } finally {
+            allowance.giveBack(Connections.BUFFER_BYTES);
+            if (client != null) {
+                client.close();
             }
-        } catch (IOException | RuntimeException e) {
-            client.close(); // replies are missing
-            throw e;
         }
-        connections.giveBack(node, client);
+    }
+
+    private static List<RespValue> exchange(NodeClient client, List<byte[][]> commands) throws IOException {
+        for (byte[][] command : commands) {
+            client.send(command);
+        }
+        List<RespValue> replies = new ArrayList<>(commands.size());
+        for (int i = 0; i < commands.size(); i++) {
+            replies.add(client.receive());
+        }
         return replies;
     }
 
     /** Runs commands at any node that answers, also while the cluster lacks a primary. */
     public List<RespValue> anywhere(List<byte[][]> commands) throws IOException {
+        return anywhere(node -> at(node, commands));
+    }
+
+    private List<RespValue> anywhere(Step<Node> step) throws IOException {
         IOException problem = new IOException("no node is known");
-        for (AskedOwners seed : seeds) {
-            for (Node node : seed.primaries()) {
-                try {
-                    return at(node, commands);
-                } catch (IOException e) {
-                    problem = e;
+        for (Node node : nodes.candidates()) {
+            try {
+                List<RespValue> replies = step.run(node);
+                nodes.answered(node);
+                return replies;
+            } catch (IOException e) {
+                if (e instanceof Problem || e instanceof RefusedException refused && isWrongLogin(refused.error())) {
+                    throw e; // a node that is behind must not overrule one that says no
                 }
+                problem = e;
             }
         }
         throw problem;
     }
 
-    /** Runs a command on a connection of its own, since it may change the connection's state. */
-    public RespValue alone(Node node, byte[][] command) throws IOException {
-        NodeClient client = connections.take(node);
+    /**
+     * Asks a node whether it accepts the login now.
+     *
+     * @throws IOException if no node says yes or no
+     */
+    boolean isAccepted() throws IOException {
+        RespValue reply;
         try {
-            client.send(command);
-            return client.receive();
-        } finally {
-            client.close();
+            reply = anywhere(this::logInAgain).getLast();
+        } catch (RefusedException e) {
+            if (isWrongLogin(e.error())) {
+                return false;
+            }
+            throw e;
         }
+        if (reply.isError() && isWrongLogin(reply.text())) {
+            return false;
+        }
+        checked(reply);
+        if (access().password() == null
+                ? !reply.type().hasItems()
+                : !reply.text().equals("OK")) {
+            throw new Problem(Problem.BAD_GATEWAY, "the server answers a login with " + reply + " (expected: OK)");
+        }
+        return true;
+    }
+
+    /** A kept connection stays logged in when its user is turned off or gets another password, so it logs in again. */
+    private List<RespValue> logInAgain(Node node) throws IOException {
+        String name = access().user();
+        String password = access().password();
+        List<byte[][]> login = password == null
+                ? List.of(command("RESET"), command("HELLO", "2"))
+                : List.<byte[][]>of(name == null ? command("AUTH", password) : command("AUTH", name, password));
+        if (connections.has(access(), node)) {
+            try {
+                List<RespValue> replies = at(node, login);
+                if (password != null || !replies.getFirst().isError()) {
+                    return replies;
+                }
+            } catch (IOException e) {
+                // The server closes the connections of a deleted user. A new one brings the reason.
+            }
+            connections.closeOf(access());
+        }
+        return at(node, login);
+    }
+
+    private static boolean isWrongLogin(String error) {
+        return error.startsWith("WRONGPASS") || error.startsWith("NOAUTH") || error.startsWith("ERR AUTH");
     }
 
     /** Returns a reply, or throws it if it is an error. */
@@ -179,8 +278,9 @@ public final class Commands implements AutoCloseable {
         int status = switch (code) {
             case "NOAUTH", "WRONGPASS" -> Problem.UNAUTHORIZED;
             case "NOPERM" -> Problem.FORBIDDEN;
+            case "QUOTA" -> Problem.TOO_MANY;
             case "WRONGTYPE", "BUSYKEY" -> Problem.CONFLICT;
-            case "MOVED", "CLUSTERDOWN", "LOADING", "READONLY", "TRYAGAIN", "NOREPLICAS", "UNCERTAIN", "OOM" ->
+            case "MOVED", "CLUSTERDOWN", "LOADING", "READONLY", "TRYAGAIN", "NOREPLICAS", "UNCERTAIN", "OOM", "BUSY" ->
                 Problem.UNAVAILABLE;
             default -> Problem.BAD_REQUEST;
         };
@@ -194,14 +294,5 @@ public final class Commands implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
-    }
-
-    void closeIdle() throws IOException {
-        connections.closeIdle();
-    }
-
-    @Override
-    public void close() throws IOException {
-        connections.close();
     }
 }

@@ -6,93 +6,124 @@ import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One user's connections to the nodes. Those that nobody uses are kept for half a minute. */
+/** All users' connections to the nodes. Those that nobody uses are kept for half a minute, each for its own login. */
 final class Connections implements AutoCloseable {
+    /** Heap that the buffers of a connection take. */
+    static final int BUFFER_BYTES = 200 << 10;
+
     /** Longest wait for a reply. */
     private static final int ANSWER_MS = 10_000;
 
     /** Memory that one reply may take. */
     private static final long REPLY_MAX = 64L << 20;
 
-    private static final int IDLE_MAX = 4;
+    private static final int IDLE_MAX = 100;
+
+    /** Idle connections of one login to one node. They count against the user's max-connections. */
+    private static final int ALIKE_MAX = 4;
+
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** A connection that was idle for longer is tried before it is used, as the server may have closed it. */
     private static final long TRUSTED_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Idle(NodeClient client, long sinceNanos) {}
-
-    private final NodeAccess access;
-    private final Map<Node, Deque<Idle>> idle = new HashMap<>();
-    private boolean closed;
-
-    Connections(NodeAccess access) {
-        this.access = access;
+    private record Idle(NodeAccess access, Node node, NodeClient client, long sinceNanos) {
+        boolean isFor(NodeAccess login, Node at) {
+            return access.equals(login) && Commands.address(node).equals(Commands.address(at));
+        }
     }
 
+    /** The newest comes first. */
+    private final Deque<Idle> idle = new ArrayDeque<>();
+
+    private boolean closed;
+
     /** Returns a connection, which goes to {@link #giveBack} or is closed. */
-    NodeClient take(Node node) throws IOException {
+    NodeClient take(NodeAccess access, Node node) throws IOException {
         while (true) {
-            Idle found = newest(node);
+            Idle found = newest(access, node);
             if (found == null) {
                 return access.connect(node, ANSWER_MS, REPLY_MAX);
             }
             if (System.nanoTime() - found.sinceNanos < TRUSTED_NS || answers(found.client)) {
                 return found.client;
             }
+            closeAll(other -> other.isFor(access, node));
         }
     }
 
-    private static boolean answers(NodeClient client) throws IOException {
+    /** Asks by HELLO, which needs no right and does not count against the user's max-requests. */
+    private static boolean answers(NodeClient client) {
         try {
-            client.call("PING");
+            client.send(Commands.command("HELLO", "2"));
+            client.receive();
             return true;
         } catch (IOException e) {
-            client.close();
+            close(client);
             return false;
         }
     }
 
-    private synchronized @Nullable Idle newest(Node node) {
-        Deque<Idle> of = idle.get(node);
-        return of == null ? null : of.pollFirst();
+    private synchronized @Nullable Idle newest(NodeAccess access, Node node) {
+        for (Iterator<Idle> all = idle.iterator(); all.hasNext(); ) {
+            Idle next = all.next();
+            if (next.isFor(access, node)) {
+                all.remove();
+                return next;
+            }
+        }
+        return null;
     }
 
     /** Keeps a connection on which no reply is missing. */
-    void giveBack(Node node, NodeClient client) throws IOException {
-        synchronized (this) {
-            Deque<Idle> of = idle.computeIfAbsent(node, _ -> new ArrayDeque<>());
-            if (!closed && of.size() < IDLE_MAX) {
-                of.addFirst(new Idle(client, System.nanoTime()));
-                return;
-            }
+    synchronized void giveBack(NodeAccess access, Node node, NodeClient client) {
+        if (closed || idle.stream().filter(other -> other.isFor(access, node)).count() >= ALIKE_MAX) {
+            close(client);
+            return;
         }
-        client.close();
+        idle.addFirst(new Idle(access, node, client, System.nanoTime()));
+        if (idle.size() > IDLE_MAX) {
+            close(idle.removeLast().client);
+        }
+    }
+
+    /** Closes the idle connections of a login. */
+    void closeOf(NodeAccess access) {
+        closeAll(other -> other.access.equals(access));
+    }
+
+    /** Whether a login has an idle connection to a node. */
+    synchronized boolean has(NodeAccess access, Node node) {
+        return idle.stream().anyMatch(other -> other.isFor(access, node));
     }
 
     /** Closes connections that were not used for a while. */
-    synchronized void closeIdle() throws IOException {
+    void closeIdle() {
         long now = System.nanoTime();
-        for (Iterator<Deque<Idle>> nodes = idle.values().iterator(); nodes.hasNext(); ) {
-            Deque<Idle> of = nodes.next();
-            while (!of.isEmpty() && (closed || now - of.getLast().sinceNanos > KEPT_NS)) {
-                of.removeLast().client.close();
-            }
-            if (of.isEmpty()) {
-                nodes.remove();
-            }
+        closeAll(other -> now - other.sinceNanos > KEPT_NS);
+    }
+
+    private synchronized void closeAll(Predicate<Idle> which) {
+        idle.stream().filter(which).forEach(other -> close(other.client));
+        idle.removeIf(which);
+    }
+
+    private static void close(NodeClient client) {
+        try {
+            client.close();
+        } catch (IOException e) {
+            // it is of no further use
         }
     }
 
     @Override
-    public synchronized void close() throws IOException {
+    public synchronized void close() {
         closed = true;
-        closeIdle();
+        closeAll(_ -> true);
     }
 }

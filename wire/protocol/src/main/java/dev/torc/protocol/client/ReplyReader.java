@@ -21,6 +21,7 @@ final class ReplyReader {
     private final InputStream in;
     private final long bytesMax;
     private long bytesLeft;
+    private ReplyMemory memory = ReplyMemory.UNCOUNTED;
     private final byte[] line = new byte[LINE_MAX];
     private int lineLength;
 
@@ -28,6 +29,10 @@ final class ReplyReader {
     ReplyReader(InputStream in, long bytesMax) {
         this.in = in;
         this.bytesMax = bytesMax;
+    }
+
+    void countIn(ReplyMemory counted) {
+        memory = counted;
     }
 
     /** Reads the value that begins with {@code first}. Attributes before it are dropped. */
@@ -122,6 +127,7 @@ final class ReplyReader {
         if (bytes > bytesLeft) {
             throw tooLong();
         }
+        memory.take(bytes);
         bytesLeft -= bytes;
     }
 

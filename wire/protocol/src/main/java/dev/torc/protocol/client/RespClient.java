@@ -92,6 +92,11 @@ public final class RespClient implements AutoCloseable {
         return call("HELLO", "3");
     }
 
+    /** Counts the memory of all further replies there too. */
+    public void countRepliesIn(ReplyMemory memory) {
+        reader.countIn(memory);
+    }
+
     /** Sets the listener for messages that answer no command. Without a listener, they are dropped. */
     public void onPush(Consumer<RespValue> listener) {
         pushes = listener;

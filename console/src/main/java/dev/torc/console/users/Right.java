@@ -1,0 +1,45 @@
+package dev.torc.console.users;
+
+import dev.torc.protocol.client.RespValue;
+import java.io.IOException;
+
+/**
+ * Something that the console does with its own login, and only for users whom the servers let do the same. The console
+ * finds that out by running a command as the user. Only the reply that this command is known for counts as a yes.
+ */
+public enum Right {
+    /** Sees how the servers are. */
+    WATCH("INFO server"),
+    /** Sees what others do. */
+    INSPECT("SLOWLOG GET 0"),
+    /** Sees which key keeps a shard busy. */
+    HOT_KEYS("TORC HOTKEYS COUNT 1"),
+    /** Has the managers change the cluster: only those who may read settings with passwords, such as the managers'. */
+    OPERATE("CONFIG GET requirepass");
+
+    private final String probe;
+
+    Right(String probe) {
+        this.probe = probe;
+    }
+
+    /** Returns the command that asks for this right. */
+    public String probe() {
+        return probe;
+    }
+
+    byte[][] command() {
+        return Commands.command((Object[]) probe.split(" ", -1));
+    }
+
+    boolean isGrantedBy(RespValue reply) throws IOException {
+        if (reply.isError()) {
+            return false;
+        }
+        return switch (this) {
+            case WATCH -> reply.type().hasBody();
+            case INSPECT, HOT_KEYS -> reply.type().hasItems();
+            case OPERATE -> reply.items().size() == 2; // a proxy gives its tenants an empty list
+        };
+    }
+}
