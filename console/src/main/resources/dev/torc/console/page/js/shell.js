@@ -1,65 +1,11 @@
 // A command line with completion and the servers' own help.
 
 import {get, post} from './api.js';
-import {confirm, h, show, text} from './dom.js';
+import {confirm, h, show} from './dom.js';
+import {formatted, words} from './quoting.js';
 
 const LINES_MAX = 200;
 const DANGEROUS = /^(flushall|flushdb|shutdown|debug|config (set|rewrite)|acl (setuser|deluser)|invalidate (all|match)|swapdb|keys|script flush|function flush)\b/i;
-
-/** Splits as redis-cli does: blanks part words, quotes keep them together. */
-export function words(line) {
-  const found = [];
-  let word = '';
-  let isOpen = false;
-  let quote = '';
-  for (let i = 0; i < line.length; i++) {
-    const c = line[i];
-    if (quote) {
-      if (c === quote) {
-        quote = '';
-      } else if (c === '\\' && quote === '"' && i + 1 < line.length) {
-        const next = line[++i];
-        word += {n: '\n', r: '\r', t: '\t'}[next] ?? next;
-      } else {
-        word += c;
-      }
-    } else if (c === '"' || c === "'") {
-      quote = c;
-      isOpen = true;
-    } else if (/\s/.test(c)) {
-      if (isOpen) {
-        found.push(word);
-      }
-      word = '';
-      isOpen = false;
-    } else {
-      word += c;
-      isOpen = true;
-    }
-  }
-  if (quote) {
-    throw new Error(`a ${quote} is not closed`);
-  }
-  return isOpen ? [...found, word] : found;
-}
-
-/** Writes a reply as redis-cli does, an element a line. */
-export function formatted(reply, indent = '') {
-  if (reply === null) {
-    return '(nil)';
-  }
-  if (typeof reply === 'number') {
-    return `(integer) ${reply}`;
-  }
-  if (Array.isArray(reply)) {
-    return reply.length === 0 ? '(empty)' : reply
-        .map((item, i) => {
-          const head = `${String(i + 1).padStart(String(reply.length).length)}) `;
-          return (i ? indent : '') + head + formatted(item, indent + ' '.repeat(head.length));
-        }).join('\n');
-  }
-  return text(reply);
-}
 
 export function shell(page, session) {
   let docs = [];
@@ -74,7 +20,7 @@ export function shell(page, session) {
   const help = h('aside', {class: 'card help', 'aria-live': 'polite'}, h('p', {class: 'muted'}, 'Type a command: its help appears here.'));
   const form = h('form', {class: 'console-line', onsubmit: event => {
     event.preventDefault();
-    run(input.value.trim());
+    run(input.value);
   }}, h('span', {'aria-hidden': 'true'}, '›'), input, choices);
   show(page, h('div', {class: 'columns shell-columns'}, h('section', {class: 'card terminal'}, log, form), help));
 
@@ -146,13 +92,21 @@ export function shell(page, session) {
   }
 
   async function run(line) {
-    if (!line) {
+    if (!line.trim()) {
       return;
     }
     asked = [...asked.filter(known => known !== line), line].slice(-LINES_MAX);
     at = asked.length;
     choices.hidden = true;
-    if (DANGEROUS.test(line) && !await confirm('Run this command?',
+    let command;
+    try {
+      command = words(line);
+    } catch (error) {
+      print('asked', line);
+      print('error', error.message);
+      return;
+    }
+    if (DANGEROUS.test(command.join(' ')) && !await confirm('Run this command?',
         [h('pre', {}, line), h('p', {}, session.environment ? `This is ${session.environment}. ` : '',
             'It can change or slow down everything.')], 'Run it', true)) {
       return;
@@ -160,8 +114,8 @@ export function shell(page, session) {
     input.value = '';
     print('asked', line);
     try {
-      const answer = await post('v1/command', {command: words(line)});
-      print('reply', formatted(answer.reply), answer.node);
+      const answer = await post('v1/command', {command, typed: true});
+      print('reply', formatted(command, answer.reply), answer.node);
     } catch (error) {
       print('error', error.message);
     }

@@ -1,9 +1,12 @@
 // One key: its value of any type, time to live and tags, and how to change them.
 
-import {command, get, keyPath, remove} from './api.js';
+import {get, keyPath, remove} from './api.js';
 import {attempt, bytes, confirm, duration, h, isBinary, number, show, text, toast} from './dom.js';
+import {editor, formattedJson} from './editor.js';
+import {addNew, counted, removeElement, setElement, setField, setScore, setString, setTtl} from './edits.js';
 
 const COUNT = 100;
+const UNCHANGED = 'Nothing was edited';
 
 export async function value(parent, key, session) {
   const data = await attempt(() => get(`${keyPath(key)}?count=${COUNT}`));
@@ -15,14 +18,12 @@ export async function value(parent, key, session) {
   const again = () => value(parent, key, session);
   const isWritable = !session.readOnly;
 
-  /** Runs a command that changes the key, says so, and shows the new value. */
-  const change = async (...words) => {
-    const reply = await attempt(() => command(...words));
-    if (reply !== undefined) {
-      toast(`${text(key)} is changed`);
-      await again();
-    }
-  };
+  /** Runs a function of edits.js, says so, and shows the new value. After an error, what was typed stays. */
+  const change = (edit, ...words) => attempt(async () => {
+    await edit(...words);
+    toast(`${text(key)} is changed`);
+    await again();
+  });
 
   const about = [
     h('span', {class: 'badge'}, data.type),
@@ -30,9 +31,10 @@ export async function value(parent, key, session) {
     data.bytes !== undefined && `${bytes(data.bytes)} of memory`,
     data.tags > 0 && `${data.tags} tag${data.tags === 1 ? '' : 's'}`,
   ].filter(Boolean);
+  const seconds = data.ttl === undefined ? '' : String(Math.ceil(data.ttl));
   const ttl = h('input', {
     'aria-label': 'Seconds to live', inputmode: 'decimal', size: 8, disabled: !isWritable,
-    value: data.ttl === undefined ? '' : String(Math.round(data.ttl)), placeholder: 'never',
+    value: seconds, placeholder: 'never',
   });
   const tag = h('input', {'aria-label': 'New tag', size: 10, placeholder: 'tag'});
   show(parent,
@@ -49,15 +51,18 @@ export async function value(parent, key, session) {
       h('div', {class: 'line'},
           h('form', {onsubmit: event => {
             event.preventDefault();
-            const seconds = Number(ttl.value);
-            change(...ttl.value.trim() === '' ? ['PERSIST', key] : ['PEXPIRE', key, Math.round(seconds * 1000)]);
+            if (ttl.value.trim() === seconds) {
+              toast(UNCHANGED);
+            } else {
+              change(setTtl, key, ttl.value.trim());
+            }
           }}, h('label', {}, 'Expires in ', ttl, ' s'),
           data.ttl > 120 && h('span', {class: 'muted'}, `= ${duration(data.ttl)}`),
           isWritable && h('button', {class: 'plain'}, 'Set')),
           isWritable && h('form', {onsubmit: event => {
             event.preventDefault();
             if (tag.value.trim()) {
-              change('TAG', key, tag.value.trim());
+              change(counted, 'TAG', key, tag.value.trim());
             }
           }}, tag, h('button', {class: 'plain'}, 'Add tag'))),
       (VIEWS[data.type] ?? unknown)(data, key, isWritable, change),
@@ -83,17 +88,25 @@ const VIEWS = {
       return [h('p', {class: 'muted'}, `${number(data.length)} bytes that are no text. `,
           h('a', {href: `${keyPath(key)}?raw`}, 'Download them')), h('pre', {class: 'hex'}, hex(data.value))];
     }
-    const pretty = prettyJson(data.value);
-    const area = h('textarea', {
-      'aria-label': 'Value', spellcheck: 'false', rows: Math.min(24, Math.max(4, (pretty ?? data.value).split('\n').length + 1)),
-      readonly: !isWritable || data.cut, value: data.value});
+    const pretty = formattedJson(data.value);
+    const field = editor(data.value, {
+      'aria-label': 'Value', spellcheck: 'false', readonly: !isWritable || data.cut,
+      rows: Math.min(24, Math.max(4, (pretty ?? data.value).split('\n').length + 1))});
+    const format = () => {
+      const formatted = formattedJson(field.area.value);
+      if (formatted) {
+        field.replace(formatted);
+      } else {
+        toast('This is no JSON any more', 'failed');
+      }
+    };
     return h('form', {class: 'edit', onsubmit: event => {
       event.preventDefault();
-      change('SET', key, area.value, 'KEEPTTL');
-    }}, area,
+      submit(field, data.value, now => change(setString, key, data.value, now));
+    }}, field.area,
     h('div', {class: 'line'},
         isWritable && !data.cut && h('button', {class: 'main'}, 'Save'),
-        pretty && h('button', {type: 'button', class: 'plain', onclick: () => { area.value = pretty; }}, 'Format JSON'),
+        pretty && h('button', {type: 'button', class: 'plain', onclick: format}, 'Format JSON'),
         data.cut && h('span', {class: 'muted'}, `The first megabyte of ${bytes(data.length)}. `,
             h('a', {href: `${keyPath(key)}?raw`}, 'Download all'))));
   },
@@ -102,49 +115,47 @@ const VIEWS = {
     const pairs = Array.isArray(data.value) ? data.value : Object.entries(data.value);
     return table(['Field', 'Value'], pairs.map(([field, content]) => [
       text(field),
-      cell(content, isWritable && (now => change('HSET', key, field, now))),
-      isWritable && drop(() => change('HDEL', key, field)),
-    ]), isWritable && add(['field', 'value'], (field, content) => change('HSET', key, field, content)));
+      cell(content, isWritable && (now => change(setField, key, field, content, now))),
+      isWritable && drop(() => change(counted, 'HDEL', key, field)),
+    ]), isWritable && add(['field', 'value'], (field, content) => change(addNew, 'HSETNX', key, field, content)));
   },
 
   list(data, key, isWritable, change, offset = 0) {
     return table(['#', 'Element'], data.value.map((item, i) => [
-      String(offset + i), cell(item, isWritable && (now => change('LSET', key, offset + i, now))),
-      isWritable && drop(() => removeElement(key, offset + i, item, change)),
-    ]), isWritable && add(['element'], item => change('RPUSH', key, item)));
+      String(offset + i), cell(item, isWritable && (now => change(setElement, key, offset + i, item, now))),
+      isWritable && drop(() => change(removeElement, key, offset + i, item)),
+    ]), isWritable && add(['element'], item => change(counted, 'RPUSHX', key, item)));
   },
 
   set(data, key, isWritable, change) {
     return table(['Member'], data.value.map(member => [
-      text(member), isWritable && drop(() => change('SREM', key, member)),
-    ]), isWritable && add(['member'], member => change('SADD', key, member)));
+      text(member), isWritable && drop(() => change(counted, 'SREM', key, member)),
+    ]), isWritable && add(['member'], member => change(addNew, 'SADD', key, member)));
   },
 
   zset(data, key, isWritable, change) {
     return table(['Member', 'Score'], data.value.map(({member, score}) => [
-      text(member), cell(String(score), isWritable && (now => change('ZADD', key, now, member))),
-      isWritable && drop(() => change('ZREM', key, member)),
-    ]), isWritable && add(['member', 'score'], (member, score) => change('ZADD', key, score, member)));
+      text(member), cell(String(score), isWritable && (now => change(setScore, key, member, score, now))),
+      isWritable && drop(() => change(counted, 'ZREM', key, member)),
+    ]), isWritable && add(['member', 'score'], (member, score) => change(addNew, 'ZADD', key, 'NX', score, member)));
   },
 
   stream(data, key, isWritable, change) {
     return table(['Entry', 'Fields'], data.value.map(({id, fields}) => [
       id, h('dl', {}, fields.map(([name, content]) => [h('dt', {}, text(name)), h('dd', {}, text(content))])),
-      isWritable && drop(() => change('XDEL', key, id)),
-    ]), isWritable && add(['field', 'value'], (field, content) => change('XADD', key, '*', field, content)));
+      isWritable && drop(() => change(counted, 'XDEL', key, id)),
+    ]), isWritable && add(['field', 'value'], (field, content) =>
+      change(counted, 'XADD', key, 'NOMKSTREAM', '*', field, content)));
   },
 };
 
-const REMOVE_AT = `-- remove one element of a list
-if redis.call('LINDEX', KEYS[1], ARGV[1]) ~= ARGV[2] then return redis.error_reply('ERR the list has changed') end
-redis.call('LSET', KEYS[1], ARGV[1], ARGV[3])
-return redis.call('LREM', KEYS[1], 1, ARGV[3])`;
-
-/** LREM removes the first of equal elements, so a later one needs a script. */
-async function removeElement(key, index, element, change) {
-  const first = await attempt(() => command('LPOS', key, element));
-  await change(...first === index
-      ? ['LREM', key, 1, element] : ['EVAL', REMOVE_AT, 1, key, index, element, `removed ${Math.random()}`]);
+function submit(field, was, save) {
+  const now = field.content();
+  if (now === was) {
+    toast(UNCHANGED);
+  } else {
+    save(now);
+  }
 }
 
 function unknown() {
@@ -165,19 +176,20 @@ function cell(content, save) {
     return shown;
   }
   const button = h('button', {class: 'cell', title: 'Change', onclick: () => {
-    const input = h('textarea', {rows: Math.min(8, shown.split('\n').length), value: shown, 'aria-label': 'New value',
+    const field = editor(shown, {rows: Math.min(8, shown.split('\n').length), 'aria-label': 'New value',
       onkeydown: event => {
         if (event.key === 'Escape') {
           form.replaceWith(button);
           button.focus();
         } else if (event.key === 'Enter' && !event.shiftKey) {
           event.preventDefault();
-          save(input.value);
+          submit(field, shown, save);
         }
       }});
-    const form = h('span', {class: 'line'}, input, h('button', {class: 'main small', onclick: () => save(input.value)}, 'Save'));
+    const form = h('span', {class: 'line'}, field.area,
+        h('button', {class: 'main small', onclick: () => submit(field, shown, save)}, 'Save'));
     button.replaceWith(form);
-    input.focus();
+    field.area.focus();
   }}, shown === '' ? h('em', {}, 'empty') : shown);
   return button;
 }
@@ -192,17 +204,6 @@ function add(names, action) {
     event.preventDefault();
     action(...inputs.map(input => input.value));
   }}, inputs, h('button', {class: 'plain'}, 'Add'));
-}
-
-function prettyJson(content) {
-  if (!/^\s*[{[]/.test(content)) {
-    return undefined;
-  }
-  try {
-    return JSON.stringify(JSON.parse(content), null, 2);
-  } catch {
-    return undefined;
-  }
 }
 
 function hex(content) {
