@@ -14,11 +14,14 @@ import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.ScriptStopped;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts that want too much end, and leave the state usable. */
@@ -66,6 +69,72 @@ class LimitsTest {
         assertThat(sandbox.run("return 7")).isEqualTo("7");
     }
 
+    /** Each script takes few steps. With large values in a and b it would still take minutes. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "                       | x = a < b        |",
+                "                       | x = a == b       |",
+                "                       | x = a + 1        |",
+                "                       | t[a] = 1         |",
+                "x = {                  | [b] = 1,         | }",
+                "                       | table.maxn(t)    |",
+                "x = {                  | tonumber('1'),   | }",
+                "x = math.max(unpack(many)) |              |",
+                "x = string.format(('%.1s'):rep(5000), unpack(many)) | |",
+                "table.foreachi(many, math.randomseed) |          |",
+                "x = ('a'):rep(5000):find('^[' .. ('b'):rep(99) .. 'a]*') | |",
+                "x = loadstring(('x = 1 '):rep(1e5)) |     |",
+            })
+    void scriptWithFewStepsIsStopped(@Nullable String before, @Nullable String repeated, @Nullable String after) {
+        Budget impatient = new Budget() {
+            private int questions;
+
+            @Override
+            public boolean wantsInterrupt() {
+                return ++questions > 3;
+            }
+
+            @Override
+            public void interrupt() {
+                throw new ScriptStopped("out of time");
+            }
+        };
+        String script = "local a, b, t, x = '1', '1', {} local many = {" + "'1', ".repeat(5_000) + "} "
+                + Objects.toString(before, "")
+                + (" " + Objects.toString(repeated, "")).repeat(5_000)
+                + Objects.toString(after, "");
+
+        assertThatThrownBy(() -> new Sandbox(impatient).run(script)).isInstanceOf(ScriptStopped.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"('x'):rep(2^25)", "table.concat(parts)"})
+    void withALargeValueTheBudgetIsAskedAtEachStep(String large) {
+        int[] questions = {0};
+        Sandbox sandbox = new Sandbox(new Budget() {
+            @Override
+            public boolean wantsInterrupt() {
+                questions[0]++;
+                return false;
+            }
+        });
+
+        sandbox.run("local parts, part = {}, ('x'):rep(2^19) for i = 1, 64 do parts[i] = part end local s = " + large
+                + " for i = 1, 1000 do end");
+
+        assertThat(questions[0]).isGreaterThan(1000);
+    }
+
+    @Test
+    void aTextWithTooManyTokensIsRefused() {
+        String refusal = new Sandbox().run("return select(2, loadstring(('do end '):rep(2e6)))");
+
+        assertThat(refusal).contains("chunk is too large");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -76,6 +145,10 @@ class LimitsTest {
                 "return string.rep('x', 1e8)",
                 "local t = {} for i = 1, 1e6 do t[i] = ('x'):rep(100) end return table.concat(t)",
                 "return (('x'):rep(1e5):gsub('x', ('y'):rep(1e4)))",
+                "local s, t = ('x'):rep(1e6), {} for i = 1, 100 do t[i] = {pcall(function() error(s) end)} end",
+                "local s, t = ('x'):rep(1e6), {} for i = 1, 100 do t[i] = s:format() end",
+                "local s, t = ('x'):rep(1e6), {} for i = 1, 100 do t[i] = s:gsub('y', '') end",
+                "local s, t = ('x = 1 '):rep(1e4), {} for i = 1, 100 do t[i] = assert(loadstring(s)) end",
                 "local f f = function(...) return f(1, ...) end f()",
                 "local s = ('x'):rep(1e6) local t = {} for i = 1, 1e6 do t[i] = s:upper() end"
             })

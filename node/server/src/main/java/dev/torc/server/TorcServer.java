@@ -35,7 +35,9 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -395,25 +397,32 @@ public final class TorcServer implements AutoCloseable {
 
     /** Waits until every event loop but the caller's has ended its current turn. */
     public void awaitLoops() {
+        try {
+            loopsHaveTurned().get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns a future that completes when each event loop has ended the commands that it runs now. */
+    public CompletableFuture<?> loopsHaveTurned() {
         List<EventLoop> all = new ArrayList<>(transport.loops());
         TlsTransport tls = tlsTransport;
         if (tls != null) {
             all.addAll(tls.loops());
         }
         all.removeIf(EventLoop::inLoop);
-        CountDownLatch turns = new CountDownLatch(all.size());
+        List<CompletableFuture<?>> turns = new ArrayList<>();
         for (EventLoop loop : all) {
             try {
-                loop.execute(turns::countDown);
+                turns.add(CompletableFuture.runAsync(() -> {}, loop));
             } catch (RejectedExecutionException e) {
-                turns.countDown(); // it has ended
+                LOG.debug("An event loop has ended, and runs no commands");
             }
         }
-        try {
-            turns.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        return CompletableFuture.allOf(turns.toArray(CompletableFuture[]::new));
     }
 
     /**
@@ -436,10 +445,11 @@ public final class TorcServer implements AutoCloseable {
     }
 
     private boolean shutdown(ShutdownRequest request, boolean inTurn) {
-        RunningScripts.of(state).kill(); // the end waits for the event loops, and for all keys
+        RunningScripts.of(state).ending(true); // the end waits for the event loops, and for all keys
         boolean save = request.save()
                 || !request.noSave() && !settings.persistence.save.value().isEmpty();
         if (save && persistence.loading() == null && !hasSaved(inTurn, request.force())) {
+            RunningScripts.of(state).ending(false);
             return false;
         }
         Thread.ofPlatform().name("torc-shutdown").start(this::close);
@@ -488,8 +498,8 @@ public final class TorcServer implements AutoCloseable {
             state.pause().end(Pause.Reason.COMMAND);
             awaitFailover();
             state.pause().end(Pause.Reason.FAILOVER);
-            RunningScripts.of(state).kill();
-            if (!transport.drain(DRAIN_MS) && RunningScripts.of(state).isBusy()) {
+            RunningScripts.of(state).ending(true);
+            if (!transport.drain(DRAIN_MS) && !awaitScripts()) {
                 LOG.warn("A script that has written goes on without end. The process ends as in a crash, without any of"
                         + " the script's changes");
                 state.process().halt();
@@ -524,6 +534,16 @@ public final class TorcServer implements AutoCloseable {
             LOG.info("Torc has stopped");
             ended.countDown();
         }
+    }
+
+    /** Gives scripts that have written a last while. Returns whether all have ended. */
+    private boolean awaitScripts() throws InterruptedException {
+        RunningScripts scripts = RunningScripts.of(state);
+        long deadlineNs = state.nanoTime() + DRAIN_MS * 1_000_000;
+        while (scripts.isRunning() && state.nanoTime() - deadlineNs < 0) {
+            Thread.sleep(PAUSE_CHECK_MS);
+        }
+        return !scripts.isRunning();
     }
 
     /**

@@ -1,7 +1,9 @@
 package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.commands.environment.ServerProcess.ShutdownRequest;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +57,88 @@ class ScriptsTest extends PersistenceFixture {
                 client.close();
             }
             runner.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "local t={1} for i=1,40 do t={t,t} end return t",
+                "local t={} t[1]=t t[2]=t return t",
+                "local t={1} for i=1,40 do t={map={a=t,b=t}} end redis.call('set','a',1) return t"
+            })
+    void aResultThatRepeatsItsTablesEndsWithAnError(String script) throws Exception {
+        try (RunningServer server = new RunningServer("busy-reply-threshold 0");
+                TestClient client = server.connect()) {
+            assertThat(client.ask("eval \"" + script + "\" 0")).startsWith("-ERR the script's result has too many");
+
+            client.send("client reply skip\r\neval \"" + script + "\" 0\r\n");
+            assertThat(client.ask("ping")).isEqualTo("+PONG");
+        }
+    }
+
+    @Test
+    void aResultBeyondTheMemoryOfClientsEndsItsConnection() throws Exception {
+        try (RunningServer server = new RunningServer("network-memory 32mb", "busy-reply-threshold 0");
+                TestClient runner = server.connect();
+                TestClient other = server.connect()) {
+            String script = "local a,b={},{} for i=1,1e6 do a[i]=1 b[i]=a end return b";
+
+            assertThatThrownBy(() -> runner.ask("eval \"" + script + "\" 0")).isInstanceOf(IOException.class);
+            assertThat(other.ask("ping")).isEqualTo("+PONG");
+        }
+    }
+
+    /** Each of these would run for minutes or hours, with few steps or none. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "local e,t={},{} for i=1,1e6 do e[i]=1 end for i=1,1e6 do e[i]=nil t[i]={set=e} end return t",
+                "return ('a'):rep(3e6):find('[' .. ('b'):rep(3e6) .. 'a]*x')",
+                "local s=('1'):rep(1e6) while true do tonumber(s) end",
+                "local s=('x'):rep(5e6) while true do redis.sha1hex(s) end",
+                "local s=('<'):rep(5e6) coroutine.wrap(function() while true do struct.size(s) end end)()"
+            })
+    void aScriptWithLongOperationsCanBeKilled(String script) throws Exception {
+        try (RunningServer server = new RunningServer("busy-reply-threshold 300");
+                TestClient runner = server.connect();
+                TestClient other = server.connect()) {
+            runner.send("eval \"" + script + "\" 0\r\n");
+            awaitBusy(other);
+
+            assertThat(other.ask("script kill")).isEqualTo("+OK");
+            assertThat(runner.reply()).startsWith("-ERR Script killed");
+            assertThat(runner.ask("ping")).isEqualTo("+PONG");
+        }
+    }
+
+    @Test
+    void aLibraryThatLoadsForLongCanBeKilled() throws Exception {
+        try (RunningServer server = new RunningServer("busy-reply-threshold 50");
+                TestClient runner = server.connect();
+                TestClient other = server.connect()) {
+            runner.send("function load \"#!lua name=lib\\nlocal s=('1'):rep(1e5) while true do local n=s+1 end\"\r\n");
+            awaitBusy(other);
+
+            assertThat(other.ask("function kill")).isEqualTo("+OK");
+            assertThat(runner.reply()).contains("killed");
+        }
+    }
+
+    @Test
+    void aShutdownAlsoStopsScriptsThatBeginAfterIt() throws Exception {
+        try (RunningServer server = new RunningServer("busy-reply-threshold 50");
+                TestClient runner = server.connect();
+                TestClient other = server.connect()) {
+            runner.send("eval \"while true do end\" 0\r\n".repeat(3));
+            awaitBusy(other);
+
+            assertThat(server.server().shutdownInTurn(new ShutdownRequest(false, true, false, false)))
+                    .isTrue();
+
+            for (int i = 0; i < 3; i++) {
+                assertThat(runner.reply()).contains("killed");
+            }
         }
     }
 

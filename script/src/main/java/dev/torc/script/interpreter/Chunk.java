@@ -1,5 +1,6 @@
 package dev.torc.script.interpreter;
 
+import dev.torc.script.syntax.CodeSize;
 import dev.torc.script.syntax.FunctionBody;
 import dev.torc.script.syntax.Parser;
 import dev.torc.script.value.LuaError;
@@ -7,16 +8,17 @@ import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
+import java.util.function.Consumer;
 
 /** A compiled script. Any number of threads may run it at the same time. */
 public final class Chunk {
     private static final Cell[] NO_CELLS = {};
 
-    private final FunctionBody tree;
     private final Prototype prototype;
+    private final long heapBytes;
 
-    private Chunk(FunctionBody tree, Prototype prototype) {
-        this.tree = tree;
+    private Chunk(Prototype prototype, long heapBytes) {
+        this.heapBytes = heapBytes;
         this.prototype = prototype;
     }
 
@@ -27,7 +29,16 @@ public final class Chunk {
      * @throws LuaError if the script is wrong
      */
     public static Chunk compile(String name, LuaString source) {
-        return compile(name, name, source, 0);
+        return compile(name, source, tree -> {});
+    }
+
+    /**
+     * Compiles a script for a host that inspects it before it runs.
+     *
+     * @param inspect gets the syntax tree, which the chunk does not keep
+     */
+    public static Chunk compile(String name, LuaString source, Consumer<FunctionBody> inspect) {
+        return compile(name, name, source, 0, new CodeSize(bytes -> {}), inspect);
     }
 
     /**
@@ -40,13 +51,23 @@ public final class Chunk {
                 ChunkName.shown(name, ChunkName.LENGTH),
                 ChunkName.shown(name, ChunkName.LENGTH_IN_SYNTAX_ERRORS),
                 source,
-                lua.javaCalls());
+                lua.javaCalls(),
+                new CodeSize(lua::allocate),
+                tree -> {});
     }
 
-    private static Chunk compile(String name, String nameInSyntaxErrors, LuaString source, int levels) {
+    private static Chunk compile(
+            String name,
+            String nameInSyntaxErrors,
+            LuaString source,
+            int levels,
+            CodeSize size,
+            Consumer<FunctionBody> inspect) {
         try {
-            FunctionBody tree = Parser.parse(nameInSyntaxErrors, source, levels);
-            return new Chunk(tree, FunctionCompiler.compile(name, tree));
+            FunctionBody tree = Parser.parse(nameInSyntaxErrors, source, levels, size);
+            Prototype prototype = FunctionCompiler.compile(name, tree);
+            inspect.accept(tree);
+            return new Chunk(prototype, size.bytes());
         } catch (StackOverflowError tooDeep) {
             throw new LuaError(LuaString.of(name + ": chunk has too many syntax levels"), 0);
         }
@@ -57,8 +78,8 @@ public final class Chunk {
         return new Closure(prototype, globals, NO_CELLS);
     }
 
-    /** Returns the syntax tree, for hosts that inspect a script before it runs. */
-    public FunctionBody tree() {
-        return tree;
+    /** Returns how many bytes of the heap the code takes at most. */
+    public long heapBytes() {
+        return heapBytes;
     }
 }

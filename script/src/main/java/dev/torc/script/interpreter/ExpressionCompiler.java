@@ -16,10 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles the expressions of one function to nodes. */
 class ExpressionCompiler {
+    private static final int EXPRESSIONS_A_POLL = 16;
+
     final String chunk;
     final FunctionBody function;
     /** Number of slots for the function's variables and for operands, see {@link Logic.ReadLate}. */
     private int slots;
+
+    private int sincePoll;
 
     ExpressionCompiler(String chunk, FunctionBody function) {
         this.chunk = chunk;
@@ -44,6 +48,17 @@ class ExpressionCompiler {
     }
 
     final Node compile(Expression expression) {
+        Node node = plain(expression);
+        boolean isConstant = node instanceof Logic.Constant || node instanceof Logic.NumberConstant;
+        // Calls poll by themselves. The compiler must see constants and calls as they are.
+        if (isConstant || node instanceof Calls || ++sincePoll < EXPRESSIONS_A_POLL) {
+            return node;
+        }
+        sincePoll = 0;
+        return new Poll(node);
+    }
+
+    private Node plain(Expression expression) {
         return switch (expression) {
             case Constant(Double number) -> new Logic.NumberConstant(number);
             case Constant(Object value) -> new Logic.Constant(value);

@@ -206,6 +206,9 @@ final class BaseLibrary {
         } catch (StackOverflowError tooDeep) {
             failure = LuaString.of("stack overflow");
         }
+        if (failure instanceof LuaString text) {
+            lua.allocate(text.length()); // adding the position has copied the text
+        }
         if (handler == null) {
             return LuaFunction.values(false, textOf(failure));
         }

@@ -67,6 +67,7 @@ final class Format {
                 result.writeBytes(text.bytes());
             }
         }
+        args.lua().allocate(result.size());
         return LuaString.wrap(result.toByteArray());
     }
 

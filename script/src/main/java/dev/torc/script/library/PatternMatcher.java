@@ -15,6 +15,9 @@ final class PatternMatcher {
     private static final String NO_SET = "missing '[' after '%f' in pattern";
 
     private static final int MAX_CAPTURES = 32;
+    /** Bytes of a set from which on comparing one character with it counts as an operation. */
+    private static final int LONG_SET = 32;
+
     private static final int OPEN = -1;
     private static final int POSITION = -2;
     /** Bytes of Java's stack for each step of a pattern that may have to backtrack. */
@@ -147,8 +150,12 @@ final class PatternMatcher {
 
     private int longest(int s, int p, int end) {
         int count = 0;
+        boolean isLongSet = end - p > LONG_SET;
         while (fits(s + count, p, end)) {
             count++;
+            if (isLongSet) {
+                lua.poll();
+            }
         }
         for (; count >= 0; count--) {
             int result = matchHere(s + count, end + 1);

@@ -64,6 +64,7 @@ final class Substitution {
             }
         }
         write(text.slice(position, text.length()));
+        lua.allocate(result.size());
         return LuaFunction.values(LuaString.wrap(result.toByteArray()), LuaNumber.of(count));
     }
 

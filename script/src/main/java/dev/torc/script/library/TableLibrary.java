@@ -57,6 +57,7 @@ final class TableLibrary {
                 result.writeBytes(separator.bytes());
             }
         }
+        args.lua().allocate(result.size());
         return LuaString.wrap(result.toByteArray());
     }
 

@@ -13,6 +13,7 @@ final class Lexer {
 
     private final String chunk;
     private final byte[] source;
+    private final CodeSize size;
     private int position;
     /** The character at {@link #position}, or {@link Token#EOF}. */
     private int c;
@@ -31,7 +32,8 @@ final class Lexer {
     private int peekedKind;
     private @Nullable Object peekedValue;
 
-    Lexer(String chunk, LuaString source) {
+    Lexer(String chunk, LuaString source, CodeSize size) {
+        this.size = size;
         this.chunk = chunk;
         this.source = source.bytes();
         c = this.source.length == 0 ? EOF : this.source[0] & 0xff;
@@ -53,6 +55,14 @@ final class Lexer {
             value = peekedValue;
         } else {
             kind = read();
+        }
+        if ((kind == Token.NAME || kind == Token.STRING) && value instanceof LuaString word) {
+            size.word(word.length());
+        } else {
+            size.sign(kind);
+        }
+        if (size.bytes() > CodeSize.BYTES_MAX) {
+            throw error("chunk is too large (expected: about a million tokens at most)");
         }
     }
 

@@ -25,10 +25,11 @@ public final class Parser extends ExpressionParser {
      *
      * @param chunk its name, which error texts begin with
      * @param levels calls of Java around this one: Lua counts them as levels of the syntax too
+     * @param size counts the memory that the script will take
      * @throws LuaError for a wrong one: "chunk:line: problem near 'token'"
      */
-    public static FunctionBody parse(String chunk, LuaString source, int levels) {
-        Lexer lexer = new Lexer(chunk, source);
+    public static FunctionBody parse(String chunk, LuaString source, int levels, CodeSize size) {
+        Lexer lexer = new Lexer(chunk, source, size);
         return new Parser(lexer, levels).wholeScript();
     }
 

@@ -45,6 +45,7 @@ public final class Arguments {
     public LuaString string(int index) {
         Object value = get(index);
         if (value instanceof LuaString string) {
+            lua.poll(); // a function may have thousands of long arguments
             return string;
         }
         if (value instanceof Double number) {
@@ -58,6 +59,7 @@ public final class Arguments {
         if (value instanceof Double number) {
             return number;
         }
+        lua.poll();
         Double converted = value instanceof LuaString string ? Values.parse(string) : null;
         if (converted == null) {
             throw wrongType(index, "number");

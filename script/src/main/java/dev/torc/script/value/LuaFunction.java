@@ -81,6 +81,7 @@ public abstract class LuaFunction {
 
         @Override
         public @Nullable Object invoke(LuaState lua, @Nullable Object[] args) {
+            lua.poll();
             return body.call(new Arguments(lua, args));
         }
     }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class LuaState {
     /** Number of calls and loop rounds between two checks of the budget. */
     public static final int STEPS = 10_000;
+    /** Number of calls of {@link #poll} between two questions to the budget, while all values are small. */
+    private static final int POLLS = 32;
     /** Number of allocated bytes between two checks of the budget. */
     public static final int ALLOCATION = 1 << 20;
     /** Default limit for the stack that calls may use. Java's threads have 1 MB or more. */
@@ -33,6 +35,10 @@ public final class LuaState {
     private final Executor threads;
     private final RandomNumbers random = new RandomNumbers();
     private int stepsLeft = STEPS;
+    /** Fewer than {@link #POLLS} once the script has a large value, because each operation on it takes long. */
+    private int polls = POLLS;
+
+    private int pollsLeft = POLLS;
     private long bytesAsked;
     private long allocated;
     private int stackLeft;
@@ -60,8 +66,30 @@ public final class LuaState {
 
     /** Counts a step. Library functions with long loops must call this, too. */
     public void step() {
+        poll();
         if (--stepsLeft <= 0) {
             askForTime();
+        }
+    }
+
+    /**
+     * Lets the budget stop the script, without counting a step. Between two polls, any code may go through its operands
+     * a few times, but not more often.
+     */
+    public void poll() {
+        if (--pollsLeft <= 0) {
+            pollNow();
+        }
+    }
+
+    /** Asks the budget at once, after an operation that may have taken long. */
+    public void pollNow() {
+        pollsLeft = polls;
+        if (budget.wantsInterrupt()) {
+            onHost(() -> {
+                budget.interrupt();
+                return null;
+            });
         }
     }
 
@@ -96,6 +124,8 @@ public final class LuaState {
         long asked = bytesAsked;
         bytesAsked = 0;
         allocated += asked;
+        polls = Math.clamp((long) POLLS * ALLOCATION / asked, 1, polls);
+        pollNow();
         onHost(() -> {
             budget.memory(this, asked);
             return null;
@@ -157,8 +187,11 @@ public final class LuaState {
             return callable.invoke(this, args);
         } finally {
             stackLeft = stackBefore;
-            if (--javaCalls == 0 && !alive.isEmpty()) {
-                List.copyOf(alive).forEach(Coroutine::kill);
+            if (--javaCalls == 0) {
+                polls = POLLS;
+                if (!alive.isEmpty()) {
+                    List.copyOf(alive).forEach(Coroutine::kill);
+                }
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.torc.commands.state.StateKey;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.script.value.LuaString;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,14 @@ enum Evaluation implements ScriptHandler {
     private static final StateKey<Call, Last> LAST = new StateKey<>(call -> new Last());
     private static final int SHA1_LENGTH = 40;
 
-    /** The script that an event loop found last. One command asks for its script several times. */
-    private static final class Last {
-        @Nullable Evaluation by;
+    private record Found(Evaluation by, byte[] argument, ScriptCache.Entry entry) {}
 
-        byte[] argument = new byte[0];
-        ScriptCache.@Nullable Entry entry;
+    /**
+     * The script that an event loop found last. One command asks for its script several times. The reference is weak,
+     * so that no loop keeps a script alive that the cache has dropped.
+     */
+    private static final class Last {
+        WeakReference<@Nullable Found> found = new WeakReference<>(null);
     }
 
     @Override
@@ -62,18 +65,16 @@ enum Evaluation implements ScriptHandler {
     /** @throws ScriptException if the script is unknown or invalid */
     private Script find(Call call) {
         Last last = call.states().get(LAST);
-        ScriptCache.Entry entry = last.entry;
-        if (entry == null || !entry.isCached() || last.by != this || !isArgument(last.argument, call)) {
+        Found found = last.found.get();
+        if (found == null || !found.entry.isCached() || found.by != this || !isArgument(found.argument, call)) {
             if (call.length(1) > TextTooLongException.TEXT_BYTES_MAX) {
                 throw new ScriptException(Errors.ARGUMENTS_TOO_LONG.text());
             }
             byte[] argument = Memory.toArray(call.address(1), call.length(1));
-            entry = lookUp(ScriptCache.of(call.server()), argument, call.nowMs());
-            last.by = this;
-            last.argument = argument;
-            last.entry = entry;
+            found = new Found(this, argument, lookUp(ScriptCache.of(call.server()), argument, call.nowMs()));
+            last.found = new WeakReference<>(found);
         }
-        return entry.use(call.nowMs());
+        return found.entry.use(call.nowMs());
     }
 
     private static boolean isArgument(byte[] bytes, Call call) {

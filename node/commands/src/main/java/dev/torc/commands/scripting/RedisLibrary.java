@@ -7,14 +7,12 @@ import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.Values;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 
 /** The library {@code redis} with everything except calls of commands. */
 final class RedisLibrary {
     private static final int LOG_LEVEL_MAX = 3;
+    private static final int LOG_BYTES_MAX = 16 << 10;
 
     private RedisLibrary() {}
 
@@ -66,6 +64,7 @@ final class RedisLibrary {
         return LuaFunction.of(args -> {
             LuaTable reply = new LuaTable(args.lua(), 0, 1);
             if (args.count() == 1 && args.get(1) instanceof LuaString given) {
+                args.lua().allocate(given.length());
                 reply.set(field, LuaString.of(text.apply(given.toString())));
             } else {
                 reply.set("err", LuaString.of("ERR wrong number or type of arguments"));
@@ -90,8 +89,16 @@ final class RedisLibrary {
         if (level < 0 || level > LOG_LEVEL_MAX) {
             throw CommandWords.error("ERR Invalid debug level.");
         }
-        IntFunction<String> word = i -> Values.describe(args.get(i));
-        String text = IntStream.rangeClosed(2, args.count()).mapToObj(word).collect(Collectors.joining(" "));
+        StringBuilder text = new StringBuilder();
+        for (int i = 2; i <= args.count() && text.length() < LOG_BYTES_MAX; i++) {
+            Object word = args.get(i) instanceof LuaString given
+                    ? given.slice(0, Math.min(given.length(), LOG_BYTES_MAX))
+                    : args.get(i);
+            text.append(i == 2 ? "" : " ").append(Values.describe(word));
+        }
+        if (text.length() >= LOG_BYTES_MAX) {
+            text.replace(LOG_BYTES_MAX, text.length(), "...");
+        }
         switch ((int) (double) level) {
             case 0 -> log.trace("{}", text);
             case 1 -> log.debug("{}", text);

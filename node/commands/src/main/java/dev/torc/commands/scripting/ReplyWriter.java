@@ -1,31 +1,55 @@
 package dev.torc.commands.scripting;
 
 import dev.torc.protocol.reply.Reply;
+import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
+import dev.torc.script.value.ScriptStopped;
 import dev.torc.script.value.Values;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a script's result to a reply, the reverse of {@link ReplyReader}. */
+/**
+ * Converts a script's result to a reply, the reverse of {@link ReplyReader}. A table may stand in the result many
+ * times, so the reply may be far larger than the script's memory. Writing it is part of the script's run, and can be
+ * killed.
+ */
 final class ReplyWriter {
     /** Maximum depth of nested lists. Deeper ones would need too much stack. */
     private static final int DEPTH_MAX = 1_000;
 
+    /** Maximum number of tables in a reply. The heap holds fewer, unless they repeat. */
+    private static final int TABLES_MAX = 5_000_000;
+
+    private static final LuaString OK = LuaString.of("ok");
+    private static final LuaString DOUBLE = LuaString.of("double");
+    private static final LuaString MAP = LuaString.of("map");
+    private static final LuaString SET = LuaString.of("set");
+    private static final LuaString BIG_NUMBER = LuaString.of("big_number");
+    private static final LuaString VERBATIM_STRING = LuaString.of("verbatim_string");
+
     private final Reply reply;
+    private final LuaState lua;
+    private int tables;
 
     /** Whether the script chose RESP3, which has a type for false. */
     private final boolean resp3;
 
-    ReplyWriter(Reply reply, boolean resp3) {
+    ReplyWriter(Reply reply, boolean resp3, LuaState lua) {
+        this.lua = lua;
         this.reply = reply;
         this.resp3 = resp3;
     }
 
+    /** @throws ScriptStopped if the script is killed or the reply is too large; a part of it is written then */
     void write(@Nullable Object value) {
         write(value, 0);
     }
 
     private void write(@Nullable Object value, int depth) {
+        lua.poll();
+        if (reply.output().discarding()) {
+            return; // the client wants no reply, or has lost its connection because the reply did not fit
+        }
         switch (value) {
             case LuaString text -> reply.bulk(text.bytes());
             case Double number -> reply.integer(Values.toLong(number));
@@ -39,6 +63,10 @@ final class ReplyWriter {
                 }
             }
             case LuaTable table -> {
+                if (++tables > TABLES_MAX) {
+                    throw new ScriptStopped(
+                            "ERR the script's result has too many tables (expected: at most " + TABLES_MAX + ")");
+                }
                 if (depth > DEPTH_MAX) {
                     reply.error("ERR reached lua stack limit");
                 } else if (!writeNamed(table, depth)) {
@@ -53,17 +81,17 @@ final class ReplyWriter {
     private boolean writeNamed(LuaTable table, int depth) {
         if (table.get(ReplyReader.ERROR) instanceof LuaString error) {
             reply.error(error.toString());
-        } else if (table.get("ok") instanceof LuaString status) {
+        } else if (table.get(OK) instanceof LuaString status) {
             reply.simple(withoutLineBreaks(status));
-        } else if (table.get("double") instanceof Double number) {
+        } else if (table.get(DOUBLE) instanceof Double number) {
             reply.doubleValue(number);
-        } else if (table.get("map") instanceof LuaTable map) {
+        } else if (table.get(MAP) instanceof LuaTable map) {
             writeMap(map, depth);
-        } else if (table.get("set") instanceof LuaTable set) {
+        } else if (table.get(SET) instanceof LuaTable set) {
             writeSet(set, depth);
-        } else if (table.get("big_number") instanceof LuaString digits) {
+        } else if (table.get(BIG_NUMBER) instanceof LuaString digits) {
             reply.bigNumber(withoutLineBreaks(digits));
-        } else if (table.get("verbatim_string") instanceof LuaTable parts
+        } else if (table.get(VERBATIM_STRING) instanceof LuaTable parts
                 && parts.get("string") instanceof LuaString text
                 && parts.get("format") instanceof LuaString format) {
             reply.verbatim((withoutLineBreaks(format) + "   ").substring(0, 3), text.bytes());

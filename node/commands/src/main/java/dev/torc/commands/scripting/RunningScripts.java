@@ -26,6 +26,9 @@ public final class RunningScripts {
     /** Number of scripts that have run for longer than {@code busy-reply-threshold}. */
     private final AtomicInteger slow = new AtomicInteger();
 
+    /** Number of shutdowns that are under way. */
+    private final AtomicInteger endings = new AtomicInteger();
+
     private volatile boolean mayDebug;
 
     public static RunningScripts of(ServerState server) {
@@ -87,11 +90,21 @@ public final class RunningScripts {
         slow.decrementAndGet();
     }
 
-    /** Stops all scripts and functions that have not written anything. */
-    public void kill() {
-        for (ScriptKind kind : ScriptKind.values()) {
-            kill(kind);
-        }
+    /**
+     * Tells that a shutdown begins, or that it has failed. Meanwhile all scripts and functions that take long are
+     * stopped, unless they have written. This includes those that begin later.
+     */
+    public void ending(boolean begins) {
+        endings.addAndGet(begins ? 1 : -1);
+    }
+
+    boolean isEnding() {
+        return endings.get() > 0;
+    }
+
+    /** Returns whether any script or function runs now. */
+    public boolean isRunning() {
+        return loops.stream().anyMatch(ScriptRun::isRunning);
     }
 
     /**

@@ -36,12 +36,13 @@ record Script(
             body = shebang.body();
         }
         Chunk chunk;
+        boolean[] keepsToKeys = {false};
         try {
-            chunk = Chunk.compile(ScriptKind.SCRIPT.chunkName(), body);
+            chunk = Chunk.compile(ScriptKind.SCRIPT.chunkName(), body, tree -> keepsToKeys[0] = keys.keepsToKeys(tree));
         } catch (LuaError e) {
             throw new ScriptException("ERR Error compiling script (new function): " + e.getMessage());
         }
-        return new Script(Sha1.of(source), source, chunk, declares ? flags : null, keys.keepsToKeys(chunk.tree()));
+        return new Script(Sha1.of(source), source, chunk, declares ? flags : null, keepsToKeys[0]);
     }
 
     private static void addFlags(String option, Set<ScriptFlag> to) {
@@ -58,8 +59,8 @@ record Script(
         }
     }
 
-    /** Returns the approximate heap memory in bytes. The syntax tree is several times as large as the text. */
+    /** Returns how many bytes of the heap the script takes at most, with its places in the {@link ScriptCache}. */
     long heapBytes() {
-        return 1_000 + 20L * source.length();
+        return 600 + source.length() + chunk.heapBytes();
     }
 }

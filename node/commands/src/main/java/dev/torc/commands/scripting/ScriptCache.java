@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class ScriptCache {
     static final StateKey<ServerState, ScriptCache> KEY = new StateKey<>(ScriptCache::new);
 
-    private static final long HEAP_BYTES_MAX = 64L << 20;
+    /**
+     * The heap grows to about twice this size while scripts come and go. That must fit into the memory that the server
+     * promises for Java itself.
+     */
+    private static final long HEAP_BYTES_MAX = 24L << 20;
 
     /**
      * Minimum time between two notes of a script's use. All event loops share the note, so writing it often would be

@@ -7,6 +7,7 @@ import dev.torc.commands.client.Client;
 import dev.torc.commands.state.StateKey;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Output;
+import dev.torc.protocol.reply.Reply;
 import dev.torc.script.formats.BitLibrary;
 import dev.torc.script.formats.JsonLibrary;
 import dev.torc.script.formats.MessagePackLibrary;
@@ -31,13 +32,11 @@ final class ScriptMachine {
     private static final LuaString KEYS = LuaString.of("KEYS");
     private static final LuaString ARGV = LuaString.of("ARGV");
 
-    /** Number of commands between two looks at the clock. Commands take longer than other steps of a script. */
-    private static final int COMMANDS_A_LOOK = 100;
-
     private final Call call;
     private final ScriptRun run;
     private final LuaState lua;
     private final CommandWords words = new CommandWords();
+    private final LuaTable noWords = new LuaTable();
 
     /** The globals of scripts. {@link #functionGlobals} has those of functions. */
     private final LuaTable scriptGlobals;
@@ -46,7 +45,6 @@ final class ScriptMachine {
     private @Nullable Output output;
     private @Nullable ReplyReader replies;
     private int protocol;
-    private int commandsRun;
 
     private ScriptMachine(Call call) {
         this.call = call;
@@ -78,8 +76,8 @@ final class ScriptMachine {
         redis.set("acl_check_cmd", LuaFunction.ofHost(this::mayRun));
         if (scripts) {
             RedisLibrary.addForScripts(redis);
-            globals.set(KEYS, new LuaTable());
-            globals.set(ARGV, new LuaTable());
+            globals.set(KEYS, noWords);
+            globals.set(ARGV, noWords);
         }
         globals.set("redis", redis);
         refuseUnknownNames(globals);
@@ -127,27 +125,40 @@ final class ScriptMachine {
         output = own;
         replies = new ReplyReader(lua, own);
         protocol = 2;
+        Reply reply = call.reply();
+        long before = reply.mark();
         run.begin(kind, name);
-        Object result;
+        String failure = null;
         try {
-            result = LuaFunction.first(invoke(kind, function));
-        } catch (LuaError e) {
-            result = failure(e, name);
+            Object result = resultOf(kind, name, function);
+            new ReplyWriter(reply, protocol == 3, lua).write(result);
         } catch (ScriptStopped e) {
-            result = errorTable(e.getMessage() + place(name, kind.chunkName(), 1));
+            failure = e.getMessage();
         } catch (OutOfMemoryError e) {
-            result = errorTable(
-                    "ERR the script needs more memory than the server has" + place(name, kind.chunkName(), 1));
+            failure = "ERR the script needs more memory than the server has";
         } catch (StackOverflowError e) {
-            result = errorTable("ERR stack overflow" + place(name, kind.chunkName(), 1));
+            failure = "ERR stack overflow";
         } finally {
             run.end();
             own.close();
             output = null;
             replies = null;
             client.db(db);
+            scriptGlobals.replaceByHost(KEYS, noWords); // each event loop would keep its last arguments
+            scriptGlobals.replaceByHost(ARGV, noWords);
         }
-        new ReplyWriter(call.reply(), protocol == 3).write(result);
+        if (failure != null) {
+            reply.truncate(before);
+            reply.error(failure + place(name, kind.chunkName(), 1));
+        }
+    }
+
+    private @Nullable Object resultOf(ScriptKind kind, String name, LuaFunction function) {
+        try {
+            return LuaFunction.first(invoke(kind, function));
+        } catch (LuaError e) {
+            return failure(e, name);
+        }
     }
 
     private @Nullable Object invoke(ScriptKind kind, LuaFunction function) {
@@ -206,9 +217,7 @@ final class ScriptMachine {
     // ---- commands
 
     private @Nullable Object runCommand(Arguments args) {
-        if (++commandsRun % COMMANDS_A_LOOK == 0) {
-            run.steps(lua);
-        }
+        lua.pollNow(); // the command before may have taken long
         Client client = call.client();
         Output to = Objects.requireNonNull(output);
         words.take(args.from(1), client.connection().memory());

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the time and memory of one event loop's scripts, and lets others stop them. Only {@link #kill} and
- * {@link #slow} may be called by other threads.
+ * Limits the time and memory of one event loop's scripts, and lets others stop them. Only {@link #kill},
+ * {@link #isRunning} and {@link #slow} may be called by other threads.
  */
 final class ScriptRun implements Budget {
     /** Number of bytes that a script may allocate before the heap is checked. Ordinary scripts need less. */
@@ -25,6 +25,9 @@ final class ScriptRun implements Budget {
 
     private static final LuaString TOO_MUCH_MEMORY =
             LuaString.of("the script needs more memory than the server has for scripts");
+
+    /** While the server shuts down, a script that has not written is stopped after this time. */
+    private static final long LAST_RUN_MS = 100;
 
     private static final int WORDS_SHOWN_MAX = 32;
     private static final int WORD_BYTES_SHOWN_MAX = 128;
@@ -43,7 +46,7 @@ final class ScriptRun implements Budget {
     private String name = "";
     private long startNs;
     private long allocated;
-    private @Nullable LoadBudget loading;
+    private volatile @Nullable LoadBudget loading;
     private volatile boolean wrote;
     private volatile boolean killed;
 
@@ -76,14 +79,20 @@ final class ScriptRun implements Budget {
         }
     }
 
-    /** Loads a library within a {@link LoadBudget}. */
+    /** Loads a library within a {@link LoadBudget}. A load that keeps the server busy can be killed like a function. */
     Library load(Supplier<Library> loader) {
         loading = new LoadBudget();
+        begin(ScriptKind.FUNCTION, "");
         try {
             return loader.get();
         } finally {
+            end();
             loading = null;
         }
+    }
+
+    boolean isRunning() {
+        return running != null;
     }
 
     void wrote() {
@@ -100,7 +109,8 @@ final class ScriptRun implements Budget {
      */
     @Nullable String kill(ScriptKind wanted) {
         ScriptKind kind = running;
-        if (kind == null) {
+        // Each event loop loads the libraries that the server has accepted. A kill must not hit that by chance.
+        if (kind == null || loading != null && slow == null) {
             return RunningScripts.NOT_BUSY;
         }
         if (wrote) {
@@ -115,23 +125,43 @@ final class ScriptRun implements Budget {
 
     @Override
     public void steps(LuaState lua) {
-        if (loading != null) {
-            loading.steps(lua);
-            return;
+        LoadBudget load = loading;
+        if (load != null) {
+            load.steps(lua);
         }
-        if (killed && !wrote) {
+    }
+
+    @Override
+    public boolean wantsInterrupt() {
+        long runsMs = runsMs();
+        return isToStop(runsMs) || becomesSlow(runsMs);
+    }
+
+    @Override
+    public void interrupt() {
+        long runsMs = runsMs();
+        if (isToStop(runsMs)) {
             throw new ScriptStopped("ERR Script killed by user with SCRIPT KILL...");
         }
-        long busyAfterMs = call.server().settings().server.busyReplyThreshold.value();
         ScriptKind kind = running;
-        if (kind != null
-                && slow == null
-                && busyAfterMs > 0
-                && (call.server().nanoTime() - startNs) / 1_000_000 >= busyAfterMs) {
+        if (kind != null && becomesSlow(runsMs)) {
             slow = new Slow(kind, name, shownWords(), startNs);
             all.becameSlow();
             call.client().connection().turnTakesLong();
         }
+    }
+
+    private long runsMs() {
+        return (call.server().nanoTime() - startNs) / 1_000_000;
+    }
+
+    private boolean isToStop(long runsMs) {
+        return !wrote && (killed || all.isEnding() && runsMs >= LAST_RUN_MS);
+    }
+
+    private boolean becomesSlow(long runsMs) {
+        long busyAfterMs = call.server().settings().server.busyReplyThreshold.value();
+        return slow == null && busyAfterMs > 0 && runsMs >= busyAfterMs;
     }
 
     private List<String> shownWords() {
@@ -142,8 +172,9 @@ final class ScriptRun implements Budget {
 
     @Override
     public void memory(LuaState lua, long bytes) {
-        if (loading != null) {
-            loading.memory(lua, bytes);
+        LoadBudget load = loading;
+        if (load != null) {
+            load.memory(lua, bytes);
             return;
         }
         allocated += bytes;
