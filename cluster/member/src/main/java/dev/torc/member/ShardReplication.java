@@ -129,6 +129,11 @@ final class ShardReplication implements ShardControl {
     }
 
     @Override
+    public boolean owesReplies() {
+        return replication.owesReplies();
+    }
+
+    @Override
     public Health health() {
         return health.get();
     }

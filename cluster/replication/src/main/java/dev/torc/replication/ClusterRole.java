@@ -12,9 +12,11 @@ import dev.torc.replication.primary.Followers;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
 import dev.torc.server.TorcServer;
+import dev.torc.server.session.HeldReplies;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,9 @@ public final class ClusterRole {
 
     private volatile long leadsSinceNs;
 
+    /** Completes when all commands have ended that began before the hold of writes; null until somebody asks. */
+    private volatile @Nullable CompletableFuture<?> commandsEnded;
+
     /**
      * @param lacksReplicas whether writes would be refused because no replica can acknowledge them
      * @param progress checks whether replies can be sent
@@ -108,6 +113,9 @@ public final class ClusterRole {
      * @param empty whether to delete all data first
      */
     public void lead(long number, boolean empty) {
+        // The role's thread may let clients in before the caller gives the first deadline. Their replies wait for it.
+        gate.until(server.nanoTime(), 0);
+        beginToLead();
         thread.submit(() -> lead(new Order(new Epoch(number, server.random().getAsLong() | 1), empty)));
     }
 
@@ -130,13 +138,16 @@ public final class ClusterRole {
         if (order.empty) {
             empty();
         }
-        repliesUntilNs = server.nanoTime(); // the first deadline will come soon
-        writesOver = false;
-        leadsSinceNs = server.nanoTime();
+        beginToLead();
         isBeginning = true;
         if (server.settings().replication.minReplicasToAck.intValue() > 0) {
             holdWrites(true); // its replicas have not connected yet
         }
+    }
+
+    private synchronized void beginToLead() {
+        leadsSinceNs = server.nanoTime();
+        writesOver = false;
     }
 
     private void empty() {
@@ -176,7 +187,7 @@ public final class ClusterRole {
     public void acknowledgeUntil(long deadlineNs, long deadlineMs) {
         gate.until(deadlineNs, deadlineMs);
         repliesUntilNs = deadlineNs;
-        writesOver = areWritesOver();
+        noteWritesOver();
         torc.persistence().replyGateMoved();
     }
 
@@ -214,12 +225,30 @@ public final class ClusterRole {
      */
     public void holdWrites(boolean hold) {
         holds = hold;
+        commandsEnded = null;
         if (hold) {
             pause(mayServeReads(server.wallMs()));
         } else {
             server.pause().end(Pause.Reason.FAILOVER);
         }
         server.keyspace().hold(Keyspace.Hold.PAUSE, hold);
+    }
+
+    /**
+     * Returns whether a client still waits for a reply that needs the lease, or may do so. Asked while writes are held.
+     * It never waits itself, so the first answer is mostly yes.
+     */
+    public boolean owesReplies() {
+        CompletableFuture<?> ended = commandsEnded;
+        if (ended == null) {
+            // The last write may serve a blocked client. Its loop hears of that in one turn, and replies in the next.
+            ended = torc.loopsHaveTurned()
+                    .thenComposeAsync(done -> torc.loopsHaveTurned(), thread::submit)
+                    .thenComposeAsync(done -> torc.loopsHaveTurned(), thread::submit);
+            commandsEnded = ended;
+        }
+        boolean readsWait = gate.guardsReads() && !gate.isSafe(journalEnd());
+        return !ended.isDone() || HeldReplies.areAny(server) || readsWait;
     }
 
     private void pause(boolean writesOnly) {
@@ -245,7 +274,7 @@ public final class ClusterRole {
             lead(due);
         }
         readsOver = areReadsOver();
-        writesOver = areWritesOver();
+        noteWritesOver();
     }
 
     // ---- what commands ask
@@ -269,9 +298,9 @@ public final class ClusterRole {
     }
 
     /** A new primary has no deadline until its lease lists its replicas. Its first writes wait for that. */
-    private boolean areWritesOver() {
+    private synchronized void noteWritesOver() {
         long nowNs = server.nanoTime();
-        return nowNs - repliesUntilNs >= WAITING_NS && nowNs - leadsSinceNs >= REPLICAS_WAIT_NS;
+        writesOver = nowNs - repliesUntilNs >= WAITING_NS && nowNs - leadsSinceNs >= REPLICAS_WAIT_NS;
     }
 
     private boolean areReadsOver() {

@@ -6,6 +6,7 @@ import dev.torc.journal.Journal;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.replication.primary.Follower;
 import dev.torc.replication.primary.Followers;
+import dev.torc.server.session.HeldReplies;
 import dev.torc.store.Keyspace;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -101,10 +102,11 @@ final class Failover {
             return null;
         }
         boolean late = deadlineNs != Long.MAX_VALUE && server.nanoTime() - deadlineNs >= 0;
+        boolean owesReplies = HeldReplies.areAny(server); // a replica could not send them any more
         Follower best = null;
         for (Follower follower : followers.all()) {
             boolean wanted = host.isEmpty() || isAt(follower, host, port);
-            boolean ready = follower.applied() >= end || late && force;
+            boolean ready = follower.applied() >= end && !owesReplies || late && force;
             if (wanted && ready && !follower.isCopying() && (best == null || follower.priority() < best.priority())) {
                 best = follower;
             }

@@ -65,6 +65,12 @@ public interface ShardControl {
      */
     void holdWrites(boolean hold);
 
+    /**
+     * Returns whether a command that began before {@link #holdWrites} may still run, or wait with its reply. Without
+     * the lease its client would hear that the outcome is unknown.
+     */
+    boolean owesReplies();
+
     /** Returns whether this node has loaded its files and can write. It gets no role before it has loaded. */
     Health health();
 

@@ -101,9 +101,13 @@ public final class LoopLog implements WriteLog {
 
     /** Whether changes before a position are as safe as the settings ask, so that replies may tell of them. */
     public boolean mayTellOf(long position) {
+        return isSynced(position) && server.replication().gate().isOpen(position);
+    }
+
+    /** Whether this server's disk has the changes before a position, as far as replies wait for that. */
+    public boolean isSynced(long position) {
         JournalSink sink = live.sink();
-        boolean synced = sink == null || !live.isAlways() || sink.journal().syncedPosition() >= position;
-        return synced && server.replication().gate().isOpen(position);
+        return sink == null || !live.isAlways() || sink.journal().syncedPosition() >= position;
     }
 
     @Override
@@ -132,7 +136,7 @@ public final class LoopLog implements WriteLog {
         return server.replication().gate().isSafe(last) ? Long.MIN_VALUE : last;
     }
 
-    /** Returns how long replies wait for replicas at most. */
+    /** Returns how long replies wait for replicas at most; less than 0 if this server is no primary any more. */
     public long replyTimeoutNs() {
         return server.replication().gate().timeoutNs();
     }

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * for too long. It is checked when a reply leaves: a thread, a process or a machine that stood still finds it passed.
  */
 final class PrimaryRole implements Role {
+    /** How long a handover waits for replies. A primary whose disk or event loop hangs must still be able to leave. */
+    private static final long REPLIES_WAIT_NANOS = 2_000_000_000;
+
     private final LocalNode node;
     private final ShardControl control;
     private final String shard;
@@ -62,7 +65,7 @@ final class PrimaryRole implements Role {
     /** The offset that replicas must have to be listed: slots that came from other shards just now hold old data. */
     private long confirmedOffset;
 
-    private record Handover(String successor, long sinceNanos, boolean ready) {}
+    private record Handover(String successor, long sinceNanos) {}
 
     PrimaryRole(LocalNode node, String shard, Lease granted, int version) {
         this.node = node;
@@ -128,19 +131,27 @@ final class PrimaryRole implements Role {
                 renewNanos = now + timing.renewalNanos();
                 look();
             }
-        } else if (handover != null && now - handover.sinceNanos > timing.renewalNanos()) {
+        } else if (handover != null && mayRelease(handover, now)) {
+            release();
+        } else if (handover != null && isInVain(handover, now)) {
             handover = null;
             control.holdWrites(false);
-        } else if (handover != null && inSync.allHave(control.offset(), handover.successor)) {
-            if (handover.ready) {
-                release();
-            } else {
-                // Replies that waited for these replicas leave before the next tick.
-                handover = new Handover(handover.successor, handover.sinceNanos, true);
-            }
         } else if (now >= renewNanos || inSync.wantsChange()) {
             renew(now);
         }
+    }
+
+    /** Asks for replies first: only when none is owed does the journal's end stand still. */
+    private boolean mayRelease(Handover running, long now) {
+        boolean answered = !control.owesReplies() || now - running.sinceNanos > REPLIES_WAIT_NANOS;
+        return answered && inSync.allHave(control.offset(), running.successor) && !isInVain(running, now);
+    }
+
+    /** Whether the successor lags, or this process has stood still for so long that writes may be running again. */
+    private boolean isInVain(Handover running, long now) {
+        long waited = now - running.sinceNanos;
+        return waited > timing.renewalNanos()
+                && (waited > REPLIES_WAIT_NANOS * 3 / 2 || !inSync.allHave(control.offset(), running.successor));
     }
 
     /**
@@ -149,7 +160,7 @@ final class PrimaryRole implements Role {
      */
     void handOver(String successor) {
         if (handover == null && !over && inSync.isListed(successor)) {
-            handover = new Handover(successor, node.clocks().nanos(), false);
+            handover = new Handover(successor, node.clocks().nanos());
             control.holdWrites(true);
         }
     }

@@ -210,6 +210,38 @@ class FailoverTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
+    void aPlannedFailoverWaitsForRepliesThatAreLate(int acks) {
+        play(acks, 2, (world, primary) -> {
+            Replication old = world.running(primary).replication;
+            old.stallReplies(true);
+            world.await("a reply waits", SECOND, old::owesReplies);
+            world.request(SHARD, new Request(Request.Kind.FAILOVER, ""));
+            world.run(3 * SECOND / 2);
+            old.stallReplies(false);
+
+            world.await("another primary", 2 * SECOND, () -> !old.leads());
+            awaitWrite(world, 2 * SECOND);
+            assertThat(world.invariants.unansweredWrites()).isZero();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aPrimaryWhoseRepliesNeverLeaveStillHandsOver(int acks) {
+        play(acks, 2, (world, primary) -> {
+            Replication old = world.running(primary).replication;
+            old.stallReplies(true);
+            world.await("a reply waits", SECOND, old::owesReplies);
+            world.request(SHARD, new Request(Request.Kind.FAILOVER, ""));
+
+            world.await("another primary", 4 * SECOND, () -> !old.leads());
+            awaitWrite(world, 2 * SECOND);
+            assertThat(world.invariants.lostWrites()).isZero();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
     void withoutAMajorityNobodyIsPromotedAndWritesComeBackWithIt(int acks) {
         play(acks, 1, (world, primary) -> {
             int before = world.invariants.promotions();

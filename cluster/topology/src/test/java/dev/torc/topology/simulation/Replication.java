@@ -45,6 +45,7 @@ final class Replication implements ShardControl {
     private List<String> required = List.of();
     private boolean held;
     private boolean diskIsFull;
+    private boolean repliesStall;
     private final long loadNanos;
     private final long startedNanos;
 
@@ -96,6 +97,17 @@ final class Replication implements ShardControl {
         diskIsFull = isFull;
     }
 
+    /** Keeps replies back although they may leave, as an event loop does that gets no processor. */
+    void stallReplies(boolean stall) {
+        repliesStall = stall;
+        acknowledge();
+    }
+
+    @Override
+    public boolean owesReplies() {
+        return !replies.isEmpty();
+    }
+
     /** Begins a client's write. Returns false if the node refuses it. */
     boolean write(Entry.Change change) {
         if (leads == 0 || held || diskIsFull) {
@@ -118,7 +130,7 @@ final class Replication implements ShardControl {
     }
 
     private void acknowledge() {
-        while (!replies.isEmpty() && isOpen() && requiredHave(replies.peek().offset + 1)) {
+        while (!repliesStall && !replies.isEmpty() && isOpen() && requiredHave(replies.peek().offset + 1)) {
             Reply reply = replies.remove();
             world.invariants.acknowledged(node, leads, reply.entry, reply.wasOwner);
         }

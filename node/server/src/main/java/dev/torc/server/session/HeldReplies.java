@@ -1,8 +1,12 @@
 package dev.torc.server.session;
 
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.state.StateKey;
 import dev.torc.persistence.LoopLog;
 import dev.torc.transport.EventLoop;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -10,15 +14,35 @@ import org.jspecify.annotations.Nullable;
  * The sessions of one loop whose replies wait for the disk ({@code appendfsync always}) or for replicas
  * ({@link dev.torc.commands.environment.ReplyGate}), in the order of their positions.
  */
-final class HeldReplies {
+public final class HeldReplies {
+    private static final StateKey<ServerState, List<HeldReplies>> ALL =
+            new StateKey<>(server -> new CopyOnWriteArrayList<>());
+
+    private final ServerState server;
     private final EventLoop loop;
     private final LoopLog log;
     private final ArrayDeque<Session> sessions = new ArrayDeque<>();
     private volatile boolean any;
 
-    HeldReplies(EventLoop loop, LoopLog log) {
+    /** When the first session was last seen waiting for this server's own disk. */
+    private long diskLateNs;
+
+    private HeldReplies(ServerState server, EventLoop loop, LoopLog log) {
+        this.server = server;
+        this.diskLateNs = server.nanoTime();
         this.loop = loop;
         this.log = log;
+    }
+
+    static HeldReplies create(ServerState server, EventLoop loop, LoopLog log) {
+        HeldReplies held = new HeldReplies(server, loop, log);
+        server.states().get(ALL).add(held);
+        return held;
+    }
+
+    /** Returns whether any event loop holds a reply; from any thread. */
+    public static boolean areAny(ServerState server) {
+        return server.states().get(ALL).stream().anyMatch(held -> held.any);
     }
 
     /** Holds a session's replies until {@link Session#heldUntil} is safe. */
@@ -52,7 +76,7 @@ final class HeldReplies {
             } else if (log.isGivenUp()) {
                 sessions.remove();
                 first.giveUp();
-            } else if (first.hasWaitedFor(log.replyTimeoutNs())) {
+            } else if (isUnconfirmed(first)) {
                 sessions.remove();
                 first.endUncertain();
             } else {
@@ -61,5 +85,18 @@ final class HeldReplies {
             first = sessions.peek();
         }
         any = first != null;
+    }
+
+    /**
+     * Returns whether replicas have not confirmed a session's writes in time. Their time begins when this server's disk
+     * has the writes. A slow disk is no error: writers wait for it.
+     */
+    private boolean isUnconfirmed(Session session) {
+        long nowNs = server.nanoTime();
+        if (!log.isSynced(session.heldUntil())) {
+            diskLateNs = nowNs;
+        }
+        long timeoutNs = log.replyTimeoutNs();
+        return nowNs - diskLateNs > timeoutNs && session.hasWaitedFor(timeoutNs) && !log.mayTellOf(session.heldUntil());
     }
 }

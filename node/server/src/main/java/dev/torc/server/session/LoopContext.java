@@ -87,7 +87,7 @@ final class LoopContext {
         this.reply = new Reply(stats);
         this.call = new Call(server, reply);
         this.log = persistence.newLoopLog();
-        this.held = new HeldReplies(loop, log);
+        this.held = HeldReplies.create(server, loop, log);
         persistence.onSynced(held::moved);
         this.dispatcher = new Dispatcher(server, call, stats, log);
         this.batch = new Batch(server, call, dispatcher, stats);

@@ -1,0 +1,274 @@
+package dev.torc.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.client.Pause;
+import dev.torc.links.SocketConnector;
+import dev.torc.peers.FreePort;
+import dev.torc.server.RunningServer;
+import dev.torc.server.ServerReplication;
+import dev.torc.server.TestClient;
+import dev.torc.server.TorcServer;
+import dev.torc.server.session.HeldReplies;
+import dev.torc.storage.Storage;
+import dev.torc.storage.StorageFile;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Replies that wait for the disk, for replicas or for a lease. The test moves the server's clock and stops its disk.
+ */
+@Timeout(120)
+class HeldRepliesTest {
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    @TempDir
+    private Path directory;
+
+    private final int port = FreePort.find();
+    private volatile long nowNs = System.nanoTime();
+    private volatile CompletableFuture<Boolean> diskRuns = CompletableFuture.completedFuture(true);
+    private @Nullable TorcServer server;
+    private @Nullable ClusterRole role;
+
+    private final class Machine implements TorcServer.Surroundings, ServerState.World {
+        private final boolean inCluster;
+
+        Machine(boolean inCluster) {
+            this.inCluster = inCluster;
+        }
+
+        @Override
+        public ServerReplication replication(TorcServer of) {
+            ReplicationNode node = new ReplicationNode(of, new SocketConnector(of));
+            role = inCluster ? node.joinCluster() : null;
+            return node;
+        }
+
+        @Override
+        public Storage openStorage(Path folder, boolean alone) throws IOException {
+            return stoppable(Storage.class, TorcServer.Surroundings.super.openStorage(folder, alone));
+        }
+
+        @Override
+        public ServerState.World world() {
+            return this;
+        }
+
+        @Override
+        public long nanoTime() {
+            return nowNs;
+        }
+
+        @Override
+        public long wallMs() {
+            return 1_700_000_000_000L;
+        }
+
+        @Override
+        public long random() {
+            return ThreadLocalRandom.current().nextLong();
+        }
+    }
+
+    /** Wraps a storage and its files, so that each sync waits for {@link #diskRuns}. */
+    private <T> T stoppable(Class<T> type, T inner) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
+            if (method.getName().equals("sync")) {
+                diskRuns.join();
+            }
+            try {
+                Object result = method.invoke(inner, args);
+                return result instanceof StorageFile file ? stoppable(StorageFile.class, file) : result;
+            } catch (InvocationTargetException e) {
+                throw Objects.requireNonNull(e.getCause());
+            }
+        }));
+    }
+
+    private TorcServer start(boolean inCluster, String... lines) throws IOException {
+        List<String> all = new ArrayList<>(List.of(lines));
+        all.addAll(List.of("port " + port, "repl-timeout 1000000"));
+        Path home = Files.createDirectories(directory.resolve("primary"));
+        server = RunningServer.create(home, new Machine(inCluster), all.toArray(String[]::new));
+        server.start();
+        return server;
+    }
+
+    @AfterEach
+    void stop() {
+        diskRuns.complete(true);
+        if (server != null) {
+            server.state().pause().end(Pause.Reason.FAILOVER);
+            server.close();
+        }
+    }
+
+    /** Moves the clock, and returns when the event loops have looked at their held replies. */
+    private void pass(Duration time, TorcServer at) {
+        nowNs += time.toNanos();
+        at.persistence().replyGateMoved();
+        at.awaitLoops();
+    }
+
+    private static void awaitHeldReply(TorcServer at) {
+        FollowTest.awaitTrue(() -> HeldReplies.areAny(at.state()));
+    }
+
+    private ClusterRole lead() {
+        ClusterRole leader = Objects.requireNonNull(role);
+        leader.lead(1, false);
+        FollowTest.awaitTrue(() -> leader.leads(1));
+        leader.readUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE / 2);
+        return leader;
+    }
+
+    @Test
+    void withoutReplicasAWriterWaitsForASlowDisk() throws Exception {
+        TorcServer torc = start(false, "appendonly yes", "appendfsync always");
+        try (TestClient writer = new TestClient(port)) {
+            FollowTest.awaitTrue(() -> writer.ask("set a 0").equals("+OK"));
+            diskRuns = new CompletableFuture<>();
+            writer.send("set a 1\r\n");
+            awaitHeldReply(torc);
+
+            pass(HOUR, torc);
+            diskRuns.complete(true);
+
+            assertThat(writer.reply()).isEqualTo("+OK");
+            assertThat(writer.ask("get a")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void theTimeForReplicasBeginsWhenTheDiskHasTheWrite() throws Exception {
+        TorcServer torc = start(true, "appendonly yes", "appendfsync always");
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs + 10 * HOUR.toNanos(), Long.MAX_VALUE);
+        try (TestClient writer = new TestClient(port)) {
+            FollowTest.awaitTrue(() -> writer.ask("set a 0").equals("+OK"));
+            leader.requireAcknowledgements(List.of("a replica that never answers"));
+            diskRuns = new CompletableFuture<>();
+            writer.send("set a 1\r\n");
+            awaitHeldReply(torc);
+
+            pass(Duration.ofMinutes(10), torc);
+            assertThat(HeldReplies.areAny(torc.state())).isTrue();
+            diskRuns.complete(true);
+            FollowTest.awaitTrue(() -> {
+                pass(Duration.ofSeconds(1), torc);
+                return !HeldReplies.areAny(torc.state());
+            });
+
+            assertThat(writer.reply()).startsWith("-UNCERTAIN");
+        }
+    }
+
+    @Test
+    void aPrimaryOwesAReplyUntilItHasLeft() throws Exception {
+        TorcServer torc = start(true, "appendonly yes", "appendfsync always");
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
+        try (TestClient writer = new TestClient(port)) {
+            FollowTest.awaitTrue(() -> writer.ask("set a 0").equals("+OK"));
+            diskRuns = new CompletableFuture<>();
+            writer.send("set a 1\r\n");
+            awaitHeldReply(torc);
+            leader.holdWrites(true);
+
+            for (int i = 0; i < 100; i++) {
+                assertThat(leader.owesReplies()).isTrue();
+                torc.awaitLoops();
+            }
+            diskRuns.complete(true);
+            FollowTest.awaitTrue(() -> !leader.owesReplies());
+            leader.standBy();
+
+            assertThat(writer.reply()).isEqualTo("+OK");
+        }
+    }
+
+    @Test
+    void aPrimaryOwesAReplyToACommandThatHasNotWrittenYet() throws Exception {
+        TorcServer torc = start(true);
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
+        try (TestClient writer = new TestClient(port)) {
+            FollowTest.awaitTrue(() -> writer.ask("set a 0").equals("+OK"));
+            torc.state().keyspace().lockAll();
+            try {
+                writer.send("set a 1\r\n");
+                FollowTest.awaitTrue(HeldRepliesTest::aLoopWaitsForALock);
+                torc.state().pause().start(Pause.Reason.FAILOVER, Long.MAX_VALUE, true, 0);
+
+                assertThat(leader.owesReplies()).isTrue();
+                assertThat(leader.owesReplies()).isTrue();
+            } finally {
+                torc.state().keyspace().unlockAll();
+            }
+            FollowTest.awaitTrue(() -> !leader.owesReplies());
+            leader.standBy();
+
+            assertThat(writer.reply()).isEqualTo("+OK");
+        }
+    }
+
+    private static boolean aLoopWaitsForALock() {
+        return Thread.getAllStackTraces().values().stream()
+                .map(Arrays::toString)
+                .anyMatch(stack -> stack.contains("PartitionLock") && stack.contains("Dispatcher.run"));
+    }
+
+    /** The lease of a new primary lists no replica yet, so its first deadline lies in the past. */
+    @Test
+    void theFirstWritesOfANewPrimaryWaitForItsInSyncList() throws Exception {
+        TorcServer torc = start(true);
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs - HOUR.toNanos(), 0);
+        try (TestClient writer = new TestClient(port);
+                TestClient late = new TestClient(port)) {
+            writer.send("set a 1\r\n");
+            awaitHeldReply(torc);
+
+            pass(Duration.ofSeconds(3), torc);
+            leader.acknowledgeUntil(nowNs - HOUR.toNanos(), 0);
+            assertThat(late.ask("set b 1")).startsWith("-CLUSTERDOWN");
+            leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
+
+            assertThat(writer.reply()).isEqualTo("+OK");
+        }
+    }
+
+    /** Clients may come in before the thread that decides has given the first deadline. */
+    @Test
+    void theFirstWritesOfANewPrimaryWaitForItsFirstDeadline() throws Exception {
+        TorcServer torc = start(true);
+        ClusterRole leader = lead();
+        try (TestClient writer = new TestClient(port)) {
+            writer.send("set a 1\r\n");
+            FollowTest.awaitTrue(() -> torc.state().keyspace().size(0) == 1);
+            pass(Duration.ofMillis(10), torc);
+            pass(Duration.ofMillis(10), torc);
+
+            leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
+
+            assertThat(writer.reply()).isEqualTo("+OK");
+        }
+    }
+}
