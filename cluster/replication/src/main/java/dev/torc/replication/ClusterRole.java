@@ -68,6 +68,10 @@ public final class ClusterRole {
 
     private volatile boolean holds;
 
+    /** Whether the cluster's decisions want writes held. The end of a new primary's own hold must not undo that. */
+    private boolean holdIsOrdered;
+
+
     /** Whether this new primary still holds writes, because it waits for a lease and replicas. */
     private volatile boolean isBeginning;
 
@@ -115,7 +119,11 @@ public final class ClusterRole {
     public void lead(long number, boolean empty) {
         // The role's thread may let clients in before the caller gives the first deadline. Their replies wait for it.
         gate.until(server.nanoTime(), 0);
-        beginToLead();
+        synchronized (this) {
+            holdIsOrdered = false; // a hold that runs ends when this server is ready
+            isBeginning = false;
+            beginToLead();
+        }
         thread.submit(() -> lead(new Order(new Epoch(number, server.random().getAsLong() | 1), empty)));
     }
 
@@ -141,7 +149,7 @@ public final class ClusterRole {
         beginToLead();
         isBeginning = true;
         if (server.settings().replication.minReplicasToAck.intValue() > 0) {
-            holdWrites(true); // its replicas have not connected yet
+            hold(true); // its replicas have not connected yet
         }
     }
 
@@ -207,7 +215,7 @@ public final class ClusterRole {
      * Ends the hold when this new primary has a lease and the replicas that must acknowledge. Clients that were
      * admitted earlier would get CLUSTERDOWN or NOREPLICAS.
      */
-    private void serveWhenReady() {
+    private synchronized void serveWhenReady() {
         if (!isBeginning || !mayRead(server.wallMs())) {
             return;
         }
@@ -216,16 +224,23 @@ public final class ClusterRole {
             return;
         }
         isBeginning = false;
-        holdWrites(false);
+        if (!holdIsOrdered) {
+            hold(false);
+        }
     }
 
     /**
      * Lets writing commands wait, and reads, too, if this server may not answer them. The wait ends after a few
      * seconds, or when this server becomes primary.
      */
-    public void holdWrites(boolean hold) {
-        holds = hold;
+    public synchronized void holdWrites(boolean hold) {
+        holdIsOrdered = hold;
         commandsEnded = null;
+        hold(hold);
+    }
+
+    private void hold(boolean hold) {
+        holds = hold;
         if (hold) {
             pause(mayServeReads(server.wallMs()));
         } else {

@@ -235,6 +235,25 @@ class HeldRepliesTest {
                 .anyMatch(stack -> stack.contains("PartitionLock") && stack.contains("Dispatcher.run"));
     }
 
+    /** Two planned failovers follow each other: the second begins while the first still holds writes. */
+    @Test
+    void aNewPrimaryThatGetsItsReplicaKeepsHoldingWritesForAHandover() throws Exception {
+        TorcServer torc = start(true, "min-replicas-to-ack 1");
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
+        leader.holdWrites(true);
+        try (Node replica = new Node(directory, "replica", "replicaof 127.0.0.1 " + port)) {
+            FollowTest.awaitTrue(() -> replica.isLinked() && !leader.followers().isEmpty());
+            pass(Duration.ofSeconds(3), torc);
+
+            leader.readUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE / 2);
+
+            assertThat(torc.state().pause().isOn(torc.state().wallMs())).isTrue();
+            leader.holdWrites(false);
+            assertThat(torc.state().pause().isOn(torc.state().wallMs())).isFalse();
+        }
+    }
+
     /** The lease of a new primary lists no replica yet, so its first deadline lies in the past. */
     @Test
     void theFirstWritesOfANewPrimaryWaitForItsInSyncList() throws Exception {
