@@ -7,11 +7,17 @@ import org.jspecify.annotations.Nullable;
 /** A process with constant figures, which remembers what it was asked to do. */
 public final class FakeProcess implements ServerProcess {
     private boolean purged;
+    private int collections;
     private boolean shutdown;
 
     /** Whether it was asked to give memory back. */
     public boolean purged() {
         return purged;
+    }
+
+    /** How often it was asked to collect garbage. */
+    public int collections() {
+        return collections;
     }
 
     /** Whether it was asked to end. */
@@ -21,6 +27,7 @@ public final class FakeProcess implements ServerProcess {
 
     @Override
     public long heapLiveBytes() {
+        collections++;
         return 0;
     }
 

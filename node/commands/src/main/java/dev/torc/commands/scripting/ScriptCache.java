@@ -53,12 +53,20 @@ final class ScriptCache {
         }
     }
 
+    private final ServerState server;
     private final KeyUse keys;
     private final Map<LuaString, Entry> bySource = new ConcurrentHashMap<>();
     private final Map<String, Entry> bySha1 = new ConcurrentHashMap<>();
     private long heapBytes;
 
+    /** Bytes of the scripts that were removed since the cache last had garbage collected. */
+    private long removedBytes;
+
+    /** What was alive in the whole heap at that time. */
+    private long liveBytes;
+
     private ScriptCache(ServerState server) {
+        this.server = server;
         this.keys = new KeyUse(server.commands().table());
     }
 
@@ -89,11 +97,23 @@ final class ScriptCache {
         while (heapBytes + script.heapBytes() > HEAP_BYTES_MAX && !bySha1.isEmpty()) {
             removeOldestTenth();
         }
+        collectGarbage();
         Entry entry = new Entry(script, nowMs);
         bySource.put(script.source(), entry);
         bySha1.put(script.sha1(), entry);
         heapBytes += script.heapBytes();
         return entry;
+    }
+
+    /**
+     * Frees removed scripts when they are many. They lie in the old generation, which the JVM would let grow to the
+     * heap's maximum before it collects it. A collection takes longer the more is alive, so it is rarer then.
+     */
+    private void collectGarbage() {
+        if (removedBytes >= Math.max(HEAP_BYTES_MAX, liveBytes)) {
+            liveBytes = server.process().heapLiveBytes();
+            removedBytes = 0;
+        }
     }
 
     /** Removes many scripts at once, so that a client who sends a new text each time seldom pays for the search. */
@@ -112,6 +132,7 @@ final class ScriptCache {
         bySource.remove(entry.script.source());
         bySha1.remove(entry.script.sha1());
         heapBytes -= entry.script.heapBytes();
+        removedBytes += entry.script.heapBytes();
     }
 
     synchronized void clear() {

@@ -16,11 +16,12 @@ class ScriptCacheTest {
     private static final long NOISE_BYTES = 500_000;
 
     private final CommandFixture commands = new CommandFixture();
+    private final FakeProcess process = new FakeProcess();
     private final ScriptCache cache = ScriptCache.of(commands.server());
 
     @BeforeEach
     void loadClasses() {
-        commands.server().process(new FakeProcess());
+        commands.server().process(process);
         commands.run("eval", "return 0", "0");
     }
 
@@ -62,6 +63,7 @@ class ScriptCacheTest {
 
         assertThat(liveBytes() - before).isLessThan(24 << 20).isLessThan(cache.heapBytes() + NOISE_BYTES);
         assertThat(cache.count()).isGreaterThan(20_000);
+        assertThat(process.collections()).as("one for each 24 MB that were removed").isBetween(1, 3);
     }
 
     @Test
