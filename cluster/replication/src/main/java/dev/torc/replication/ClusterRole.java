@@ -71,7 +71,6 @@ public final class ClusterRole {
     /** Whether the cluster's decisions want writes held. The end of a new primary's own hold must not undo that. */
     private boolean holdIsOrdered;
 
-
     /** Whether this new primary still holds writes, because it waits for a lease and replicas. */
     private volatile boolean isBeginning;
 

@@ -63,7 +63,9 @@ class ScriptCacheTest {
 
         assertThat(liveBytes() - before).isLessThan(24 << 20).isLessThan(cache.heapBytes() + NOISE_BYTES);
         assertThat(cache.count()).isGreaterThan(20_000);
-        assertThat(process.collections()).as("one for each 24 MB that were removed").isBetween(1, 3);
+        assertThat(process.collections())
+                .as("one for each 24 MB that were removed")
+                .isBetween(1, 3);
     }
 
     @Test
