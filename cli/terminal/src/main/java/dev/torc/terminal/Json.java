@@ -1,5 +1,8 @@
 package dev.torc.terminal;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,19 +34,30 @@ public final class Json {
 
     /** Formats any value on one line. */
     public static String line(Object value) {
-        StringBuilder to = new StringBuilder();
-        write(value, ONE_LINE, to);
-        return to.toString();
+        return text(value, ONE_LINE);
     }
 
     /** Formats any value, with a line for each member and each element. */
     public static String indented(Object value) {
+        return text(value, 0);
+    }
+
+    /** Writes any value piece by piece, as {@link #indented} or {@link #line} returns it. */
+    public static void write(Object value, boolean isIndented, Appendable to) throws IOException {
+        write(value, isIndented ? 0 : ONE_LINE, to);
+    }
+
+    private static String text(Object value, int depth) {
         StringBuilder to = new StringBuilder();
-        write(value, 0, to);
+        try {
+            write(value, depth, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return to.toString();
     }
 
-    private static void write(@Nullable Object value, int depth, StringBuilder to) {
+    private static void write(@Nullable Object value, int depth, Appendable to) throws IOException {
         switch (value) {
             case null -> to.append("null");
             case Json json -> write(json.members, depth, to);
@@ -60,7 +74,7 @@ public final class Json {
             }
             case List<?> list
             when depth != ONE_LINE && list.stream().allMatch(Number.class::isInstance) ->
-                to.append(list.stream().map(Json::line).toList());
+                to.append(list.stream().map(Json::line).toList().toString());
             case List<?> list -> {
                 String before = "[";
                 for (Object item : list) {
@@ -72,8 +86,8 @@ public final class Json {
             }
             case Double number when !Double.isFinite(number) -> to.append("null");
             case Float number when !Float.isFinite(number) -> to.append("null");
-            case Number number -> to.append(number);
-            case Boolean truth -> to.append(truth);
+            case Number number -> to.append(number.toString());
+            case Boolean truth -> to.append(truth.toString());
             default -> quote(value.toString(), to);
         }
     }
@@ -82,27 +96,30 @@ public final class Json {
         return depth == ONE_LINE ? ONE_LINE : depth + 1;
     }
 
-    private static void begin(String before, int depth, StringBuilder to) {
+    private static void begin(String before, int depth, Appendable to) throws IOException {
         to.append(before);
         if (depth != ONE_LINE) {
-            to.append('\n').repeat("  ", depth + 1);
+            to.append('\n').append("  ".repeat(depth + 1));
         }
     }
 
-    private static void end(String bracket, boolean isEmpty, int depth, StringBuilder to) {
+    private static void end(String bracket, boolean isEmpty, int depth, Appendable to) throws IOException {
         if (!isEmpty && depth != ONE_LINE) {
-            to.append('\n').repeat("  ", depth);
+            to.append('\n').append("  ".repeat(depth));
         }
         to.append(bracket);
     }
 
-    private static void quote(String text, StringBuilder to) {
+    private static void quote(String text, Appendable to) throws IOException {
         Matcher found = ESCAPED.matcher(text);
         int done = 0;
         for (to.append('"'); found.find(); done = found.end()) {
             char c = text.charAt(found.start());
             to.append(text, done, found.start())
-                    .append(c == '"' || c == '\\' ? "\\" + c : "\\u%04x".formatted((int) c));
+                    .append(
+                            c == '"' || c == '\\'
+                                    ? "\\" + c
+                                    : "\\u" + HexFormat.of().toHexDigits(c));
         }
         to.append(text, done, text.length()).append('"');
     }

@@ -245,7 +245,7 @@ public final class Exchange {
         replyHeader("Content-Type", JSON);
         try (Writer out =
                 new BufferedWriter(new OutputStreamWriter(new ReplyStream(http, status, 0), StandardCharsets.UTF_8))) {
-            out.write(data instanceof Json ? data.toString() : Json.indented(data));
+            Json.write(data, !(data instanceof Json), out);
         }
     }
 
