@@ -69,23 +69,28 @@ public final class DumpPayload {
     }
 
     /**
-     * Returns the payload of the entry that a reader has just read. The value's bytes are the same as in the file.
+     * Returns the payload of the entry that a reader has just read, with its extension. The value's bytes are the same
+     * as in the file.
      *
      * @throws RdbFormatException if the payload would be longer than a command's argument can be
      */
     public static byte[] ofEntry(RdbReader entry) {
         long length = entry.valueEnd() - entry.valueStart();
-        if (length > Integer.MAX_VALUE - 64) {
+        if (length > Integer.MAX_VALUE - 64 - ROOM_BEHIND) {
             throw new RdbFormatException("a value of " + length + " bytes", entry.offset());
         }
-        try (NativeBuffer buffer = NativeBuffer.confined(1 + length + FOOTER_BYTES)) {
+        try (NativeBuffer buffer = NativeBuffer.confined(1 + length + ROOM_BEHIND)) {
             long start = buffer.address();
             Memory.putByte(start, entry.code());
             Memory.copy(entry.valueStart(), start + 1, length);
-            long footer = start + 1 + length;
+            RdbWriter behind = new RdbWriter(false).to(start + 1 + length);
+            if (entry.extension() != 0) {
+                behind.extension(entry.extension());
+            }
+            long footer = behind.position();
             Memory.putShort(footer, Math.max(entry.version(), Rdb.VERSION));
             Memory.putLong(footer + 2, Crc64.update(0, start, footer + 2 - start));
-            return Memory.toArray(start, (int) length + 1 + FOOTER_BYTES);
+            return Memory.toArray(start, (int) (footer + FOOTER_BYTES - start));
         }
     }
 

@@ -77,6 +77,10 @@ class GoldenFilesTest {
             Program.run(home, Build.TODAY, "restore", "--from", build.golden() + "/backup", "--to", server.address());
 
             Sample.verify(server.client::call, build.level);
+            server.ask("INVALIDATE TAG kept");
+            assertThat(server.ask("EXISTS tagged"))
+                    .as("a key whose tag was invalidated")
+                    .isEqualTo("0");
         }
     }
 
