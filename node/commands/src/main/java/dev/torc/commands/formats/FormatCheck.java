@@ -6,7 +6,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.spec.Arguments;
 import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyPositions;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Glob;
@@ -30,7 +29,6 @@ public final class FormatCheck implements AdmissionCheck {
 
     private final ServerState server;
     private final OlderServers older;
-    private final KeyPositions keys = new KeyPositions();
 
     private FormatCheck(ServerState server) {
         this.server = server;
@@ -80,7 +78,7 @@ public final class FormatCheck implements AdmissionCheck {
         if (settings.region.value().isEmpty()) {
             return false;
         }
-        KeyFinder.find(spec, arguments, keys);
+        KeyPositions keys = arguments.keys(spec);
         for (String pattern : settings.replicated.value()) {
             byte[] glob = pattern.getBytes(StandardCharsets.ISO_8859_1);
             for (int i = 0; i < keys.count(); i++) {

@@ -296,7 +296,7 @@ class ArchitectureTest {
         String[] spec = commands("spec", "state");
         String[] clients = commands("client", "environment");
         String[] call = commands("call", "collection");
-        String[] features = commands("interest", "channels", "tracking", "events", "stats", "acl");
+        String[] features = commands("interest", "channels", "tracking", "events", "stats", "acl", "formats");
         String[] server = commands("server..", "connection", "cluster", "pubsub", "memcached", "users");
         String[] execution = commands("execution");
         String[] others = Stream.of(spec, clients, call, features, server, execution, commands(""))
