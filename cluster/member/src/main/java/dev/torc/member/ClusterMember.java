@@ -1,9 +1,11 @@
 package dev.torc.member;
 
+import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.environment.ClusterView;
 import dev.torc.commands.environment.CurrentView;
+import dev.torc.commands.environment.Definitions;
 import dev.torc.commands.environment.Persistence;
 import dev.torc.commands.environment.SlotLinks;
 import dev.torc.commands.formats.OlderServers;
@@ -12,6 +14,7 @@ import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.FailPoints;
 import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.links.SocketConnector;
+import dev.torc.member.definitions.ClusterDefinitions;
 import dev.torc.replication.ClusterRole;
 import dev.torc.replication.ReplicationNode;
 import dev.torc.server.NodeFolder;
@@ -66,6 +69,8 @@ public final class ClusterMember implements ServerCluster {
     private final ShownTopology shown;
     private final KnownFormats formats;
     private final MovingSlots slots;
+    private final NodePlace place;
+    private final ClusterDefinitions definitions;
     private volatile @Nullable ZooKeeperCoordination coordination;
 
     private volatile @Nullable LocalNode node;
@@ -78,9 +83,6 @@ public final class ClusterMember implements ServerCluster {
     private volatile @Nullable StoredTopology stored;
 
     private volatile boolean slotsMove;
-
-    /** Whether the server has loaded its files. */
-    private volatile boolean isLoaded;
 
     /** The cluster's node timeout that was last compared with this server's setting. */
     private long comparedMillis;
@@ -98,6 +100,8 @@ public final class ClusterMember implements ServerCluster {
         this.questions = new QuestionsAsked(decisions::run);
         this.shown = new ShownTopology(log);
         this.formats = new KnownFormats(OlderServers.of(server), log);
+        this.place = new NodePlace(this.replication, shown);
+        this.definitions = new ClusterDefinitions(server, place, ClusterDefinitions.Patience.DEFAULT);
         this.slots = new MovingSlots(
                 torc,
                 this.replication,
@@ -119,6 +123,7 @@ public final class ClusterMember implements ServerCluster {
         AnnouncedAddress.checkManagers(settings.managers.value());
         CoordinationSettings service = ManagerAccess.of(settings);
         secret = ClusterSecret.of(service);
+        definitions.start(directory);
         slots.awaitView();
         join(id, server.wallMs(), service);
     }
@@ -166,6 +171,7 @@ public final class ClusterMember implements ServerCluster {
                 excludeForeign();
             } else {
                 enter(started, service);
+                definitions.follow(id, service);
                 followSettings(id, startMs);
             }
         }));
@@ -205,7 +211,7 @@ public final class ClusterMember implements ServerCluster {
         }
         slots.awaitView(); // the last wait may have ended while files were loaded
         decisions.run(() -> {
-            isLoaded = true;
+            place.noticeLoaded();
             LocalNode here = node;
             if (here != null) {
                 if (here.topology().isFormed()) {
@@ -218,7 +224,8 @@ public final class ClusterMember implements ServerCluster {
 
     private Health health() {
         Persistence persistence = server.persistence();
-        return new Health(isLoaded ? 100 : loadedPercent(persistence.loading()), persistence.writeRefusal() == null);
+        return new Health(
+                place.isLoaded() ? 100 : loadedPercent(persistence.loading()), persistence.writeRefusal() == null);
     }
 
     private static int loadedPercent(Persistence.@Nullable Loading loading) {
@@ -269,8 +276,9 @@ public final class ClusterMember implements ServerCluster {
         String id = shown.self().id();
         Objects.requireNonNull(stored).write(topology);
         formats.adopt(topology);
+        place.adopt(topology);
         slotsMove = !topology.isBalanced();
-        if (!isLoaded) {
+        if (!place.isLoaded()) {
             shown.show(topology); // commands with keys still wait
             return;
         }
@@ -321,6 +329,11 @@ public final class ClusterMember implements ServerCluster {
     }
 
     @Override
+    public Definitions definitions() {
+        return definitions;
+    }
+
+    @Override
     public CurrentView current() {
         return shown.view();
     }
@@ -337,7 +350,7 @@ public final class ClusterMember implements ServerCluster {
 
     @Override
     public @Nullable String answer(Client client, String question) {
-        boolean mayCommand = client.authenticated() || !server.requiresPassword();
+        boolean mayCommand = client.authenticated() || Users.of(server).gate().admitsEverybody();
         return questions.ask(client, () -> {
             LocalNode here = node;
             if (here == null) {
@@ -379,6 +392,7 @@ public final class ClusterMember implements ServerCluster {
 
     @Override
     public void close() {
+        definitions.close();
         ZooKeeperCoordination service = coordination;
         if (service != null) {
             service.close();

@@ -42,6 +42,10 @@ final class ShownTopology {
         self = announced;
     }
 
+    boolean hasFailed(String node) {
+        return failed.ids().contains(node);
+    }
+
     ClusterView of(Topology topology) {
         return Views.of(topology, self(), failed);
     }

@@ -1,19 +1,25 @@
 package dev.torc.slots;
 
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.scripting.Libraries;
 import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 
 /**
- * Functions and users are the same on all shards. So a shard that gets slots also copies the notes about them from the
- * source.
+ * Copies users and functions from the source of slots while a cluster is upgraded. Until the managers have them, they
+ * are notes of each shard, and a new shard has none.
  */
 final class SharedNotes {
     private SharedNotes() {}
 
     /** Applies a source's change of a note. Notes about work that the source still has to do are not copied. */
-    static void take(Keyspace keyspace, Change change) {
+    static void take(ServerState server, Change change) {
+        if (Libraries.of(server).areShared()) {
+            return;
+        }
+        Keyspace keyspace = server.keyspace();
         String text = Memory.toLatin1(change.value(), change.valueLength());
         boolean isUser = text.startsWith(Notes.USER);
         if (!isUser && !text.startsWith(Notes.FUNCTION)) {

@@ -288,7 +288,7 @@ final class SlotFetch implements Runnable {
         switch (change.effect()) {
             case FLUSH -> to.delete(what.slots()); // other data on this server does not come from the source
             case SWAP -> throw new IllegalStateException("databases change places in no cluster");
-            case NOTE -> SharedNotes.take(keyspace, change);
+            case NOTE -> SharedNotes.take(server, change);
             case INVALIDATE ->
                 ChangeReplay.apply(keyspace, change, new Key(), nowMs); // applying this again does no harm
             default -> to.make(change, nowMs);

@@ -2,12 +2,14 @@ package dev.torc.slots;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.scripting.Libraries;
 import dev.torc.server.TestClient;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +32,7 @@ class SharedNotesTest {
         }
     }
 
-    /** A shard that joins a cluster does not have its users and functions yet. */
+    /** A shard that joins during an upgrade finds its users and functions nowhere else. */
     @Test
     void aNewShardGetsUsersAndFunctionsWithItsFirstSlots(@TempDir Path directory) throws Exception {
         try (TwoShards shards = new TwoShards(directory)) {
@@ -42,14 +44,24 @@ class SharedNotesTest {
 
             shards.move(SOME, 1);
 
-            assertThat(ask(shards, 1, "acl dryrun ann get a")).isEqualTo("+OK");
-            assertThat(ask(shards, 1, "acl dryrun ann get b")).contains("no permissions");
-            assertThat(ask(shards, 1, "acl dryrun ben get b")).isEqualTo("+OK");
             assertThat(ask(shards, 1, "fcall one 0")).isEqualTo(":1");
             assertThat(shards.server(1).state().keyspace().notes().all())
                     .extracting(Notes.Note::text)
                     .noneMatch(text -> text.startsWith("work"))
+                    .contains(Notes.USER + "ann on nopass ~a* +get", Notes.USER + "ben on nopass ~* +get")
                     .hasSize(3);
+        }
+    }
+
+    @Test
+    void noNotesAreCopiedOnceTheManagersHaveUsersAndFunctions(@TempDir Path directory) throws Exception {
+        try (TwoShards shards = new TwoShards(directory)) {
+            note(shards, 0, Notes.FUNCTION + "#!lua name=lib\nredis.register_function('one', function() return 1 end)");
+            Libraries.of(shards.server(1).state()).take(Map.of());
+
+            shards.move(SOME, 1);
+
+            assertThat(shards.server(1).state().keyspace().notes().all()).isEmpty();
         }
     }
 }

@@ -5,7 +5,7 @@ package dev.torc.topology;
  * Nothing was changed.
  */
 public final class MalformedException extends IllegalArgumentException {
-    MalformedException(String message) {
+    public MalformedException(String message) {
         super(message);
     }
 }

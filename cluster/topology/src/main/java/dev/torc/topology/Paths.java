@@ -9,6 +9,8 @@ public final class Paths {
     public static final String MANAGER = "/manager";
     public static final String FAILED = "/failed";
     public static final String FORMATS = "/formats";
+    public static final String DEFINITIONS = "/definitions";
+    public static final String FOLLOWERS = "/followers";
     public static final String NODES = "/nodes";
     public static final String LEASES = "/leases";
     public static final String REQUESTS = "/requests";
@@ -37,6 +39,10 @@ public final class Paths {
 
     public static String node(String id) {
         return NODES + "/" + id;
+    }
+
+    public static String follower(String node) {
+        return FOLLOWERS + "/" + node;
     }
 
     public static String lease(String shard) {

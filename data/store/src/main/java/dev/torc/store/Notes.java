@@ -1,7 +1,9 @@
 package dev.torc.store;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Small texts that are kept in addition to the data, each with a number. Replicas, snapshots and restarts keep them.
@@ -15,37 +17,51 @@ public final class Notes {
     public static final String FUNCTION = "function ";
 
     /**
-     * First word of texts that are users known to all shards of a cluster. The user's name, a space and the rules
-     * follow.
+     * First word of texts that are a cluster's users, as older versions keep them. The user's name, a space and the
+     * rules follow.
      */
     public static final String USER = "user ";
 
     /** Maximum number of notes. */
-    static final int COUNT_MAX = 1_000;
+    public static final int COUNT_MAX = 1_000;
 
     /** Maximum length of a text, in characters of one byte each. A snapshot writes a text in one piece. */
     public static final int TEXT_MAX = 250_000;
 
     /** Maximum length of all texts together. A snapshot starts with them and has memory for this much. */
-    static final int CHARACTERS_MAX = 4 << 20;
+    public static final int CHARACTERS_MAX = 4 << 20;
 
     /** @param text text in Latin-1, so that each character is one byte */
-    public record Note(int db, String text, long number) {
-        private boolean isOf(int inDb, String name) {
-            return db == inDb && text.equals(name);
-        }
+    public record Note(int db, String text, long number) {}
+
+    private record Name(int db, String text) {}
+
+    /** The notes, oldest first. */
+    private final Map<Name, Note> byName = new LinkedHashMap<>();
+
+    private int characters;
+
+    /** The notes as readers get them, or null after a change. */
+    private volatile @Nullable List<Note> all = List.of();
+
+    /** Returns all notes, oldest first. The list is the same object until they change. */
+    public List<Note> all() {
+        List<Note> known = all;
+        return known != null ? known : list();
     }
 
-    private volatile List<Note> all = List.of();
-
-    /** Returns all notes, oldest first. */
-    public List<Note> all() {
-        return all;
+    private synchronized List<Note> list() {
+        List<Note> known = all;
+        if (known == null) {
+            known = List.copyOf(byName.values());
+            all = known;
+        }
+        return known;
     }
 
     /** Returns the notes whose text starts with a word. */
     public List<Note> of(String word) {
-        List<Note> now = all;
+        List<Note> now = all();
         return now.isEmpty()
                 ? now
                 : now.stream().filter(note -> note.text.startsWith(word)).toList();
@@ -55,30 +71,23 @@ public final class Notes {
      * Sets a text's number, and adds the text if it is new. 0 removes it. Returns false if there is no room for another
      * text or the text is too long.
      */
-    boolean put(int db, String text, long number) {
-        List<Note> next = new ArrayList<>(all);
-        int at = 0;
-        while (at < next.size() && !next.get(at).isOf(db, text)) {
-            at++;
-        }
+    synchronized boolean put(int db, String text, long number) {
+        Name name = new Name(db, text);
+        boolean isKnown = byName.containsKey(name);
         if (number == 0) {
-            if (at < next.size()) {
-                next.remove(at);
-            }
-        } else if (at < next.size()) {
-            next.set(at, new Note(db, text, number));
-        } else if (at == COUNT_MAX
-                || text.length() > TEXT_MAX
-                || text.length()
-                                + next.stream()
-                                        .mapToInt(note -> note.text.length())
-                                        .sum()
-                        > CHARACTERS_MAX) {
-            return false;
+            byName.remove(name);
+            characters -= isKnown ? text.length() : 0;
+        } else if (isKnown || hasRoomFor(text)) {
+            byName.put(name, new Note(db, text, number));
+            characters += isKnown ? 0 : text.length();
         } else {
-            next.add(new Note(db, text, number));
+            return false;
         }
-        all = List.copyOf(next);
+        all = null;
         return true;
+    }
+
+    private boolean hasRoomFor(String text) {
+        return byName.size() < COUNT_MAX && text.length() <= TEXT_MAX && characters + text.length() <= CHARACTERS_MAX;
     }
 }

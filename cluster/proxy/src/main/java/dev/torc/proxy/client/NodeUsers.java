@@ -29,6 +29,9 @@ public final class NodeUsers {
     private volatile Map<String, Tenant> byName = Map.of();
     private volatile List<String> seen = List.of();
 
+    /** The users of the lines that were seen last, so that only changed lines are read. */
+    private Map<String, User> byLine = Map.of();
+
     /** Users that were deleted, as long as they have clients. */
     private final Set<Tenant> deleted = new HashSet<>();
 
@@ -72,15 +75,19 @@ public final class NodeUsers {
         }
         seen = lines;
         Map<String, Tenant> next = new HashMap<>();
+        Map<String, User> read = new HashMap<>();
         for (String line : lines) {
             try {
-                User user = UserCheck.read(line, commands);
+                User user = byLine.get(line);
+                user = user != null ? user : UserCheck.read(line, commands);
+                read.put(line, user);
                 Tenant known = byName.get(user.name());
                 next.put(user.name(), known == null ? new Tenant(user) : known.become(user));
             } catch (RuleException e) {
                 LOG.warn("A user of the nodes cannot log in here, {}: {}", line.split(" ", 3)[1], e.reason());
             }
         }
+        byLine = read;
         next.remove(User.DEFAULT);
         byName.forEach((name, user) -> {
             if (!next.containsKey(name)) {

@@ -112,6 +112,11 @@ public final class AskedUsers implements AutoCloseable {
                 lastProblem = "";
                 return lines;
             } catch (ErrorReplyException e) {
+                if (e.text().startsWith("LOADING") || e.text().startsWith("BUSY")) {
+                    problem = node + ": " + e.text(); // it cannot tell now, which deletes no user
+                    disconnect();
+                    continue;
+                }
                 tell("Users of the nodes cannot log in at the proxy, as " + node + " does not allow its user to ask"
                         + " for them and to go on as one of them: " + e.text());
                 disconnect();

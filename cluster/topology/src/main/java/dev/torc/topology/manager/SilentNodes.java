@@ -4,6 +4,7 @@ import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Pulse;
 import dev.torc.topology.Timing;
 import java.util.Objects;
 import java.util.Set;
@@ -17,7 +18,9 @@ final class SilentNodes {
         FailedNodes known = Objects.requireNonNullElse(told.value(), FailedNodes.NONE);
         Set<String> silent = draft.topology().nodes().stream()
                 .map(Node::id)
-                .filter(id -> probes.silentNanos(id) >= timing.nodeTimeoutNanos() || isStillSilent(id, known, probes))
+                .filter(id -> probes.silentNanos(id) >= timing.nodeTimeoutNanos()
+                        || isStillSilent(id, known, probes)
+                        || isSucceeded(id, probes))
                 .collect(Collectors.toSet());
         if (!draft.isFull() && !silent.equals(known.ids())) {
             byte[] value = new FailedNodes(silent).encode();
@@ -27,6 +30,12 @@ final class SilentNodes {
                             ? new Change.Create(Paths.FAILED, value)
                             : new Change.Put(Paths.FAILED, value, told.version()));
         }
+    }
+
+    /** Returns whether another node answers at a node's address, as it does after the node's folder was emptied. */
+    private static boolean isSucceeded(String node, Probes probes) {
+        Pulse pulse = probes.pulseSince(node, 0);
+        return pulse != null && !Node.idOf(pulse.process()).equals(node);
     }
 
     /** A manager that has just become active knows of the silence from the last one. */

@@ -6,7 +6,7 @@ import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.spec.CommandTable;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -172,7 +172,7 @@ final class AllowedCommands {
         made.setAll(!adds);
         rules.append(adds ? "-@all" : "+@all");
         AllowedCommands left = copy();
-        EnumSet<AclCategory> others = EnumSet.allOf(AclCategory.class);
+        Map<AclCategory, BitSet> others = categories();
         for (AclCategory best = left.best(others, adds); best != null; best = left.best(others, adds)) {
             others.remove(best);
             rules.append(adds ? " +@" : " -@").append(best.wireName());
@@ -194,6 +194,17 @@ final class AllowedCommands {
         return rules.toString();
     }
 
+    /** Returns the indexes of each category's commands. */
+    private Map<AclCategory, BitSet> categories() {
+        Map<AclCategory, BitSet> categories = new EnumMap<>(AclCategory.class);
+        for (AclCategory category : AclCategory.values()) {
+            BitSet commands = new BitSet();
+            forEach(spec -> commands.set(spec.index(), spec.in(category)));
+            categories.put(category, commands);
+        }
+        return categories;
+    }
+
     private void setCategory(AclCategory category, boolean allow) {
         forEach(spec -> {
             if (spec.in(category)) {
@@ -206,22 +217,20 @@ final class AllowedCommands {
      * Returns the category with the fewest wrongly described commands, if it describes more commands rightly. Returns
      * null if there is none.
      */
-    private @Nullable AclCategory best(EnumSet<AclCategory> candidates, boolean adds) {
+    private @Nullable AclCategory best(Map<AclCategory, BitSet> candidates, boolean adds) {
         AclCategory best = null;
         int leastWrong = Integer.MAX_VALUE;
         int mostRight = 0;
-        for (AclCategory category : candidates) {
-            int[] counts = {0, 0};
-            forEach(spec -> {
-                if (spec.in(category)) {
-                    counts[allowed.get(spec.index()) == adds ? 1 : 0]++;
-                }
-            });
-            boolean better = counts[0] < leastWrong || counts[0] == leastWrong && counts[1] > mostRight;
-            if (counts[1] > counts[0] && better) {
-                best = category;
-                leastWrong = counts[0];
-                mostRight = counts[1];
+        for (Map.Entry<AclCategory, BitSet> category : candidates.entrySet()) {
+            BitSet allowedOnes = (BitSet) category.getValue().clone();
+            allowedOnes.and(allowed);
+            int size = category.getValue().cardinality();
+            int right = adds ? allowedOnes.cardinality() : size - allowedOnes.cardinality();
+            int wrong = size - right;
+            if (right > wrong && (wrong < leastWrong || wrong == leastWrong && right > mostRight)) {
+                best = category.getKey();
+                leastWrong = wrong;
+                mostRight = right;
             }
         }
         return best;

@@ -3,7 +3,6 @@ package dev.torc.commands.acl;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.client.Client;
-import dev.torc.commands.environment.Cluster;
 import dev.torc.commands.spec.Arguments;
 import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.spec.SortOptions;
@@ -28,8 +27,7 @@ public final class RightsCheck implements AdmissionCheck {
     @Override
     @SuppressWarnings("ReferenceEquality") // the same constant, mostly; otherwise the name is looked up
     public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
-        if (client.user() == User.DEFAULT && users.isDefaultFree()
-                || client.user().equals(Cluster.MEMBER)) {
+        if (client.user() == User.DEFAULT && users.isDefaultFree() || client.member()) {
             return null;
         }
         return refusalOf(client, users.find(client.user()), spec, arguments, context);

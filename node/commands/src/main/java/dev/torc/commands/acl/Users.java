@@ -1,55 +1,62 @@
 package dev.torc.commands.acl;
 
+import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.channels.Kind;
 import dev.torc.commands.channels.Subscriptions;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.spec.CommandTable;
 import dev.torc.commands.state.StateKey;
-import dev.torc.store.Notes;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The users of a server by name. A published user never changes. A change publishes another object.
  *
- * <p><b>In a cluster</b>, all nodes have the same users. ACL SETUSER and DELUSER run on all shards, and their changes
- * are {@link Notes notes} of the keyspace. So replicas, restarted nodes and new shards have them, too. Users of the
- * configuration exist besides. A note with the same name replaces them.
+ * <p>In a cluster, the {@link ClusterUsers} are there besides the server's own, and replace those of the same name.
  */
 public final class Users {
     private static final StateKey<ServerState, Users> KEY = new StateKey<>(Users::new);
 
-    /** Content of the note of a deleted user. */
-    private static final String DELETED = "deleted";
-
     private final ServerState server;
     private final CommandTable<?> table;
     private final RefusalLog log;
+    private final UserGate gate;
 
     /** Users of the configuration and, outside of a cluster, of ACL SETUSER. */
-    private Map<String, User> own = Map.of();
+    private Map<String, User> own = new HashMap<>();
 
-    private volatile Map<String, User> all = Map.of();
+    /** The names in {@link #own}, or null after they have changed. */
+    private @Nullable Set<String> ownNames;
+
+    /** The names that the cluster has defined or deleted. */
+    private final Set<String> imposed = new HashSet<>();
+
+    /** Clients to disconnect. That may lock partitions, so it happens outside of this object's lock. */
+    private final Queue<Client> forbidden = new ConcurrentLinkedQueue<>();
+
+    private volatile Map<String, User> all = new ConcurrentHashMap<>();
 
     /** Whether the default user may do everything, so that its clients need no further check. */
     private volatile boolean defaultIsFree;
-
-    private volatile List<Notes.Note> seen = List.of();
 
     private Users(ServerState server) {
         this.server = server;
         this.table = server.commands().table();
         this.log = new RefusalLog(server.settings().security.aclLogMaxLength);
+        this.gate = new UserGate(server);
         setPassword();
-        server.settings().security.requirePass.onChange(() -> {
-            setPassword();
-            return null;
-        });
+        server.settings().security.requirePass.onChange(this::setPassword);
     }
 
     public static Users of(ServerState server) {
@@ -61,9 +68,17 @@ public final class Users {
         return log;
     }
 
-    /** Makes the setting {@code requirepass} the default user's password. */
-    private synchronized void setPassword() {
-        publish(with(own, withPassword(own.get(User.DEFAULT))));
+    public UserGate gate() {
+        return gate;
+    }
+
+    /** Makes the setting {@code requirepass} the default user's password. Returns why it cannot, or null. */
+    private synchronized @Nullable String setPassword() {
+        if (imposed.contains(User.DEFAULT)) {
+            return "the cluster defines the default user (expected: ACL SETUSER default resetpass >PASSWORD)";
+        }
+        putOwn(withPassword(own.get(User.DEFAULT)));
+        return null;
     }
 
     /** Returns the default user with the password of {@code requirepass}. Without a known one it may do everything. */
@@ -87,12 +102,6 @@ public final class Users {
         }
     }
 
-    private static Map<String, User> with(Map<String, User> users, User user) {
-        Map<String, User> next = new TreeMap<>(users);
-        next.put(user.name(), user);
-        return next;
-    }
-
     // ---- who there is
 
     /** The result of a log-in. */
@@ -105,26 +114,39 @@ public final class Users {
 
     /** Logs a client in if name and password are right. */
     public LogIn logIn(Client client, String name, byte[] password) {
-        User user = find(name);
-        if (user == null || !user.accepts(password)) {
-            return LogIn.WRONG;
-        }
-        int most = user.limits().connections();
-        synchronized (this) { // otherwise two clients could both take the last connection
-            if (most > 0 && connections(name, client) >= most) {
-                return LogIn.TOO_MANY;
+        while (true) {
+            User user = gate.isOpen() ? find(name) : null;
+            if (user == null || !user.accepts(password)) {
+                return LogIn.WRONG;
             }
-            client.user(name.equals(User.DEFAULT) ? User.DEFAULT : name);
-            client.authenticated(true);
-            client.proxied(false);
+            int most = user.limits().connections();
+            synchronized (this) { // otherwise two clients could both take the last connection
+                if (most > 0 && connections(name, client) >= most) {
+                    return LogIn.TOO_MANY;
+                }
+                if (user.equals(find(name)) && become(client, name)) {
+                    client.authenticated(true);
+                    client.proxied(false);
+                    return LogIn.DONE;
+                }
+            }
         }
-        return LogIn.DONE;
+    }
+
+    /** Gives a client a user's rights. Returns false if there is no such user. */
+    public synchronized boolean become(Client client, String name) {
+        if (find(name) == null) {
+            return false;
+        }
+        client.user(name.equals(User.DEFAULT) ? User.DEFAULT : name);
+        return true;
     }
 
     private long connections(String name, Client except) {
         return server.clients().all().stream()
                 .filter(client -> !client.equals(except)
                         && !client.proxied() // the proxy counts its clients
+                        && !client.member()
                         && client.authenticated()
                         && client.user().equals(name))
                 .count();
@@ -132,90 +154,90 @@ public final class Users {
 
     /** Returns the user with this name, or null. */
     public @Nullable User find(String name) {
-        follow();
         return all.get(name);
     }
 
     /** Returns all users, ordered by name. */
-    public Iterable<User> all() {
-        follow();
-        return all.values();
+    public List<User> all() {
+        return sorted(all.values());
+    }
+
+    private static List<User> sorted(Collection<User> users) {
+        List<User> list = new ArrayList<>(users);
+        list.sort(Comparator.comparing(User::name));
+        return list;
+    }
+
+    /** Returns the names of this server's own users. The set is the same object until they change. */
+    public synchronized Set<String> ownNames() {
+        if (ownNames == null) {
+            ownNames = Set.copyOf(own.keySet());
+        }
+        return ownNames;
     }
 
     /** Returns whether clients of the default user may do everything. */
     boolean isDefaultFree() {
-        return defaultIsFree && !hasNews();
+        return defaultIsFree;
     }
 
-    private boolean hasNews() {
-        return server.cluster() != null && isNew(server.keyspace().notes().all());
-    }
+    // ---- what clients notice
 
-    @SuppressWarnings("ReferenceEquality") // each change of the notes makes another list
-    private boolean isNew(List<Notes.Note> notes) {
-        return notes != seen;
-    }
-
-    /** Takes over the changes of other nodes in a cluster. */
-    private void follow() {
-        if (hasNews()) {
-            publish(null);
+    private void putOwn(User user) {
+        if (own.put(user.name(), user) == null) {
+            ownNames = null;
         }
+        publish(user.name(), user, false);
     }
 
-    /** @param next new users of this server, or null to keep them */
-    private synchronized void publish(@Nullable Map<String, User> next) {
-        own = next == null ? own : Collections.unmodifiableMap(next);
-        Map<String, User> now = new TreeMap<>(own);
-        if (server.cluster() != null) {
-            List<Notes.Note> notes = server.keyspace().notes().all();
-            for (Notes.Note note : notes) {
-                if (note.text().startsWith(Notes.USER)) {
-                    takeOver(note.text().substring(Notes.USER.length()), now);
+    /**
+     * Replaces a user by the cluster's.
+     *
+     * @param user null if nobody may log in by this name
+     * @param isAnother whether the user was deleted and made again
+     */
+    synchronized void impose(String name, @Nullable User user, boolean isAnother) {
+        imposed.add(name);
+        publish(name, user, isAnother);
+    }
+
+    /** Undoes {@link #impose}. */
+    synchronized void withdraw(String name) {
+        imposed.remove(name);
+        publish(name, own.get(name), true);
+    }
+
+    private void publish(String name, @Nullable User user, boolean isAnother) {
+        User old = user == null ? all.remove(name) : all.put(name, user);
+        if (name.equals(User.DEFAULT)) {
+            defaultChanged();
+        }
+        if (old != null) {
+            for (Client client : server.clients().all()) {
+                if (client.user().equals(name)) {
+                    review(client, isAnother ? null : user);
                 }
             }
-            seen = notes;
         }
-        Map<String, User> before = all;
-        all = Collections.unmodifiableMap(now);
-        User byDefault = now.get(User.DEFAULT);
+    }
+
+    private void defaultChanged() {
+        User byDefault = all.get(User.DEFAULT);
         defaultIsFree = byDefault != null && byDefault.isUnrestricted();
         server.requiresLogin(byDefault == null || !byDefault.isEnabled() || !byDefault.needsNoPassword());
-        endConnections(before);
     }
 
-    private void takeOver(String text, Map<String, User> to) {
-        int blank = text.indexOf(' ');
-        String name = text.substring(0, blank);
-        String rules = text.substring(blank + 1);
-        if (rules.equals(DELETED)) {
-            to.remove(name);
-            return;
-        }
-        try {
-            User user = new User(name, table, false);
-            applyAll(user, RuleText.split(rules));
-            user.rulesAre(rules);
-            to.put(name, user);
-        } catch (RuleException e) {
-            server.log().error("User '{}' of the cluster cannot be used here: {}", name, e.reason());
+    /** Closes the connections that the last changes have forbidden. */
+    void endConnections() {
+        for (Client client = forbidden.poll(); client != null; client = forbidden.poll()) {
+            ClusterChange.disconnect(client);
         }
     }
 
-    /** Closes connections whose user was deleted, or whose subscriptions are no longer allowed. */
-    private void endConnections(Map<String, User> before) {
-        if (before.isEmpty()) {
-            return;
-        }
-        for (Client client : server.clients().all()) {
-            User old = before.get(client.user());
-            User now = all.get(client.user());
-            if (old != null
-                    && !client.closeAfterReply()
-                    && !old.equals(now)
-                    && (now == null || !mayHearAll(client, now))) {
-                client.connection().kill();
-            }
+    /** Forbids a connection if its user was deleted, or if its subscriptions are no longer allowed. */
+    private void review(Client client, @Nullable User user) {
+        if (!client.member() && (user == null || !mayHearAll(client, user))) {
+            forbidden.add(client);
         }
     }
 
@@ -234,15 +256,22 @@ public final class Users {
     // ---- changes
 
     /**
-     * Applies all rules to a user, or none if one is invalid. Creates the user if it does not exist. In a cluster, the
-     * caller has locked all partitions.
+     * Applies all rules to one of this server's own users, or none if one is invalid. Creates the user if it does not
+     * exist.
      *
      * @param rules rules of ACL SETUSER, with each selector as one rule
      * @throws WrongRule for the first invalid rule
      */
-    public synchronized void set(String name, List<String> rules) throws WrongRule {
-        follow();
-        User known = all.get(name);
+    public void set(String name, List<String> rules) throws WrongRule {
+        synchronized (this) {
+            putOwn(changed(name, rules));
+        }
+        endConnections();
+    }
+
+    /** Returns a user as these rules would leave it. */
+    User changed(String name, List<String> rules) throws WrongRule {
+        User known = find(name);
         User user = known != null ? known.copy() : newUser(name);
         for (String rule : rules) {
             try {
@@ -251,13 +280,7 @@ public final class Users {
                 throw new WrongRule(rule, e.reason());
             }
         }
-        if (server.cluster() == null) {
-            publish(with(own, user));
-        } else if (!note(name, user.rules())) {
-            throw new WrongRule(
-                    name,
-                    "no room for this user (expected: at most 1,000 users and libraries, 250 KB each and 4 MB in all)");
-        }
+        return user;
     }
 
     private User newUser(String name) {
@@ -268,52 +291,28 @@ public final class Users {
         return server.settings().security.aclPubsubDefault.is("allchannels");
     }
 
-    /**
-     * Deletes a user and closes its connections. Returns false if it does not exist. In a cluster, the caller has
-     * locked all partitions.
-     */
-    public synchronized boolean delete(String name) {
-        follow();
-        if (!all.containsKey(name)) {
-            return false;
+    /** Deletes one of this server's own users and closes its connections. Returns false if it does not exist. */
+    public boolean delete(String name) {
+        synchronized (this) {
+            if (own.remove(name) == null) {
+                return false;
+            }
+            ownNames = null;
+            publish(name, null, false);
         }
-        if (server.cluster() != null) {
-            note(name, DELETED);
-        } else {
-            Map<String, User> next = new TreeMap<>(own);
-            next.remove(name);
-            publish(next);
-        }
+        endConnections();
         return true;
     }
 
     /**
-     * Replaces the cluster's note about a user. Returns false if there is no room; only a deletion takes effect then.
-     */
-    private boolean note(String name, String rules) {
-        String head = Notes.USER + name + " ";
-        List<Notes.Note> before = server.keyspace().notes().of(head);
-        String text = head + rules;
-        // The new note comes first, so that a replica is at no moment without the user.
-        boolean fits = server.keyspace().note(0, text, 1);
-        if (fits || rules.equals(DELETED)) {
-            before.stream()
-                    .filter(old -> !old.text().equals(text))
-                    .forEach(old -> server.keyspace().note(0, old.text(), 0));
-        }
-        publish(null);
-        return fits;
-    }
-
-    /**
-     * Replaces all users by those of a file or of the configuration. If a line is wrong, nothing changes.
+     * Replaces this server's own users by those of a file or of the configuration. If a line is wrong, nothing changes.
      *
      * @param lines lines of the form {@code user NAME RULES}
      * @return a description of each wrong line; empty if the users were replaced
      */
-    public synchronized List<String> replaceAll(List<String> lines) {
+    public List<String> replaceAll(List<String> lines) {
         List<String> faults = new ArrayList<>();
-        Map<String, User> next = new TreeMap<>();
+        Map<String, User> next = new HashMap<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).trim();
             if (!line.isEmpty()) {
@@ -327,8 +326,27 @@ public final class Users {
             return faults;
         }
         next.computeIfAbsent(User.DEFAULT, name -> withPassword(null));
-        publish(next);
+        replaceOwn(next);
+        endConnections();
         return faults;
+    }
+
+    /** Publishes all new users at the same moment. */
+    private synchronized void replaceOwn(Map<String, User> next) {
+        own = next;
+        ownNames = null;
+        Map<String, User> now = new ConcurrentHashMap<>(next);
+        for (String name : imposed) {
+            now.compute(name, (_, _) -> find(name));
+        }
+        Map<String, User> before = all;
+        all = now;
+        defaultChanged();
+        for (Client client : server.clients().all()) {
+            if (before.containsKey(client.user())) {
+                review(client, now.get(client.user()));
+            }
+        }
     }
 
     private @Nullable String read(String line, Map<String, User> to) {
@@ -357,11 +375,21 @@ public final class Users {
         return null;
     }
 
-    /** Returns all users as lines of a file. */
-    public List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        all().forEach(user -> lines.add("user " + user.name() + " " + user.rules()));
-        return lines;
+    /** Returns all users as ACL LIST shows them. */
+    public List<String> list() {
+        return all().stream().map(Users::line).toList();
+    }
+
+    /** Returns this server's own users as lines of a file. In a file, a cluster's user would outlive its deletion. */
+    public synchronized List<String> lines() {
+        return sorted(own.values()).stream()
+                .filter(user -> user.name().equals(User.DEFAULT) || all.containsKey(user.name()))
+                .map(Users::line)
+                .toList();
+    }
+
+    private static String line(User user) {
+        return "user " + user.name() + " " + user.rules();
     }
 
     /** An invalid rule of ACL SETUSER. */

@@ -35,6 +35,8 @@ public final class Client {
     private int db;
     private int protocol = 2;
     private boolean authenticated;
+    private boolean member;
+    private boolean admitted;
     private boolean proxied;
     private boolean noEvict;
     private boolean noTouch;
@@ -143,6 +145,25 @@ public final class Client {
     /** The client has logged in as somebody. */
     public void user(String to) {
         user = to;
+        member = false;
+    }
+
+    /** Whether the client has logged in with its cluster's secret, as managers and nodes do. It may do everything. */
+    public boolean member() {
+        return member;
+    }
+
+    public void member(boolean to) {
+        member = to;
+    }
+
+    /** Whether its postponed command has begun its work, so that it is not checked when it comes again. */
+    public boolean admitted() {
+        return admitted;
+    }
+
+    public void admitted(boolean to) {
+        admitted = to;
     }
 
     public int db() {
@@ -437,6 +458,7 @@ public final class Client {
         protocol = 2;
         authenticated = authenticatedByDefault;
         user = "default";
+        member = false;
         proxied = false;
         noEvict = false;
         noTouch = false;

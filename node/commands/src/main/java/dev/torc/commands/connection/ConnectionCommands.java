@@ -1,5 +1,6 @@
 package dev.torc.commands.connection;
 
+import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.interest.WatchedKeys;
@@ -69,7 +70,7 @@ public final class ConnectionCommands {
     private static void reset(Call call) {
         WatchedKeys.forget(call.client());
         call.server().forget(call.client());
-        call.client().reset(!call.server().requiresPassword());
+        call.client().reset(Users.of(call.server()).gate().admitsEverybody());
         call.reply().output().resume();
         call.reply().protocol(2);
         call.reply().simple("RESET");

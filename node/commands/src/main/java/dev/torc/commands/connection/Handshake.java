@@ -37,6 +37,12 @@ final class Handshake {
     private static boolean authenticate(Call call, String name, byte[] password) {
         Users users = Users.of(call.server());
         Client client = call.client();
+        if (isMemberOfCluster(call, name, password)) {
+            client.user(Cluster.MEMBER);
+            client.member(true);
+            client.authenticated(true);
+            return true;
+        }
         Users.LogIn result = users.logIn(client, name, password);
         if (result == Users.LogIn.DONE) {
             return true;
@@ -44,11 +50,6 @@ final class Handshake {
         if (result == Users.LogIn.TOO_MANY) {
             call.reply().error(ConnectionErrors.tooManyConnections(name));
             return false;
-        }
-        if (isMemberOfCluster(call, name, password)) {
-            client.user(Cluster.MEMBER);
-            client.authenticated(true);
-            return true;
         }
         users.log()
                 .add(

@@ -5,11 +5,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The cluster that this server belongs to, as commands see it. Any thread. */
 public interface Cluster {
-    /** The user that the cluster's managers and nodes log in as, with {@link #secret}. */
+    /** The name that managers and nodes log in with. Their rights come from {@link #secret}, not from the name. */
     String MEMBER = "torc-cluster";
 
     /** Returns the password of {@link #MEMBER}; null if there is none, and members use the users' password. */
     default @Nullable String secret() {
+        return null;
+    }
+
+    /** Returns the cluster's users and functions; null if each server keeps its own. Always the same object. */
+    default @Nullable Definitions definitions() {
         return null;
     }
 

@@ -93,9 +93,12 @@ public final class Dispatcher {
         } else {
             call.begin(client, spec, nowMs);
             Transaction transaction = client.transaction();
-            Admission.Verdict verdict = transaction == null
-                    ? admission.check(client, spec, hash, nowMs)
-                    : checkInMulti(client, transaction, spec, hash, nowMs);
+            Admission.Verdict verdict;
+            if (transaction != null) {
+                verdict = checkInMulti(client, transaction, spec, hash, nowMs);
+            } else {
+                verdict = client.admitted() ? Admission.Verdict.RUN : admission.check(client, spec, hash, nowMs);
+            }
             if (verdict == Admission.Verdict.RUN) {
                 if (transaction != null && transactions.isQueued(spec)) {
                     transactions.queue(transaction, hash);

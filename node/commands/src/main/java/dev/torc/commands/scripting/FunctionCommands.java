@@ -1,6 +1,7 @@
 package dev.torc.commands.scripting;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
@@ -9,7 +10,6 @@ import dev.torc.snapshot.rdb.RdbFormatException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The subcommands of FUNCTION. */
 final class FunctionCommands {
@@ -22,29 +22,44 @@ final class FunctionCommands {
             return;
         }
         try {
-            LoadedLibraries libraries = LoadedLibraries.of(call);
             String source = call.text(call.count() - 1);
             String name = Library.nameIn(source);
-            if (!replaces && libraries.library(name) != null) {
-                throw new ScriptException("ERR Library '" + name + "' already exists");
+            String exists = "ERR Library '" + name + "' already exists";
+            if (!replaces
+                    && !ClusterChange.isNeeded(call.server())
+                    && LoadedLibraries.of(call).library(name) != null) {
+                throw new ScriptException(exists); // Redis says so before it looks at the code
             }
-            Library library = libraries.load(source);
-            libraries.add(library, replaces);
-            call.reply().bulk(library.name());
+            LibraryOutline library = load(call, source);
+            change(call, draft -> {
+                if (!replaces && draft.isInTheWay(library)) {
+                    throw new ScriptException(exists);
+                }
+                draft.put(library);
+                return "$" + name;
+            });
         } catch (ScriptException e) {
             call.reply().error(e.reply());
         }
     }
 
-    static void delete(Call call) {
-        LoadedLibraries libraries = LoadedLibraries.of(call);
-        Library library = libraries.library(call.text(2));
-        if (library == null) {
-            call.reply().error("ERR Library not found");
-            return;
+    private static LibraryOutline load(Call call, String source) {
+        return LibraryOutline.of(ScriptMachine.of(call).load(source));
+    }
+
+    /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
+    private static void change(Call call, LibraryDraft.Edit edit) {
+        Libraries libraries = Libraries.of(call.server());
+        if (ClusterChange.isNeeded(call.server())) {
+            ClusterChange.begin(call, changes -> libraries.changeInCluster(edit, changes));
+        } else {
+            ClusterChange.write(libraries.changeHere(edit), call.reply());
         }
-        libraries.remove(library);
-        call.reply().ok();
+    }
+
+    static void delete(Call call) {
+        String name = call.text(2);
+        change(call, draft -> draft.delete(name) ? "+OK" : "-ERR Library not found");
     }
 
     static void flush(Call call) {
@@ -56,12 +71,10 @@ final class FunctionCommands {
             call.reply().error("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
             return;
         }
-        removeAll(LoadedLibraries.of(call));
-        call.reply().ok();
-    }
-
-    private static void removeAll(LoadedLibraries libraries) {
-        List.copyOf(libraries.all()).forEach(libraries::remove);
+        change(call, draft -> {
+            draft.clear();
+            return "+OK";
+        });
     }
 
     // ---- what there is
@@ -176,35 +189,33 @@ final class FunctionCommands {
         } else if (!DumpPayload.isIntact(call.address(2), call.length(2))) {
             call.reply().error("ERR DUMP payload version or checksum are wrong");
         } else {
-            String refusal = restore(call, flushes, replaces);
-            if (refusal == null) {
-                call.reply().ok();
-            } else {
-                call.reply().error(refusal);
-            }
+            restore(call, flushes, replaces);
         }
     }
 
-    /** Adds all libraries, or none if one is wrong. Returns the error, or null. */
-    private static @Nullable String restore(Call call, boolean flushes, boolean replaces) {
-        LoadedLibraries libraries = LoadedLibraries.of(call);
-        List<Library> before = List.copyOf(libraries.all());
+    /** Adds all libraries, or none if one is wrong. */
+    private static void restore(Call call, boolean flushes, boolean replaces) {
         try {
-            List<Library> added = new ArrayList<>();
+            List<LibraryOutline> added = new ArrayList<>();
             for (String text : DumpPayload.functions(call.address(2), call.length(2))) {
-                added.add(libraries.load(text));
+                added.add(load(call, text));
             }
-            if (flushes) {
-                removeAll(libraries);
-            }
-            added.forEach(library -> libraries.add(library, replaces));
-            return null;
+            change(call, draft -> {
+                if (flushes) {
+                    draft.clear();
+                }
+                for (LibraryOutline library : added) {
+                    if (!replaces && draft.isInTheWay(library)) {
+                        throw new ScriptException("ERR Library " + library.name() + " already exists");
+                    }
+                    draft.put(library);
+                }
+                return "+OK";
+            });
         } catch (RdbFormatException e) {
-            return "ERR failed loading functions payload: " + e.getMessage();
+            call.reply().error("ERR failed loading functions payload: " + e.getMessage());
         } catch (ScriptException e) {
-            removeAll(libraries);
-            before.forEach(library -> libraries.add(library, false));
-            return e.reply();
+            call.reply().error(e.reply());
         }
     }
 }

@@ -2,10 +2,7 @@ package dev.torc.commands.scripting;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.state.StateKey;
-import dev.torc.script.value.LuaState;
-import dev.torc.script.value.LuaTable;
-import dev.torc.store.Notes;
-import java.util.List;
+import java.util.Collection;
 
 /** How many scripts and functions a server has, and the bytes that they take, for INFO. Any thread. */
 public final class ScriptFigures {
@@ -16,11 +13,9 @@ public final class ScriptFigures {
      *
      * @param bytes of their texts
      */
-    public record Libraries(int count, int functions, long bytes) {}
+    public record LibraryFigures(int count, int functions, long bytes) {}
 
     private final ServerState server;
-    private List<Notes.Note> seen = List.of();
-    private Libraries libraries = new Libraries(0, 0, 0);
 
     private ScriptFigures(ServerState server) {
         this.server = server;
@@ -40,31 +35,11 @@ public final class ScriptFigures {
         return ScriptCache.of(server).heapBytes();
     }
 
-    @SuppressWarnings("ReferenceEquality") // each change of the notes makes another list
-    public synchronized Libraries libraries() {
-        List<Notes.Note> now = server.keyspace().notes().all();
-        if (now != seen) {
-            libraries = count(server.keyspace().notes().of(Notes.FUNCTION));
-            seen = now;
-        }
-        return libraries;
-    }
-
-    /** Only a library that runs tells how many functions it registers. */
-    private Libraries count(List<Notes.Note> notes) {
-        int functions = 0;
-        long bytes = 0;
-        for (Notes.Note note : notes) {
-            String source = note.text().substring(Notes.FUNCTION.length());
-            bytes += source.length();
-            try {
-                functions += Library.load(source, new LuaState(new LoadBudget()), new LuaTable(), server.log())
-                        .functions()
-                        .size();
-            } catch (ScriptException e) {
-                server.log().debug("A library of functions cannot be counted: {}", e.reply());
-            }
-        }
-        return new Libraries(notes.size(), functions, bytes);
+    public LibraryFigures libraries() {
+        Collection<LibraryOutline> all = Libraries.of(server).outlines();
+        return new LibraryFigures(
+                all.size(),
+                all.stream().mapToInt(library -> library.functions().size()).sum(),
+                all.stream().mapToLong(library -> library.source().length()).sum());
     }
 }

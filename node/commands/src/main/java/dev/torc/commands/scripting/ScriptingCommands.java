@@ -1,6 +1,7 @@
 package dev.torc.commands.scripting;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 
@@ -14,16 +15,18 @@ public final class ScriptingCommands {
                     RunningScripts running = RunningScripts.of(server);
                     return (client, spec, arguments, context) -> running.refusal(spec, arguments, context);
                 })
+                .check(ClusterChange.outsideOfMulti(
+                        "function|load", "function|delete", "function|flush", "function|restore"))
                 .onScript("eval", Evaluation.BY_TEXT)
                 .onScript("eval_ro", Evaluation.BY_TEXT)
                 .onScript("evalsha", Evaluation.BY_DIGEST)
                 .onScript("evalsha_ro", Evaluation.BY_DIGEST)
                 .onScript("fcall", new FunctionCall())
                 .onScript("fcall_ro", new FunctionCall())
-                .on("function|load", Locking.ALL, FunctionCommands::load)
-                .on("function|delete", Locking.ALL, FunctionCommands::delete)
-                .on("function|flush", Locking.ALL, FunctionCommands::flush)
-                .on("function|restore", Locking.ALL, FunctionCommands::restore)
+                .on("function|load", Locking.ALL, ClusterChange.around(FunctionCommands::load))
+                .on("function|delete", Locking.ALL, ClusterChange.around(FunctionCommands::delete))
+                .on("function|flush", Locking.ALL, ClusterChange.around(FunctionCommands::flush))
+                .on("function|restore", Locking.ALL, ClusterChange.around(FunctionCommands::restore))
                 .on("function|dump", FunctionCommands::dump)
                 .on("function|list", FunctionCommands::list)
                 .on("function|stats", FunctionCommands::stats)

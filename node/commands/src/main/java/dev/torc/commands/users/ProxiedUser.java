@@ -1,6 +1,5 @@
 package dev.torc.commands.users;
 
-import dev.torc.commands.acl.User;
 import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
@@ -15,7 +14,6 @@ final class ProxiedUser {
     private ProxiedUser() {}
 
     static void begin(Call call) {
-        User user = Users.of(call.server()).find(call.text(2));
         Client client = call.client();
         CommandSpec needed = call.server().commands().table().lookupFullName("acl|setuser");
         if (needed == null
@@ -24,11 +22,10 @@ final class ProxiedUser {
             call.reply().error("NOPERM only a user that may run ACL SETUSER may go on as another one");
             return;
         }
-        if (user == null) {
+        if (!Users.of(call.server()).become(client, call.text(2))) {
             call.reply().error("ERR User '" + call.text(2) + "' not found");
             return;
         }
-        client.user(user.name().equals(User.DEFAULT) ? User.DEFAULT : user.name());
         client.proxied(true);
         call.reply().ok();
     }

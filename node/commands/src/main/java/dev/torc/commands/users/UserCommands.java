@@ -1,12 +1,16 @@
 package dev.torc.commands.users;
 
+import dev.torc.commands.acl.ClusterUsers;
 import dev.torc.commands.acl.RefusalLog;
 import dev.torc.commands.acl.RightsCheck;
 import dev.torc.commands.acl.RuleException;
 import dev.torc.commands.acl.RuleText;
 import dev.torc.commands.acl.User;
+import dev.torc.commands.acl.UserGate;
 import dev.torc.commands.acl.Users;
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
@@ -37,13 +41,14 @@ public final class UserCommands {
 
     /** Attaches the family's handlers, and registers the check of each command. */
     public static void register(CommandRegistry.Builder commands) {
-        commands.check(UserCommands::newCheck)
+        commands.check(UserCommands::newAdmission)
+                .check(ClusterChange.outsideOfMulti("acl|setuser", "acl|deluser"))
                 .on("acl|whoami", call -> call.reply().bulk(call.client().user()))
                 .on("acl|users", UserCommands::users)
                 .on("acl|list", UserCommands::list)
                 .on("acl|getuser", UserCommands::getUser)
-                .onAllShards("acl|setuser", Locking.ALL, UserCommands::setUser)
-                .onAllShards("acl|deluser", Locking.ALL, UserCommands::deleteUser)
+                .on("acl|setuser", Locking.ALL, ClusterChange.around(UserCommands::setUser))
+                .on("acl|deluser", Locking.ALL, ClusterChange.around(UserCommands::deleteUser))
                 .on("acl|cat", UserCommands::categories)
                 .on("acl|genpass", UserCommands::newPassword)
                 .on("acl|log", UserCommands::log)
@@ -51,6 +56,15 @@ public final class UserCommands {
                 .on("acl|load", UserCommands::load)
                 .on("acl|save", UserCommands::save)
                 .on("torc|as", ProxiedUser::begin);
+    }
+
+    private static AdmissionCheck newAdmission(ServerState server) {
+        UserGate gate = Users.of(server).gate();
+        RightsCheck rights = newCheck(server);
+        return (client, spec, arguments, context) -> {
+            String refusal = gate.refusal(client, spec, arguments, context);
+            return refusal != null ? refusal : rights.refusal(client, spec, arguments, context);
+        };
     }
 
     static RightsCheck newCheck(ServerState server) {
@@ -67,7 +81,7 @@ public final class UserCommands {
     }
 
     private static void list(Call call) {
-        List<String> lines = Users.of(call.server()).lines();
+        List<String> lines = Users.of(call.server()).list();
         call.reply().array(lines.size());
         lines.forEach(call.reply()::bulk);
     }
@@ -135,7 +149,13 @@ public final class UserCommands {
             words.add(call.text(i));
         }
         try {
-            Users.of(call.server()).set(name, RuleText.join(words));
+            List<String> rules = RuleText.join(words);
+            if (ClusterChange.isNeeded(call.server())) {
+                ClusterUsers users = ClusterUsers.of(call.server());
+                ClusterChange.begin(call, changes -> users.set(name, rules, changes));
+                return;
+            }
+            Users.of(call.server()).set(name, rules);
             call.reply().ok();
         } catch (Users.WrongRule e) {
             call.reply().error("ERR " + e.getMessage());
@@ -150,6 +170,11 @@ public final class UserCommands {
                 IntStream.range(2, call.count()).mapToObj(call::text).toList();
         if (names.contains(User.DEFAULT)) {
             call.reply().error("ERR The 'default' user cannot be removed");
+            return;
+        }
+        if (ClusterChange.isNeeded(call.server())) {
+            ClusterUsers shared = ClusterUsers.of(call.server());
+            ClusterChange.begin(call, changes -> shared.delete(names, changes));
             return;
         }
         if (names.contains(call.client().user())) {

@@ -52,6 +52,13 @@ class LimitedUsersTest {
     }
 
     @Test
+    void theNameThatNodesLogInWithGivesNoRights() {
+        commands.run("ACL", "SETUSER", "torc-cluster", "on", ">secret", "-@all");
+        assertThat(run("AUTH torc-cluster secret")).isEqualTo(OK);
+        assertThat(run("SET k v")).startsWith("-NOPERM ");
+    }
+
+    @Test
     void usersMayHaveSomeDatabasesOnly() {
         commands.run("SELECT", "3");
         commands.run("SET", "k", "theirs");

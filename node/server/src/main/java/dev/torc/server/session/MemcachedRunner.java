@@ -152,6 +152,14 @@ final class MemcachedRunner {
      */
     boolean run(Outcome outcome, int fromKey) {
         unansweredKey = 0;
+        if (!client().authenticated() && !Users.of(server).gate().isOpen()) {
+            String unknown = Users.of(server).gate().hold(client());
+            if (client().postponed()) {
+                return false;
+            }
+            reply("SERVER_ERROR " + unknown);
+            return true;
+        }
         if (!client().authenticated() && server.requiresPassword()) {
             authenticate(outcome);
             return true;

@@ -1,5 +1,6 @@
 package dev.torc.server.session;
 
+import dev.torc.commands.acl.Users;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.client.ClientConnection;
 import dev.torc.commands.client.Mailbox;
@@ -103,7 +104,7 @@ class Session implements ConnectionHandler, ClientConnection {
         this.connection = connection;
         this.output = new Output(context.memory);
         this.client = new Client(context.server.clients().nextId(), this, context.nowMs());
-        client.authenticated(!context.server.requiresPassword());
+        client.authenticated(Users.of(context.server).gate().admitsEverybody());
     }
 
     Client client() {

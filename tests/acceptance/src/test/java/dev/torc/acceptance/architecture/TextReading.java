@@ -30,6 +30,7 @@ final class TextReading {
             entry("dev.torc.coordination.EmbeddedZooKeeper", OWN),
             entry("dev.torc.member.NodeId", OWN),
             entry("dev.torc.member.StoredTopology", OWN),
+            entry("dev.torc.member.definitions.StoredEdition", OWN),
             entry("dev.torc.replication.KnownReplicas", OWN),
             entry("dev.torc.plan.Costs", "a resource of its jar"),
             entry("dev.torc.coordination.FailPoints", "a file that a test writes"),

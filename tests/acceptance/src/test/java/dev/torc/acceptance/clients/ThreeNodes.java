@@ -3,14 +3,17 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.commands.acl.ClusterUsers;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.environment.ClusterView;
 import dev.torc.commands.environment.ClusterView.Node;
 import dev.torc.commands.environment.ClusterView.Shard;
 import dev.torc.commands.environment.CurrentView;
+import dev.torc.commands.environment.Definitions;
 import dev.torc.commands.environment.Replication;
 import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.scripting.Libraries;
 import dev.torc.commands.server.info.InfoCommand;
 import dev.torc.commands.stats.LoopStats;
 import dev.torc.links.SocketConnector;
@@ -32,9 +35,12 @@ import dev.torc.store.Slots;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +92,21 @@ final class ThreeNodes implements AutoCloseable {
         for (int i = 0; i < servers.size(); i++) {
             told.get(i).view.show(new ClusterView(epoch, node(i), shards, List.of(), owners));
         }
+    }
+
+    /** Changes users or functions on all servers, in place of the managers. */
+    private void change(Definitions.Edit edit, Consumer<String> answer) {
+        Thread.ofVirtual().start(() -> {
+            synchronized (servers) {
+                Map<Definitions.Subject, String> changes = new HashMap<>();
+                String reply = edit.apply(changes);
+                for (TorcServer server : reply.startsWith("-") ? List.<TorcServer>of() : servers) {
+                    ClusterUsers.of(server.state()).take(changes);
+                    Libraries.of(server.state()).take(changes);
+                }
+                answer.accept(reply);
+            }
+        });
     }
 
     /** Returns a proxy in front of the servers. */
@@ -156,9 +177,14 @@ final class ThreeNodes implements AutoCloseable {
         servers.forEach(TorcServer::close);
     }
 
-    private static final class Told implements ServerCluster {
+    private final class Told implements ServerCluster {
         private final CurrentView view =
                 new CurrentView(ClusterView.alone(new Node("0".repeat(40), "127.0.0.1", "", 0, 0, "", false)));
+
+        @Override
+        public Definitions definitions() {
+            return ThreeNodes.this::change;
+        }
 
         @Override
         public CurrentView current() {

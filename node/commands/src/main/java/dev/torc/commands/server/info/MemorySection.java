@@ -56,7 +56,7 @@ final class MemorySection {
 
     /** The engine itself is part of the Java heap, so the fields about it are 0. */
     private static void scripts(ScriptFigures scripts, InfoText out) {
-        ScriptFigures.Libraries libraries = scripts.libraries();
+        ScriptFigures.LibraryFigures libraries = scripts.libraries();
         long cached = scripts.cachedBytes();
         out.zeros("used_memory_lua", "used_memory_vm_eval")
                 .field("used_memory_lua_human", InfoText.human(0))

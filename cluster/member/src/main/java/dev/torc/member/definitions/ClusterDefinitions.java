@@ -1,0 +1,209 @@
+package dev.torc.member.definitions;
+
+import dev.torc.commands.acl.UserGate;
+import dev.torc.commands.acl.Users;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.environment.Definitions;
+import dev.torc.commands.formats.FormatLimit;
+import dev.torc.commands.formats.OlderServers;
+import dev.torc.store.FormatLevel;
+import dev.torc.topology.Coordination;
+import dev.torc.topology.Node;
+import dev.torc.topology.Paths;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster's definitions at one node. One thread follows the managers, and each change has a thread of its own. They
+ * take turns at {@link Following}.
+ */
+public final class ClusterDefinitions implements Definitions, AutoCloseable {
+    /**
+     * How long things may take.
+     *
+     * @param managersMs how long a new process waits for the managers before it trusts its copy, and a change too
+     * @param nodesMs how long a change waits until each node has it, or is known to have failed
+     */
+    public record Patience(long managersMs, long nodesMs) {
+        public static final Patience DEFAULT = new Patience(5_000, 10_000);
+    }
+
+    private static final long TICK_MS = 100;
+    private static final long CLOSING_MS = 1_000;
+
+    private final ServerState server;
+    private final Membership membership;
+    private final Patience patience;
+    private final UserGate gate;
+    private final ReentrantLock turn = new ReentrantLock(true);
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final AtomicBoolean isOld = new AtomicBoolean(true);
+    private volatile @Nullable LocalEdition local;
+    private volatile @Nullable Following following;
+    private volatile @Nullable Thread thread;
+    private String lastProblem = "";
+
+    /** Lets no client in from now on, until the users are known. */
+    public ClusterDefinitions(ServerState server, Membership membership, Patience patience) {
+        this.server = server;
+        this.membership = membership;
+        this.patience = patience;
+        this.gate = Users.of(server).gate();
+        gate.shut();
+    }
+
+    /** Reads the copy in a node's folder, and begins to wait for {@link #follow}. */
+    public void start(Path directory) {
+        LocalEdition edition = new LocalEdition(server, directory);
+        local = edition;
+        thread = Thread.ofPlatform().name("torc-definitions").daemon().start(() -> run(edition));
+    }
+
+    /** Follows the definitions of these managers. Called once, when they are known to be this node's. */
+    public void follow(String node, Coordination service) {
+        following = new Following(server, node, membership, Objects.requireNonNull(local), service);
+        service.watch(Paths.DEFINITIONS, () -> {
+            isOld.set(true);
+            wakeUps.release();
+        });
+    }
+
+    private void run(LocalEdition edition) {
+        Deadline start = new Deadline(patience.managersMs());
+        try {
+            while (true) {
+                turn.lockInterruptibly();
+                try {
+                    step();
+                    if (!gate.isOpen() && start.isOver() && !edition.fallBack()) {
+                        gate.stopHolding();
+                    }
+                } catch (RuntimeException e) {
+                    server.log().error("Following the cluster's users and functions failed; it goes on", e);
+                } finally {
+                    turn.unlock();
+                }
+                boolean ignored = wakeUps.tryAcquire(TICK_MS, TimeUnit.MILLISECONDS);
+                wakeUps.drainPermits();
+            }
+        } catch (InterruptedException e) {
+            server.log().debug("The cluster's users and functions are not followed any more");
+        }
+    }
+
+    private void step() {
+        Following managers = following;
+        if (managers == null) {
+            return;
+        }
+        try {
+            if (isOld.getAndSet(false)) {
+                managers.read();
+            }
+            managers.step();
+            lastProblem = "";
+        } catch (IOException e) {
+            isOld.set(true);
+            String problem = String.valueOf(e.getMessage());
+            if (!problem.equals(lastProblem)
+                    && gate.isOpen()
+                    && !Thread.currentThread().isInterrupted()) {
+                lastProblem = problem;
+                server.log().warn("This node keeps the users and functions that it has: {}", problem);
+            }
+        }
+    }
+
+    @Override
+    public void change(Edit edit, Consumer<String> answer) {
+        Thread.ofVirtual().name("torc-definition").start(() -> {
+            String reply = "-ERR internal error";
+            try {
+                reply = change(edit);
+            } catch (RuntimeException e) {
+                server.log().error("A change of users or functions failed", e);
+            } finally {
+                answer.accept(reply);
+            }
+        });
+    }
+
+    private String change(Edit edit) {
+        Deadline deadline = new Deadline(patience.managersMs());
+        String refusal = "-CLUSTERDOWN nothing was changed: this node has not joined its cluster";
+        do {
+            FormatLimit limit = OlderServers.of(server).limit();
+            if (limit.level() < FormatLevel.ANNOUNCED) {
+                return "-" + limit.refusal("changes of a cluster's users and functions", FormatLevel.ANNOUNCED);
+            }
+            Following managers = following;
+            try {
+                Following.Made made = managers == null ? null : attempt(managers, edit, deadline);
+                if (managers != null && made != null) {
+                    return made.reply().startsWith("-") ? made.reply() : awaitNodes(managers.followers(), made);
+                }
+                refusal = managers == null ? refusal : "-TRYAGAIN nothing was changed: other changes came first";
+            } catch (DefinitionTree.UncertainException e) {
+                return "-UNCERTAIN the change may have been made, or not: " + e.getMessage();
+            } catch (IOException e) {
+                refusal = "-CLUSTERDOWN nothing was changed: " + e.getMessage();
+            }
+        } while (deadline.pause());
+        return refusal;
+    }
+
+    private Following.@Nullable Made attempt(Following managers, Edit edit, Deadline deadline) throws IOException {
+        turn.lock();
+        try {
+            return managers.change(edit, deadline);
+        } finally {
+            turn.unlock();
+            wakeUps.release();
+        }
+    }
+
+    private String awaitNodes(Followers followers, Following.Made made) {
+        Deadline deadline = new Deadline(patience.nodesMs());
+        List<String> nodes =
+                membership.topology().nodes().stream().map(Node::id).toList();
+        while (deadline.pause()) {
+            try {
+                nodes = followers.lacking(nodes, progress -> progress.has(made.edition()));
+            } catch (IOException e) {
+                continue; // the managers may be back before the deadline
+            }
+            nodes = nodes.stream()
+                    .filter(node ->
+                            !membership.hasFailed(node) && membership.topology().node(node) != null)
+                    .toList();
+            if (nodes.isEmpty()) {
+                return made.reply();
+            }
+        }
+        Node first = nodes.isEmpty() ? null : membership.topology().node(nodes.getFirst());
+        return "-PARTIAL the managers have the change, but " + nodes.size() + " nodes did not confirm it in time"
+                + (first == null ? "" : ", among them " + first.host() + ":" + first.port())
+                + ". It holds there as soon as they reach the managers";
+    }
+
+    @Override
+    public void close() {
+        Thread running = thread;
+        if (running != null) {
+            running.interrupt();
+            try {
+                running.join(CLOSING_MS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

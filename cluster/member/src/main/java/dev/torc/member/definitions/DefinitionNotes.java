@@ -1,0 +1,124 @@
+package dev.torc.member.definitions;
+
+import dev.torc.commands.acl.ClusterUsers;
+import dev.torc.commands.acl.User;
+import dev.torc.commands.environment.Definitions;
+import dev.torc.commands.environment.Definitions.Kind;
+import dev.torc.commands.environment.Definitions.Subject;
+import dev.torc.commands.scripting.Libraries;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Notes;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+
+/**
+ * Definitions as {@link Notes} of a shard, which is where older versions keep them.
+ *
+ * <p>Once the managers have the definitions, a primary's notes only repeat two kinds. Snapshots and backups find the
+ * libraries there. An older version finds the default user, so that it does not let everybody in. Not thread-safe.
+ */
+final class DefinitionNotes {
+    private static final Subject DEFAULT_USER = new Subject(Kind.USER, User.DEFAULT);
+
+    private final Keyspace keyspace;
+    private final Logger log;
+
+    /** The texts that the notes shall have. */
+    private final Map<Subject, String> wanted = new LinkedHashMap<>();
+
+    /** The notes when they last agreed with {@link #wanted}. */
+    private List<Notes.Note> agreed = List.of();
+
+    private boolean isWantedNew;
+
+    DefinitionNotes(Keyspace keyspace, Logger log) {
+        this.keyspace = keyspace;
+        this.log = log;
+    }
+
+    /** Returns the definitions among some notes. Of two with the same name, the later one counts. */
+    static Map<Subject, String> read(List<Notes.Note> notes) {
+        Map<Subject, String> found = new LinkedHashMap<>();
+        for (Notes.Note note : notes) {
+            String text = note.text();
+            if (text.startsWith(Notes.FUNCTION)) {
+                String source = text.substring(Notes.FUNCTION.length());
+                found.put(new Subject(Kind.LIBRARY, Libraries.nameIn(source)), source);
+            } else if (text.startsWith(Notes.USER)) {
+                String[] parts = text.split(" ", 3);
+                found.put(
+                        new Subject(Kind.USER, parts[1]),
+                        parts.length < 3 ? ClusterUsers.DELETED : ClusterUsers.textOf(parts[2]));
+            }
+        }
+        return found;
+    }
+
+    /** Takes over the definitions that have changed. */
+    void take(Map<Subject, String> changes) {
+        changes.forEach((key, text) -> {
+            if (key.kind() == Kind.LIBRARY || key.equals(DEFAULT_USER)) {
+                isWantedNew = true;
+                wanted.compute(key, (_, _) -> text.equals(Definitions.NONE) ? null : note(key, text));
+            }
+        });
+    }
+
+    private static String note(Subject key, String text) {
+        return key.kind() == Kind.LIBRARY
+                ? Notes.FUNCTION + text
+                : Notes.USER + key.name() + " " + ClusterUsers.rulesIn(text);
+    }
+
+    /** Brings a primary's notes up to date, unless it may not write just now. */
+    @SuppressWarnings("ReferenceEquality") // each change of the notes makes another list
+    void repeat(Edition edition) {
+        if (!isWantedNew && keyspace.notes().all() == agreed) {
+            return;
+        }
+        keyspace.lockAll();
+        try {
+            if (keyspace.mayDelete()) {
+                replace(edition);
+                agreed = keyspace.notes().all();
+                isWantedNew = false;
+            }
+        } finally {
+            keyspace.unlockAll();
+        }
+    }
+
+    private void replace(Edition edition) {
+        Set<String> missing = new LinkedHashSet<>(wanted.values());
+        for (Notes.Note note : keyspace.notes().all()) {
+            boolean isUser = note.text().startsWith(Notes.USER);
+            if ((isUser || note.text().startsWith(Notes.FUNCTION)) && !missing.remove(note.text())) {
+                if (isUser) {
+                    tellIfDropped(note, edition);
+                }
+                keyspace.note(note.db(), note.text(), 0);
+            }
+        }
+        missing.removeIf(text -> keyspace.note(0, text, 1));
+        if (!missing.isEmpty() && isWantedNew) {
+            log.error(
+                    "Snapshots and backups of this shard lack {} libraries of functions (expected: at most 1,000 and 4 MB)",
+                    missing.size());
+        }
+    }
+
+    private void tellIfDropped(Notes.Note note, Edition edition) {
+        read(List.of(note)).forEach((key, text) -> {
+            if (!key.equals(DEFAULT_USER)
+                    && !ClusterUsers.rulesIn(edition.get(key)).equals(ClusterUsers.rulesIn(text))) {
+                log.warn(
+                        "An older version has left user '{}' differently in this shard. The managers' counts",
+                        key.name());
+            }
+        });
+    }
+}

@@ -1,0 +1,82 @@
+package dev.torc.member.definitions;
+
+import dev.torc.commands.acl.ClusterUsers;
+import dev.torc.commands.acl.Users;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.environment.Definitions.Subject;
+import dev.torc.commands.scripting.Libraries;
+import dev.torc.store.Notes;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The definitions that this node's clients see. They are the managers' if those are complete. Otherwise they are the
+ * copy on the disk, and without a copy the shard's notes. Not thread-safe.
+ */
+final class LocalEdition {
+    private final ServerState server;
+    private final StoredEdition file;
+    private final DefinitionNotes notes;
+    private final @Nullable Edition copy;
+    private Edition shown = Edition.NONE;
+    private @Nullable List<Notes.Note> shownNotes;
+
+    LocalEdition(ServerState server, Path directory) {
+        this.server = server;
+        this.file = new StoredEdition(directory, server.log());
+        this.notes = new DefinitionNotes(server.keyspace(), server.log());
+        this.copy = file.read();
+    }
+
+    Edition shown() {
+        return shown;
+    }
+
+    /** Shows a complete edition of the managers, and stores it. */
+    void adopt(Edition edition) {
+        if (!edition.isSameAs(shown)) {
+            show(edition);
+            file.write(edition);
+        }
+    }
+
+    /** Shows the copy on the disk, unless the managers have told something. Returns false if there is neither. */
+    boolean fallBack() {
+        if (copy != null && !shown.head().isComplete()) {
+            show(copy);
+        }
+        return shown.head().isComplete();
+    }
+
+    /** Returns the server's notes, or null if they are shown already. */
+    @SuppressWarnings("ReferenceEquality") // each change of the notes makes another list
+    @Nullable List<Notes.Note> newNotes() {
+        List<Notes.Note> now = server.keyspace().notes().all();
+        return now == shownNotes ? null : now;
+    }
+
+    /** Shows what a whole shard's notes say. */
+    void show(List<Notes.Note> all) {
+        shownNotes = all;
+        show(Edition.of(DefinitionNotes.read(all)));
+    }
+
+    private void show(Edition edition) {
+        Map<Subject, String> changes = edition.changesSince(shown);
+        ClusterUsers.of(server).take(changes);
+        if (edition.head().isComplete()) {
+            Map<Subject, String> news = shown.head().isComplete() ? changes : edition.all();
+            Libraries.of(server).take(news);
+            notes.take(news);
+        }
+        shown = edition;
+        Users.of(server).gate().open();
+    }
+
+    /** Repeats the shown edition in the notes. Only for a primary. */
+    void repeatInNotes() {
+        notes.repeat(shown);
+    }
+}

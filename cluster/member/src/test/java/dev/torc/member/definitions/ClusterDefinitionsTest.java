@@ -1,0 +1,329 @@
+package dev.torc.member.definitions;
+
+import static dev.torc.member.definitions.FollowingNode.ask;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.member.definitions.ClusterDefinitions.Patience;
+import dev.torc.member.definitions.MemoryTree.Fault;
+import dev.torc.protocol.client.RespClient;
+import dev.torc.store.FormatLevel;
+import dev.torc.topology.Coordination.Change;
+import dev.torc.topology.Node;
+import dev.torc.topology.Paths;
+import dev.torc.topology.Shard;
+import dev.torc.topology.Topology;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The primaries {@code a} and {@code b} of two shards, and the node {@code spare}. */
+class ClusterDefinitionsTest {
+    private static final Patience SHORT = new Patience(300, 300);
+
+    private final MemoryTree tree = new MemoryTree();
+    private final List<FollowingNode> nodes = new ArrayList<>();
+    private final Set<String> failed = ConcurrentHashMap.newKeySet();
+    private final Path home;
+
+    ClusterDefinitionsTest(@TempDir Path home) {
+        this.home = home;
+        for (Node node : topology().nodes()) {
+            failed.add(node.id());
+            tree.new Connection().commit(List.of(new Change.Create(Paths.node(node.id()), node.encode())), _ -> {});
+        }
+    }
+
+    private static Topology topology() {
+        int[] owners = new int[Topology.SLOTS];
+        owners[0] = 1;
+        return Topology.EMPTY
+                .withNodes(Stream.of("a", "b", "spare")
+                        .map(id -> new Node(id, 1, id, 6379, 0, "", ""))
+                        .toList())
+                .with(
+                        Stream.of("a", "b")
+                                .map(id -> new Shard("of-" + id, 1, 1, id, List.of(), Shard.State.SERVED))
+                                .toList(),
+                        owners);
+    }
+
+    private FollowingNode start(String id) throws IOException {
+        return start(id, _ -> {});
+    }
+
+    private FollowingNode start(String id, Consumer<FollowingNode.Start> with) throws IOException {
+        FollowingNode.Start start = new FollowingNode.Start();
+        with.accept(start);
+        nodes.add(new FollowingNode(id, topology(), failed, tree, home.resolve(id), start));
+        failed.remove(id);
+        return nodes.getLast();
+    }
+
+    /** Starts both primaries, and returns one that is left alone with the complete definitions. */
+    private FollowingNode startAlone() throws IOException {
+        FollowingNode a = start("a");
+        FollowingNode b = start("b");
+        assertThat(a.ask("ACL DELUSER nobody")).isEqualTo("0");
+        stop(b, "b");
+        return a;
+    }
+
+    private void stop(FollowingNode node, String id) {
+        node.stop();
+        failed.add(id);
+    }
+
+    @AfterEach
+    void stopAll() {
+        nodes.forEach(FollowingNode::stop);
+    }
+
+    private static void await(Callable<Boolean> condition) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(10))
+                .until(condition);
+    }
+
+    private static String library(String name, String function, int result) {
+        return "#!lua name=" + name + "\nredis.register_function('" + function + "', function() return " + result
+                + " end)";
+    }
+
+    @Test
+    void deletedUsersTakeNoRoomAndEachChangeCostsTheSame() throws IOException {
+        FollowingNode a = startAlone();
+        try (RespClient admin = a.connect()) {
+            long[] written = new long[11];
+            for (int i = 0; i < 1_100; i++) {
+                written[i / 100] -= tree.writtenBytes();
+                assertThat(ask(admin, "ACL SETUSER u" + i + " on >secret ~k* +get"))
+                        .isEqualTo("OK");
+                written[i / 100] += tree.writtenBytes();
+            }
+            assertThat(written[9] + written[10]).isLessThan(2 * (written[0] + written[1]));
+            String names = IntStream.range(0, 1_100).mapToObj(i -> "u" + i).collect(Collectors.joining(" "));
+            assertThat(ask(admin, "ACL DELUSER " + names)).isEqualTo("1100");
+            assertThat(ask(admin, "ACL SETUSER last on ~" + "x".repeat(20_000))).isEqualTo("OK");
+            assertThat(ask(admin, "ACL SETUSER last off")).isEqualTo("OK");
+        }
+        assertThat(tree.storedBytes()).isLessThan(45_000);
+        assertThat(start("spare").ask("ACL USERS")).isEqualTo("default last");
+    }
+
+    @Test
+    void changesAtSeveralNodesAtOnceAreAllKept() throws Exception {
+        List<FollowingNode> all = List.of(start("a"), start("b"), start("spare"));
+        List<String> patterns = new ArrayList<>();
+        List<Future<String>> replies = new ArrayList<>();
+        try (ExecutorService clients = Executors.newFixedThreadPool(6)) {
+            for (int i = 0; i < 30; i++) {
+                String pattern = "~" + i + "x".repeat(1_000); // long enough for some new bases
+                FollowingNode node = all.get(i % 3);
+                patterns.add(pattern);
+                replies.add(clients.submit(() -> node.ask("ACL SETUSER shared " + pattern)));
+            }
+        }
+        for (Future<String> reply : replies) {
+            assertThat(reply.get()).isEqualTo("OK");
+        }
+        for (FollowingNode node : all) {
+            assertThat(node.ask("ACL GETUSER shared").split(" ", -1)).containsAll(patterns);
+        }
+    }
+
+    @Test
+    void aChangeWhoseAnswerIsLostHappensOnce() throws IOException {
+        FollowingNode a = startAlone();
+        for (Fault fault : List.of(Fault.ANSWER_LOST, Fault.REQUEST_LOST)) {
+            a.managers.faults.add(fault);
+            assertThat(a.ask("ACL SETUSER bob (+get ~a)")).isEqualTo("OK");
+            assertThat(a.ask("ACL LIST")).containsOnlyOnce("~a");
+            a.managers.faults.add(fault);
+            assertThat(a.ask("ACL DELUSER bob")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void eachFailureSaysWhatHasHappened() throws Exception {
+        FollowingNode a = start("a", with -> with.patience = SHORT);
+        FollowingNode b = start("b");
+        assertThat(b.ask("ACL SETUSER bob on nopass +ping")).isEqualTo("OK");
+        try (RespClient bob = b.connect()) {
+            ask(bob, "AUTH bob any");
+            b.managers.isCut = true;
+            assertThat(a.ask("ACL DELUSER bob")).startsWith("PARTIAL the managers have the change");
+            a.managers.faults.add(Fault.CUT_OFF);
+            assertThat(a.ask("ACL SETUSER bob on >other +ping")).startsWith("UNCERTAIN");
+            assertThat(a.ask("ACL SETUSER ann")).startsWith("CLUSTERDOWN nothing was changed");
+            assertThat(ask(bob, "PING")).isEqualTo("PONG");
+
+            b.managers.isCut = false;
+            assertThat(bob.input().read()).as("the new bob is another user").isEqualTo(-1);
+            assertThat(b.ask("ACL USERS")).isEqualTo("bob default");
+        }
+    }
+
+    @Test
+    void aUserThatTakesItsOwnRightsGetsItsReply() throws IOException {
+        FollowingNode a = startAlone();
+        for (String command : List.of("ACL SETUSER bob -@all", "ACL DELUSER bob")) {
+            a.ask("ACL SETUSER bob on nopass +@all");
+            try (RespClient bob = a.connect()) {
+                ask(bob, "AUTH bob any");
+                if (command.contains("SETUSER")) {
+                    assertThat(ask(bob, command)).isEqualTo("OK");
+                    assertThat(ask(bob, command)).startsWith("NOPERM");
+                } else {
+                    assertThat(ask(bob, command)).isEqualTo("1");
+                    assertThat(bob.input().read()).isEqualTo(-1);
+                }
+            }
+        }
+    }
+
+    @Test
+    void whatCannotTakeEffectIsRefused() throws IOException {
+        FollowingNode a = startAlone();
+        try (RespClient client = a.connect()) {
+            assertThat(ask(client, "ACL SETUSER default on >secret")).isEqualTo("OK");
+            assertThat(ask(client, "CONFIG SET requirepass other")).contains("the cluster defines the default user");
+            assertThat(ask(client, "ACL", "SETUSER", "huge", "~" + "x".repeat(300_000)))
+                    .startsWith("ERR no room");
+            assertThat(ask(client, "ACL SETUSER bob nonsense")).startsWith("ERR Error in ACL SETUSER modifier");
+            ask(client, "MULTI");
+            assertThat(ask(client, "ACL SETUSER bob")).contains("not allowed inside a transaction");
+            assertThat(ask(client, "FUNCTION FLUSH")).contains("not allowed inside a transaction");
+        }
+    }
+
+    @Test
+    void librariesMayBeLargerThanOneValueOfTheTree() throws IOException {
+        FollowingNode a = startAlone();
+        String padding = "--" + "x".repeat(245_000);
+        for (int i = 0; i < 17; i++) {
+            assertThat(a.ask("FUNCTION", "LOAD", library("l" + i, "f" + i, i) + padding))
+                    .isEqualTo("l" + i);
+        }
+        assertThat(a.ask("FUNCTION", "LOAD", library("more", "g", 0) + padding)).startsWith("ERR no room for library");
+        assertThat(a.ask("FUNCTION", "LOAD", library("same", "F3", 0))).isEqualTo("ERR Function F3 already exists");
+        assertThat(tree.storedBytes()).isLessThan(5 << 20);
+        assertThat(a.notes()).hasSize(17);
+        assertThat(start("spare").ask("FCALL f16 0")).isEqualTo("16");
+        assertThat(a.ask("FUNCTION FLUSH")).isEqualTo("OK");
+        assertThat(a.notes()).isEmpty();
+    }
+
+    @Test
+    void aDeletedUserDoesNotComeBackFromAFile() throws Exception {
+        FollowingNode a = start("a");
+        FollowingNode b = start("b", with -> with.settings = "user filed on nopass");
+        assertThat(a.ask("ACL SETUSER made")).isEqualTo("OK");
+        assertThat(b.ask("ACL USERS")).isEqualTo("default filed made");
+        assertThat(a.ask("ACL DELUSER filed")).isEqualTo("0");
+        assertThat(b.ask("ACL USERS")).isEqualTo("default made");
+        stop(b, "b");
+
+        Path file = Files.writeString(home.resolve("users.acl"), "user filed on nopass\n");
+        b = start("b", with -> with.settings = "aclfile " + file);
+        assertThat(b.ask("ACL LOAD")).isEqualTo("OK");
+        assertThat(b.ask("ACL USERS")).isEqualTo("default made");
+        assertThat(b.ask("ACL SAVE")).isEqualTo("OK");
+        assertThat(Files.readString(file)).startsWith("user default ").hasLineCount(1);
+    }
+
+    @Test
+    void theShardsNotesCountUntilAllNodesAreUpgradedAndAreThenTakenAlong() throws Exception {
+        Consumer<FollowingNode.Start> mixed = with -> with.lowestLevel = FormatLevel.STREAMS;
+        List<String> notesOfA =
+                List.of("user ann on nopass +@all", "user bob on nopass +@all", "function " + library("one", "f", 1));
+        FollowingNode a = start("a", mixed.andThen(with -> with.notes = notesOfA));
+        FollowingNode b = start(
+                "b",
+                mixed.andThen(with -> with.notes = List.of(
+                        "user bob deleted", "user default on nopass ~* +@all", "function " + library("two", "g", 2))));
+        FollowingNode spare = start("spare", mixed.andThen(with -> with.patience = SHORT));
+        assertThat(a.ask("ACL USERS")).isEqualTo("ann bob default");
+        assertThat(a.ask("FCALL f 0")).isEqualTo("1");
+        assertThat(a.ask("ACL DELUSER ann")).startsWith("OLDNODE node old runs an older version");
+        assertThat(a.ask("FUNCTION FLUSH")).startsWith("OLDNODE");
+        assertThat(spare.ask("PING")).startsWith("LOADING this node does not know the users");
+        assertThat(a.notes()).isEqualTo(notesOfA);
+
+        nodes.forEach(node -> node.lowestLevel(FormatLevel.ANNOUNCED));
+        assertThat(b.ask("ACL SETUSER cid")).isEqualTo("OK");
+        for (FollowingNode node : nodes) {
+            assertThat(node.ask("ACL USERS")).isEqualTo("ann cid default");
+            assertThat(node.ask("FCALL f 0") + node.ask("FCALL g 0")).isEqualTo("12");
+        }
+        assertThat(a.notes())
+                .containsExactlyInAnyOrder(
+                        "function " + library("one", "f", 1),
+                        "function " + library("two", "g", 2),
+                        "user default on nopass ~* +@all");
+    }
+
+    @Test
+    void aNodeWithADamagedCopyLetsNobodyInUntilItReachesTheManagers() throws Exception {
+        FollowingNode a = startAlone();
+        assertThat(a.ask("ACL SETUSER default on >secret")).isEqualTo("OK");
+        stop(a, "a");
+        Path copy = home.resolve("a").resolve(StoredEdition.FILE);
+        byte[] bytes = Files.readAllBytes(copy);
+        bytes[bytes.length - 2] ^= 1;
+        Files.write(copy, bytes);
+
+        FollowingNode again = start("a", with -> {
+            with.isCut = true;
+            with.patience = SHORT;
+        });
+        try (RespClient early = again.connect();
+                RespClient memcached = again.connectToMemcachedPort()) {
+            for (String command : List.of("PING", "AUTH default any", "HELLO 3", "RESET", "AUTH secret")) {
+                assertThat(ask(early, command)).startsWith("LOADING this node does not know the users");
+            }
+            assertThat(ask(early, "AUTH torc-cluster guess")).startsWith("WRONGPASS");
+            memcached.send("version"); // no request of memcached's, but its lines are answered
+            memcached.flush();
+            assertThat(memcached.line()).startsWith("SERVER_ERROR LOADING");
+
+            again.managers.isCut = false;
+            await(() -> !ask(early, "PING").startsWith("LOADING"));
+            assertThat(ask(early, "PING")).startsWith("NOAUTH");
+        }
+    }
+
+    @Test
+    void managersThatHaveLostEverythingGetTheNodesCopy() throws Exception {
+        FollowingNode a = start("a");
+        start("b");
+        assertThat(a.ask("ACL SETUSER bob")).isEqualTo("OK");
+        stopAll();
+        tree.forgetEverything();
+        topology()
+                .nodes()
+                .forEach(node -> tree.new Connection()
+                        .commit(List.of(new Change.Create(Paths.node(node.id()), node.encode())), _ -> {}));
+
+        start("a");
+        assertThat(start("b").ask("ACL SETUSER cid")).isEqualTo("OK");
+        assertThat(start("spare").ask("ACL USERS")).isEqualTo("bob cid default");
+    }
+}

@@ -1,0 +1,197 @@
+package dev.torc.member.definitions;
+
+import dev.torc.commands.client.Client;
+import dev.torc.commands.environment.ClusterView;
+import dev.torc.commands.environment.CurrentView;
+import dev.torc.commands.environment.Definitions;
+import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.formats.FormatLimit;
+import dev.torc.commands.formats.OlderServers;
+import dev.torc.protocol.client.RespClient;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.server.ServerCluster;
+import dev.torc.server.TorcServer;
+import dev.torc.settings.Settings;
+import dev.torc.store.FormatLevel;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Notes;
+import dev.torc.topology.Topology;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A server in this process that follows the definitions. The test tells it its place in the cluster. */
+final class FollowingNode implements Membership, ServerCluster {
+    private static final ClusterDefinitions.Patience PATIENCE = new ClusterDefinitions.Patience(60_000, 60_000);
+
+    final MemoryTree.Connection managers;
+
+    private final String id;
+    private final Topology topology;
+    private final Set<String> failed;
+    private final TorcServer server;
+    private final int memcachedPort = freePort();
+    private final CurrentView view =
+            new CurrentView(ClusterView.alone(new ClusterView.Node("0".repeat(40), "", "", 0, 0, "", false)));
+    private @Nullable ClusterDefinitions definitions;
+
+    /** What a node has when it starts. */
+    static final class Start {
+        ClusterDefinitions.Patience patience = PATIENCE;
+        String settings = "";
+        List<String> notes = List.of();
+        int lowestLevel = FormatLevel.ANNOUNCED;
+        boolean isCut;
+    }
+
+    FollowingNode(String id, Topology topology, Set<String> failed, MemoryTree tree, Path folder, Start start)
+            throws IOException {
+        this.id = id;
+        this.topology = topology;
+        this.failed = failed;
+        this.managers = tree.new Connection();
+        managers.isCut = start.isCut;
+        Settings settings = new Settings("/");
+        settings.load(
+                "bind 127.0.0.1\nport " + freePort() + "\nmemcached-port " + memcachedPort
+                        + "\nevent-loops 1\nsave \"\"\nadmin-port 0\ndir " + folder + "\n" + start.settings,
+                pattern -> "",
+                name -> true);
+        server = new TorcServer(settings, CommandFamilies.all(), new TorcServer.Surroundings() {
+            @Override
+            public ServerCluster cluster(TorcServer created) {
+                definitions = new ClusterDefinitions(created.state(), FollowingNode.this, start.patience);
+                return FollowingNode.this;
+            }
+        });
+        server.start();
+        Keyspace keyspace = server.state().keyspace();
+        keyspace.lockAll();
+        start.notes.forEach(text -> keyspace.note(0, text, 1));
+        keyspace.unlockAll();
+        lowestLevel(start.lowestLevel);
+        Objects.requireNonNull(definitions).start(folder);
+        definitions.follow(id, managers);
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    void lowestLevel(int level) {
+        OlderServers.of(server.state()).nodes(new FormatLimit(level, "node old"), level);
+    }
+
+    RespClient connect() throws IOException {
+        return connect(server.port());
+    }
+
+    RespClient connectToMemcachedPort() throws IOException {
+        return connect(memcachedPort);
+    }
+
+    private static RespClient connect(int port) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(120_000);
+        return new RespClient(socket.getInputStream(), socket.getOutputStream(), socket);
+    }
+
+    /** Returns the reply to a command on a new connection. */
+    String ask(String... words) throws IOException {
+        try (RespClient client = connect()) {
+            return ask(client, words);
+        }
+    }
+
+    /** Returns a reply as text. A single word is split at its spaces. */
+    static String ask(RespClient client, String... words) throws IOException {
+        client.send(words.length == 1 ? words[0].split(" ", -1) : words);
+        client.flush();
+        return text(client.next());
+    }
+
+    private static String text(RespValue reply) throws IOException {
+        return switch (reply.type()) {
+            case ARRAY -> {
+                StringBuilder all = new StringBuilder();
+                for (RespValue item : reply.items()) {
+                    all.append(text(item)).append(' ');
+                }
+                yield all.toString().strip();
+            }
+            case INTEGER -> Long.toString(reply.integer());
+            default -> reply.isNull() ? "null" : reply.text();
+        };
+    }
+
+    List<String> notes() {
+        return server.state().keyspace().notes().all().stream()
+                .map(Notes.Note::text)
+                .toList();
+    }
+
+    void stop() {
+        server.close();
+    }
+
+    @Override
+    public Topology topology() {
+        return topology;
+    }
+
+    @Override
+    public boolean hasFailed(String node) {
+        return failed.contains(node);
+    }
+
+    @Override
+    public boolean isLoaded() {
+        return true;
+    }
+
+    @Override
+    public boolean leads() {
+        return topology.shardOf(id) != null;
+    }
+
+    @Override
+    public boolean follows() {
+        return false;
+    }
+
+    @Override
+    public @Nullable Definitions definitions() {
+        return definitions;
+    }
+
+    @Override
+    public CurrentView current() {
+        return view;
+    }
+
+    @Override
+    public String failOver() {
+        return "ERR no managers decide here";
+    }
+
+    @Override
+    public String answer(Client client, String question) {
+        return "ERR no managers decide here";
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void close() {
+        Objects.requireNonNull(definitions).close();
+    }
+}

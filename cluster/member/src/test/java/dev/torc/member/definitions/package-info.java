@@ -1,0 +1,2 @@
+/** Tests of what a node of a cluster has around its decisions. */
+package dev.torc.member.definitions;
