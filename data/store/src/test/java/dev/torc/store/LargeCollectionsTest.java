@@ -151,12 +151,12 @@ class LargeCollectionsTest {
         fill("from", type, 20_000);
         fill(new String(to, StandardCharsets.US_ASCII), Record.SET, 5_000);
         List<String> expected = texts(view.open(partition, record(from)));
+        long replaced = LargeCollections.nodeBytes(record(to));
+        long record = record(from);
         partition.lock();
         while (partition.freeDiscarded(100)) {}
         long nodes = partition.heap().usedBytes(Heap.STRUCTURES);
-        long replaced = LargeCollections.nodeBytes(record(to));
         Key target = new Key().set(store.put(to), to.length, store.keyspace.hasher());
-        long record = record(from);
         partition.move(0, store.key(from), record, 0, target, NOW);
         partition.unlock();
 
@@ -174,8 +174,9 @@ class LargeCollectionsTest {
         fill("from", type, 20_000);
         List<String> expected = texts(view.open(partition("from"), record(StoreFixture.bytes("from"))));
         for (String to : List.of("one", "two", "three", "four")) {
+            long record = record(StoreFixture.bytes("from"));
             store.keyspace.lockAll();
-            Collection value = new CollectionView().open(partition("from"), record(StoreFixture.bytes("from")));
+            Collection value = new CollectionView().open(partition("from"), record);
             byte[] name = StoreFixture.bytes(to);
             partition(to).setCollection(0, store.key(name), type, Record.LARGE, value, Record.NEVER, 0, NOW);
             store.keyspace.unlockAll();
