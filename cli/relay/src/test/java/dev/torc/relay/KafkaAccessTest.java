@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,13 @@ class KafkaAccessTest {
             """)
     void whatMayMeanEncryptionNeverLeadsToPlainText(String lines, String message) {
         assertThatThrownBy(() -> read(lines)).isInstanceOf(IOException.class).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "TLS", "\"SSL\"", "SSL # encrypted"})
+    void kafkaRefusesAProtocolThatItDoesNotKnow(String protocol) throws IOException {
+        Properties given = read("bootstrap.servers=127.0.0.1:1|security.protocol=" + protocol);
+        assertThatThrownBy(() -> new AdminClientConfig(given)).hasMessageContaining("security.protocol");
     }
 
     @Test

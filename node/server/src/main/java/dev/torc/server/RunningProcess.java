@@ -4,10 +4,10 @@ import dev.torc.commands.acl.UserLine;
 import dev.torc.commands.acl.Users;
 import dev.torc.commands.environment.ServerProcess;
 import dev.torc.server.session.NetworkMemory;
-import dev.torc.settings.EditedText;
 import dev.torc.settings.Settings;
 import dev.torc.settings.SettingsException;
 import dev.torc.storage.FileNames;
+import dev.torc.text.TextFile;
 import dev.torc.transport.TransportConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -174,7 +174,7 @@ final class RunningProcess implements ServerProcess {
         }
         Path file = Path.of(surroundings.configFile());
         try {
-            String text = Files.exists(file) ? EditedText.of(Files.readAllBytes(file)) : "";
+            String text = Files.exists(file) ? TextFile.read(file).latin1() : "";
             boolean usersApart =
                     !server.state().settings().security.aclFile.value().isEmpty();
             List<String> users =
@@ -220,7 +220,7 @@ final class RunningProcess implements ServerProcess {
 
     @Override
     public String readUsers() throws IOException {
-        return EditedText.of(Files.readAllBytes(usersFile()));
+        return TextFile.read(usersFile()).latin1();
     }
 
     @Override
