@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
         exitCodeOnInvalidInput = CheckCommand.NOT_CHECKED,
         footer = {
             "",
-            "Reads every byte that a start would read and changes nothing. A key that stands twice in a snapshot is",
-            "noticed only by loading it.",
+            "Loads the files as a start would, and changes nothing. It needs memory for all keys and collections, but",
+            "not for the values of strings.",
             "",
             "Exit code, for the worse of the two starts:",
             "  0  it would load everything",

@@ -67,7 +67,7 @@ final class SlotWriter implements AutoCloseable {
                 // This must be checked under the lock, because the journal's memory is only freed after all partitions
                 // were locked.
                 if (log.hasRoomFor(bytes)) {
-                    ChangeReplay.applyLocked(keyspace, change, key, nowMs);
+                    ChangeReplay.adoptLocked(keyspace, change, key, nowMs);
                     return;
                 }
             } finally {

@@ -22,7 +22,7 @@ import dev.torc.values.Operations;
  *  8   4  key length
  * 12   4  value length
  * 16   8  SET, EXPIRE_AT: Unix milliseconds, -1 never; SET_RANGE: offset; SWAP: the other database;
- *        INVALIDATE, NOTE: number; else 0
+ *        INVALIDATE, NOTE: number; else 0. The upper 4 bytes of EDIT and SET_RANGE: the size before + 2
  * 24   k  key
  *      v  value
  *      x  extension
@@ -88,7 +88,7 @@ public final class Effects {
                         | change.encoding() << 4
                         | (change.cause() == Change.Cause.REGION || change.isLoad() ? BY_REGION : 0);
                 valueLength = change.valueLength();
-                argument = kind == SET ? change.expireAtMs() : 0;
+                argument = kind == SET ? change.expireAtMs() : sizeBefore(change);
                 extension = kind == SET ? change.extension() : 0;
             }
             case EXTEND -> {
@@ -109,7 +109,7 @@ public final class Effects {
             case SET_RANGE -> {
                 kind = 4;
                 valueLength = change.valueLength();
-                argument = change.offset();
+                argument = sizeBefore(change) | Integer.toUnsignedLong(change.offset());
             }
             case FLUSH -> {
                 kind = FLUSH;
@@ -130,6 +130,11 @@ public final class Effects {
         Memory.copy(change.key(), to + HEADER, keyLength);
         Memory.copy(change.value(), to + HEADER + keyLength, valueLength);
         Memory.copy(extension, to + HEADER + keyLength + valueLength, extensionLength);
+    }
+
+    /** Returns {@link Change#sizeBefore} as the upper half of an argument, in which 0 means unknown. */
+    private static long sizeBefore(Change change) {
+        return (long) change.sizeBefore() - Change.UNKNOWN << 32;
     }
 
     /** Starts reading a frame that a reader handed out. */
@@ -204,6 +209,9 @@ public final class Effects {
             case SET_RANGE, SWAP -> change.offset((int) argument);
             case INVALIDATE, NOTE -> change.number(argument);
             case DELETE, FLUSH, EDIT, EXTEND -> {}
+        }
+        if (effect == Change.Effect.EDIT || effect == Change.Effect.SET_RANGE) {
+            change.sizeBefore((int) (argument >>> 32) + Change.UNKNOWN);
         }
         int extensionLength = extensionLength(first);
         at += HEADER + (long) keyLength + valueLength;

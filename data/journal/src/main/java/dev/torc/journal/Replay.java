@@ -2,6 +2,7 @@ package dev.torc.journal;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
@@ -35,7 +36,13 @@ public final class Replay implements AutoCloseable {
         private long filled;
     }
 
-    private final Keyspace keyspace;
+    /** Applies one change like {@link ChangeReplay#apply}. Several threads call it, each for keys of its own. */
+    @FunctionalInterface
+    public interface Applier {
+        void apply(Change change, Key key, long nowMs);
+    }
+
+    private final Applier applier;
     private final PageHeap pages;
     private final long nowMs;
     private final List<Chunk> chunks = new ArrayList<>();
@@ -47,12 +54,21 @@ public final class Replay implements AutoCloseable {
     private @Nullable Chunk current;
     private volatile @Nullable Throwable failure;
 
+    public Replay(Keyspace keyspace, Executor executor, int workers, long nowMs) {
+        this(
+                keyspace,
+                (change, key, atMs) -> ChangeReplay.apply(keyspace, change, key, atMs),
+                executor,
+                workers,
+                nowMs);
+    }
+
     /**
      * @param executor must have a thread for each worker
      * @param nowMs time of the keys' last access, Unix milliseconds
      */
-    public Replay(Keyspace keyspace, Executor executor, int workers, long nowMs) {
-        this.keyspace = keyspace;
+    public Replay(Keyspace keyspace, Applier applier, Executor executor, int workers, long nowMs) {
+        this.applier = applier;
         this.pages = keyspace.pages();
         this.nowMs = nowMs;
         for (int i = 0; i < CHUNKS; i++) {
@@ -79,7 +95,7 @@ public final class Replay implements AutoCloseable {
             finish();
             effects.of(frame);
             while (effects.hasNext()) {
-                ChangeReplay.apply(keyspace, effects.next(), key, nowMs);
+                applier.apply(effects.next(), key, nowMs);
             }
             return;
         }
@@ -228,7 +244,7 @@ public final class Replay implements AutoCloseable {
                     while (effects.hasNext()) {
                         int slot = effects.slot();
                         if (slot >= firstSlot && slot < endSlot) {
-                            ChangeReplay.apply(keyspace, effects.next(), key, nowMs);
+                            applier.apply(effects.next(), key, nowMs);
                         } else {
                             effects.skip();
                         }

@@ -1,5 +1,7 @@
 package dev.torc.snapshot;
 
+import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.Crc64;
@@ -46,6 +48,10 @@ final class LoaderPart implements Runnable {
     private final Scratch values;
     private final CollectionBuffer buffer;
     private final CollectionReader collections;
+
+    /** Memory for a string's length if that is stored in its place, otherwise null. */
+    private @Nullable NativeBuffer lengthOnly;
+
     private Sum sum = new Sum(0);
     private int version;
     private int db;
@@ -78,6 +84,11 @@ final class LoaderPart implements Runnable {
     }
 
     // ---- the thread that reads the file
+
+    /** See {@link SnapshotLoader#keepLengthsOnly}. */
+    void keepLengthsOnly() {
+        lengthOnly = NativeBuffer.automatic(Integer.BYTES);
+    }
 
     /** Returns the part's bytes. They are whole items once {@link #prepare} was called. */
     Window window() {
@@ -160,23 +171,19 @@ final class LoaderPart implements Runnable {
         if (!isString && isLeftOut()) {
             return;
         }
-        if (isString) {
-            prepareFor(reader.value().length());
+        int length = isString ? reader.value().length() : 0;
+        if (lengthOnly != null) {
+            value = lengthOnly.address();
+            Memory.putInt(value, length);
+            length = Integer.BYTES;
         }
+        prepareFor(length);
         Partition partition = keyspace.partitionOf(key);
         partition.lock();
         try {
             if (isString) {
                 partition.setExtended(
-                        db(),
-                        key,
-                        Record.STRING,
-                        0,
-                        value,
-                        reader.value().length(),
-                        expireAtMs,
-                        reader.extension(),
-                        nowMs);
+                        db(), key, Record.STRING, 0, value, length, expireAtMs, reader.extension(), nowMs);
             } else {
                 buffer.store(db(), key, partition, expireAtMs, reader.extension(), nowMs);
             }

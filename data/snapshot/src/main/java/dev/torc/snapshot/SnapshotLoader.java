@@ -74,6 +74,11 @@ public final class SnapshotLoader {
         }
     }
 
+    /** Stores each string's length in four bytes instead of the string, for a load that only checks files. */
+    public void keepLengthsOnly() {
+        parts.forEach(LoaderPart::keepLengthsOnly);
+    }
+
     /**
      * Loads a whole file. Call it only once for each loader.
      *

@@ -31,7 +31,7 @@ public final class Change {
         EXTEND,
         /**
          * The tags whose hashes are at {@link Change#value} were invalidated. {@link Change#number} is the
-         * invalidation's number. Reported once, with all partitions locked.
+         * invalidation's number. Without any tag it ends all tagged entries. Reported once, with all partitions locked.
          */
         INVALIDATE,
         /**
@@ -61,6 +61,12 @@ public final class Change {
         REGION
     }
 
+    /** Value of {@link #sizeBefore} if the key did not exist. */
+    public static final int MISSING = -1;
+
+    /** Value of {@link #sizeBefore} if the change does not tell it. Earlier versions never did. */
+    public static final int UNKNOWN = -2;
+
     Effect effect = Effect.SET;
     Cause cause = Cause.COMMAND;
     int db;
@@ -75,6 +81,7 @@ public final class Change {
     int offset;
     long extension;
     long number;
+    int sizeBefore = UNKNOWN;
     boolean isLoad;
 
     /**
@@ -86,6 +93,7 @@ public final class Change {
         this.cause = cause;
         this.db = db;
         isLoad = false;
+        sizeBefore = UNKNOWN;
         hash = (long) slot << (64 - Slots.BITS);
         return key(0, 0).value(0, 0, 0, 0).expireAtMs(Record.NEVER).offset(0).extension(0);
     }
@@ -100,6 +108,31 @@ public final class Change {
     public Change number(long number) {
         this.number = number;
         return this;
+    }
+
+    public Change sizeBefore(int size) {
+        sizeBefore = size;
+        return this;
+    }
+
+    /**
+     * Returns what the key held before an {@code EDIT} or a {@code SET_RANGE}: the number of its collection's entries
+     * or of its string's bytes, {@link #MISSING} or {@link #UNKNOWN}.
+     */
+    public int sizeBefore() {
+        return sizeBefore;
+    }
+
+    /**
+     * Compares {@link #sizeBefore} with what the key holds here.
+     *
+     * @throws MisfitException if they differ
+     */
+    public void requireSizeBefore(int size) {
+        if (sizeBefore != UNKNOWN && sizeBefore != size) {
+            throw new MisfitException(
+                    (size == MISSING ? "no key" : "size " + size) + " (expected: a value of size " + sizeBefore + ")");
+        }
     }
 
     public Change key(long address, int length) {
@@ -136,6 +169,7 @@ public final class Change {
         effect = Effect.SET;
         cause = Cause.COMMAND;
         isLoad = false;
+        sizeBefore = UNKNOWN;
         this.db = db;
         this.hash = hash;
         return key(Record.keyAddress(record, layout), Record.keyLength(layout))

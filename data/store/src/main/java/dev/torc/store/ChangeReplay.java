@@ -1,11 +1,23 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.values.Collection;
+import dev.torc.values.CollectionHead;
+import dev.torc.values.Kind;
 import dev.torc.values.Operations;
+import dev.torc.values.stream.StreamCheck;
 
-/** Repeats in another keyspace the changes that a {@link ChangeSink} received. */
+/**
+ * Repeats in another keyspace the changes that a {@link ChangeSink} received.
+ *
+ * <p>The origin decides which keys live, and the copy never ends a key by itself. A change of a part of a value says
+ * what the key held before ({@link Change#sizeBefore}), so it is never applied to another value or to none.
+ */
 public final class ChangeReplay {
+    /** The time for look-ups: the origin has decided already which keys have expired. */
+    private static final long NO_EXPIRY = Long.MIN_VALUE;
+
     private ChangeReplay() {}
 
     /**
@@ -13,6 +25,7 @@ public final class ChangeReplay {
      *
      * @param change the change as another keyspace's sink received it; keys are hashed anew with this keyspace's seed
      * @param key object of the caller that this method uses
+     * @throws MisfitException if the change does not fit the key's value
      */
     public static void apply(Keyspace keyspace, Change change, Key key, long nowMs) {
         if (concernsAllKeys(change)) {
@@ -27,7 +40,7 @@ public final class ChangeReplay {
             Partition partition = keyspace.partitionOf(key);
             partition.lock();
             try {
-                applyToKey(partition, key, change, nowMs);
+                repeat(partition, key, change, nowMs);
             } finally {
                 partition.unlock();
             }
@@ -46,27 +59,58 @@ public final class ChangeReplay {
     /**
      * Applies a change to a keyspace. The caller has locked the key's partition, or all partitions. Several changes
      * that belong together can so be applied under the same locks.
+     *
+     * @throws MisfitException if the change does not fit the key's value
      */
     public static void applyLocked(Keyspace keyspace, Change change, Key key, long nowMs) {
         switch (change.effect()) {
             case FLUSH -> keyspace.flush(keyspace.inner(change.db()));
-            case INVALIDATE -> keyspace.invalidate(change.value(), change.valueLength() / 4, change.number());
+            case INVALIDATE -> keyspace.repeatInvalidation(change.value(), change.valueLength() / 4, change.number());
             case SWAP -> keyspace.swap(change.db(), change.offset());
             case NOTE ->
                 keyspace.note(change.db(), Memory.toLatin1(change.value(), change.valueLength()), change.number());
             case SET, DELETE, EXPIRE_AT, SET_RANGE, EDIT, EXTEND -> {
                 key.set(change.key(), change.keyLength(), keyspace.hasher());
-                applyToKey(keyspace.partitionOf(key), key, change, nowMs);
+                repeat(keyspace.partitionOf(key), key, change, nowMs);
             }
         }
     }
 
-    private static void applyToKey(Partition partition, Key key, Change change, long nowMs) {
+    /**
+     * Applies a change of a key that moves to this keyspace, whose own invalidations end the key too. A key that has
+     * ended so stays missing until the origin stores it anew. The caller has locked the key's partition.
+     *
+     * @throws MisfitException if the change does not fit the key's value
+     */
+    public static void adoptLocked(Keyspace keyspace, Change change, Key key, long nowMs) {
+        key.set(change.key(), change.keyLength(), keyspace.hasher());
+        Partition partition = keyspace.partitionOf(key);
+        if (change.sizeBefore() < 0 || partition.findDeadOrAlive(partition.inner(change.db()), key) != 0) {
+            applyToKey(partition, key, change, change.extension(), nowMs);
+        }
+    }
+
+    private static void repeat(Partition partition, Key key, Change change, long nowMs) {
+        long extension = change.extension();
+        long covering =
+                extension == 0 ? 0 : partition.keyspace().invalidations().covering(extension);
+        if (covering == 0) {
+            applyToKey(partition, key, change, extension, nowMs);
+            return;
+        }
+        // The origin has forgotten this invalidation, so the key lives. Otherwise the origin's DELETE follows.
+        try (NativeBuffer living = NativeBuffer.confined(Extension.BYTES_MAX)) {
+            Extension retagged = new Extension().read(extension);
+            retagged.retag(covering);
+            applyToKey(partition, key, change, retagged.write(living.address()), nowMs);
+        }
+    }
+
+    private static void applyToKey(Partition partition, Key key, Change change, long extension, long nowMs) {
         int db = partition.inner(change.db());
-        // No time for expiry: the origin has decided already which keys have expired.
-        long never = Long.MIN_VALUE;
         switch (change.effect()) {
-            case SET ->
+            case SET -> {
+                requireValue(change);
                 partition.setExtended(
                         db,
                         key,
@@ -75,47 +119,93 @@ public final class ChangeReplay {
                         change.value(),
                         change.valueLength(),
                         change.expireAtMs(),
-                        change.extension(),
+                        extension,
                         nowMs);
+            }
             case DELETE -> partition.delete(db, key);
             case EXPIRE_AT -> {
-                long record = partition.find(db, key, never, Partition.Access.PEEK);
+                long record = partition.find(db, key, NO_EXPIRY, Partition.Access.PEEK);
                 if (record != 0) {
                     partition.setExpiry(db, key, record, change.expireAtMs());
                 }
             }
             case EXTEND -> {
-                long record = partition.find(db, key, never, Partition.Access.PEEK);
+                long record = partition.find(db, key, NO_EXPIRY, Partition.Access.PEEK);
                 if (record != 0) {
-                    partition.extensions().set(db, key, record, change.extension());
+                    partition.extensions().set(db, key, record, extension);
                 }
             }
-            case SET_RANGE -> {
-                if (partition.hasValue(db, key)) {
-                    long record = partition.find(db, key, never, Partition.Access.PEEK);
-                    partition
-                            .strings()
-                            .setRange(db, key, record, change.offset(), change.value(), change.valueLength(), nowMs);
-                }
-            }
-            case EDIT -> edit(partition, key, change, nowMs);
+            case SET_RANGE -> setRange(partition, db, key, change, nowMs);
+            case EDIT -> edit(partition, db, key, change, nowMs);
             case FLUSH, SWAP, INVALIDATE, NOTE -> throw new IllegalArgumentException("not a change of a key");
         }
     }
 
-    private static void edit(Partition partition, Key key, Change change, long nowMs) {
-        int db = partition.inner(change.db());
-        long record = partition.find(db, key, Long.MIN_VALUE, Partition.Access.PEEK);
+    private static void requireValue(Change change) {
+        int type = change.type();
+        if (type < Record.STRING || type > Record.EXPIRING_HASH) {
+            throw new MisfitException("type " + type + " (expected: 1 to " + Record.EXPIRING_HASH + ")");
+        }
+        if (type != Record.STRING
+                && !CollectionHead.isPacked(CollectionEditor.kind(type), change.value(), change.valueLength())) {
+            throw new MisfitException("value of " + change.valueLength() + " bytes (expected: a collection)");
+        }
+    }
+
+    /** Returns the record whose value a change builds on, or 0. Deletes a key that the origin did not have. */
+    private static long recordToChange(Partition partition, int db, Key key, Change change) {
+        long record = partition.find(db, key, NO_EXPIRY, Partition.Access.PEEK);
+        if (record != 0 && change.sizeBefore() == Change.MISSING) {
+            partition.delete(db, key);
+            return 0;
+        }
+        return record;
+    }
+
+    private static void setRange(Partition partition, int db, Key key, Change change, long nowMs) {
+        if (change.offset() < 0 || (long) change.offset() + change.valueLength() > Record.VALUE_MAX) {
+            throw new MisfitException("offset " + change.offset() + " (expected: within " + Record.VALUE_MAX + ")");
+        }
+        if (!partition.hasValue(db, key) && change.sizeBefore() != Change.MISSING) {
+            return; // the SSD has lost the value, so the key counts as missing
+        }
+        long record = recordToChange(partition, db, key, change);
+        requireType(record, Record.STRING);
+        change.requireSizeBefore(record == 0 ? Change.MISSING : Record.stringLength(record));
+        partition.strings().setRange(db, key, record, change.offset(), change.value(), change.valueLength(), nowMs);
+    }
+
+    private static void edit(Partition partition, int db, Key key, Change change, long nowMs) {
+        long record = recordToChange(partition, db, key, change);
         if (record != 0 && Record.type(record) != change.type() && HashTypes.areHashes(record, change.type())) {
             record = HashTypes.change(partition, db, key, record, change.type(), nowMs);
         }
-        if (record != 0 && Record.type(record) != change.type()) {
-            throw new IllegalStateException(
-                    "type " + Record.type(record) + " (expected: " + change.type() + ", as the change has it)");
+        requireType(record, change.type());
+        if (record == 0 && change.sizeBefore() == Change.UNKNOWN && removesExpiredFields(change)) {
+            return; // earlier versions did that in invalidated hashes too
         }
         try (CollectionEditor editor = partition.replayed()) {
             Collection collection = editor.open(db, key, change.type(), record, nowMs);
+            change.requireSizeBefore(record == 0 ? Change.MISSING : collection.count());
             Operations.apply(collection, change.value(), change.valueLength());
+            boolean mayLack = record == 0 && change.sizeBefore() == Change.UNKNOWN;
+            if (mayLack && change.type() == Record.STREAM && !StreamCheck.hasFacts(collection)) {
+                throw new MisfitException("no key (expected: a stream)");
+            }
+        } catch (IllegalArgumentException e) {
+            throw new MisfitException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static boolean removesExpiredFields(Change change) {
+        return change.type() == Record.EXPIRING_HASH
+                && !Operations.forEachName(Kind.EXPIRING_HASH, change.value(), change.valueLength(), _ -> {});
+    }
+
+    private static void requireType(long record, int type) {
+        if (record != 0 && Record.type(record) != type) {
+            throw new MisfitException(
+                    "type " + Record.type(record) + " (expected: " + type + ", as the change has it)");
         }
     }
 }

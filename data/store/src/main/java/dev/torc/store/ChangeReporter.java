@@ -168,7 +168,7 @@ final class ChangeReporter {
     }
 
     /** Reports that a command wrote bytes into a string. */
-    void setRange(int db, Key key, int offset, long bytes, int length) {
+    void setRange(int db, Key key, int sizeBefore, int offset, long bytes, int length) {
         count(db, key);
         stats.partialWrites++;
         ChangeSink sink = keyspace.sink();
@@ -177,12 +177,13 @@ final class ChangeReporter {
             c.value = bytes;
             c.valueLength = length;
             c.offset = offset;
+            c.sizeBefore = sizeBefore;
             sink.changed(c);
         }
     }
 
     /** Reports that a collection was changed: by a command, or because fields have expired. */
-    void edit(int db, Key key, int type, Operations operations, int count, Cause cause) {
+    void edit(int db, Key key, int type, int sizeBefore, Operations operations, int count, Cause cause) {
         if (cause == Cause.COMMAND) {
             count(db, key);
             stats.addChanges(count - 1);
@@ -197,6 +198,7 @@ final class ChangeReporter {
             Change c = describe(Effect.EDIT, cause, db, key.hash(), key.address(), key.length());
             c.type = type;
             c.encoding = 0;
+            c.sizeBefore = sizeBefore;
             c.value = operations.address();
             c.valueLength = (int) operations.length();
             sink.changed(c);
@@ -272,6 +274,7 @@ final class ChangeReporter {
         c.key = keyAddress;
         c.keyLength = keyLength;
         c.extension = 0;
+        c.sizeBefore = Change.UNKNOWN;
         return c;
     }
 }

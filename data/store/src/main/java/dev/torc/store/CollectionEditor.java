@@ -30,6 +30,7 @@ public final class CollectionEditor implements AutoCloseable {
     private Partition partition;
     private int db;
     private int type;
+    private int sizeBefore;
 
     public CollectionEditor(Keyspace keyspace) {
         this.keyspace = keyspace;
@@ -53,7 +54,9 @@ public final class CollectionEditor implements AutoCloseable {
         db = inDb;
         type = ofType;
         space.open(partition, inDb, ofType, record, nowMs);
-        return collection.open(kind(ofType), keyspace.sink() == null ? null : log);
+        collection.open(kind(ofType), keyspace.sink() == null ? null : log);
+        sizeBefore = record == 0 ? Change.MISSING : collection.count();
+        return collection;
     }
 
     /** Returns the kind of collection that records of a type contain. */
@@ -91,7 +94,7 @@ public final class CollectionEditor implements AutoCloseable {
         }
         long record = space.record();
         if (collection.changes() > 0) {
-            partition.reporter().edit(db, key, type, log, collection.changes(), cause);
+            partition.reporter().edit(db, key, type, sizeBefore, log, collection.changes(), cause);
         }
         log.clear();
         if (collection.isEmpty()) {

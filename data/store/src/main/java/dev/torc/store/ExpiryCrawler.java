@@ -148,6 +148,10 @@ final class ExpiryCrawler {
                     earliest = Math.min(earliest, at);
                 }
                 if (Record.type(record) == Record.EXPIRING_HASH) {
+                    if (partition.isInvalidated(record)) { // the journal's readers have no such hash any more
+                        removeDead(db, index, slot);
+                        continue;
+                    }
                     long at = partition.fields().earliestMs(record);
                     if (at >= nowMs || !keyspace.mayDelete(record)) {
                         hasKept |= at < nowMs;

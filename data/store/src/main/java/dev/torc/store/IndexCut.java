@@ -66,7 +66,7 @@ final class IndexCut {
         while (left > 0 && !retired.isEmpty()) {
             long value = retired.peek();
             long record = Index.record(value);
-            if (partition.partition().isInvalidated(record)) {
+            if (partition.wasDead(record)) {
                 free(record, retired.pop());
                 continue;
             }
@@ -119,7 +119,7 @@ final class IndexCut {
                 continue;
             }
             long record = Index.record(value);
-            if (partition.partition().isInvalidated(record)) {
+            if (partition.wasDead(record)) {
                 index.settle(slot, value);
                 continue;
             }

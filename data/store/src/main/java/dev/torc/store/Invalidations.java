@@ -11,12 +11,13 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p><b>Numbers</b> always grow, even after a restart and between servers. Their upper bits are Unix milliseconds, and
  * {@link #saw} learns the numbers of entries from elsewhere. So invalidations need not be saved or copied: dead entries
- * are left out of every copy, and live ones get higher numbers than all invalidations before.
+ * are left out of every copy, and live ones get higher numbers than all invalidations before. A snapshot asks
+ * {@link #frozen} invalidations, because it must have the entries that die after its moment.
  *
  * <p><b>Bounds.</b> {@link DeadEntrySweeper}s free dead entries. There are two tables of tags. After the older one was
  * closed, all partitions are swept. Then no entry needs it any more: it is dropped, and the younger one is closed. If a
  * table is full nevertheless, every tagged entry is dead ({@link #floor}), because a miss is better for a cache than a
- * stale value.
+ * stale value. The journal records that. A server that only repeats invalidations sweeps instead.
  *
  * <p>Change it with all partitions locked. Read it with any of them locked.
  */
@@ -60,12 +61,49 @@ public final class Invalidations {
         return Math.max(last.get() + 1, nowMs << COUNT_BITS);
     }
 
-    /** Invalidates a tag. The caller holds the locks of all partitions. */
-    void add(int tag, long number) {
+    /** Invalidates a tag. Returns false if there is no room for it. The caller holds the locks of all partitions. */
+    boolean add(int tag, long number) {
         saw(number);
-        if (!young.put(tag, number)) {
-            floor = Math.max(floor, number);
+        return young.put(tag, number) || number <= floor;
+    }
+
+    /** Invalidates all tags. The caller holds the locks of all partitions. */
+    void addAll(long number) {
+        saw(number);
+        floor = Math.max(floor, number);
+    }
+
+    /** Forgets all invalidations, because no entry is left. The caller holds the locks of all partitions. */
+    void clear() {
+        forgotten = last.get();
+        floor = 0;
+        young = new TagTable();
+        old = new TagTable();
+    }
+
+    /**
+     * Returns invalidations that always cover the entries that are dead now, and no others. The caller holds the locks
+     * of all partitions.
+     */
+    Invalidations frozen() {
+        Invalidations frozen = new Invalidations();
+        frozen.young = young.frozen();
+        frozen.old = old;
+        frozen.floor = floor;
+        return frozen;
+    }
+
+    /** Returns the highest number of an invalidation that ends an entry with this extension, or 0 if it lives. */
+    long covering(long extension) {
+        if (!covers(extension)) {
+            return 0;
         }
+        long highest = floor;
+        for (int i = 0; i < Extension.tagCount(extension); i++) {
+            int tag = Extension.tag(extension, i);
+            highest = Math.max(highest, Math.max(young.get(tag), old.get(tag)));
+        }
+        return highest;
     }
 
     /** Returns whether a record's entry is dead. */

@@ -4,7 +4,6 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.values.EncodingLimits;
-import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -275,11 +274,15 @@ public final class Keyspace {
         }
     }
 
-    /** Empties all databases, also the {@link #hidden} one. All partitions are locked. */
+    /**
+     * Empties all databases, also the {@link #hidden} one, for other data that is loaded or copied next. The
+     * invalidations so far do not apply to that data. All partitions are locked.
+     */
     public void clear() {
         for (int db = 0; db <= databases; db++) {
             flush(db);
         }
+        invalidations.clear();
     }
 
     /**
@@ -306,8 +309,36 @@ public final class Keyspace {
     /** Invalidates tags, like {@link #invalidate(long, int, long)}, for this cause. */
     public void invalidate(long tags, int count, long number, Change.Cause cause) {
         for (int i = 0; i < count; i++) {
-            invalidations.add(Memory.getInt(tags + 4L * i), number);
+            if (!invalidations.add(Memory.getInt(tags + 4L * i), number)) {
+                invalidations.addAll(number);
+                reportInvalidation(tags, 0, number, cause);
+            }
         }
+        reportInvalidation(tags, count, number, cause);
+    }
+
+    /**
+     * Repeats another server's invalidation, and ends no other entries than that server did. The caller holds the locks
+     * of all partitions.
+     *
+     * @param count number of tags; 0 ends all tagged entries
+     */
+    void repeatInvalidation(long tags, int count, long number) {
+        if (count == 0) {
+            invalidations.addAll(number);
+        }
+        for (int i = 0; i < count; i++) {
+            while (!invalidations.add(Memory.getInt(tags + 4L * i), number)) {
+                for (Partition partition : partitions) {
+                    partition.sweepDead(Integer.MAX_VALUE);
+                }
+                invalidations.turn();
+            }
+        }
+        reportInvalidation(tags, count, number, Change.Cause.COMMAND);
+    }
+
+    private void reportInvalidation(long tags, int count, long number, Change.Cause cause) {
         for (Partition partition : partitions) {
             partition.reporter().invalidated(tags, count);
         }
@@ -354,8 +385,8 @@ public final class Keyspace {
         }
         lockAll();
         try {
-            // A snapshot may still need these tags to recognise dead entries.
-            if (Arrays.stream(partitions).allMatch(partition -> partition.cut() == null)) {
+            // Another thread may have turned the tables since the first look.
+            if (invalidations.isDue(partitions.length, nowMs)) {
                 invalidations.turn();
             }
         } finally {

@@ -55,6 +55,10 @@ final class PartitionCut {
         return inHand != null && inHand.record() == record;
     }
 
+    boolean wasDead(long record) {
+        return cut.wasDead(record);
+    }
+
     boolean isSaving() {
         return cut.isSaving();
     }

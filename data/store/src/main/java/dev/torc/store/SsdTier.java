@@ -165,13 +165,16 @@ public final class SsdTier {
         Partition partition = keyspace.partitionOf(lost.hash);
         partition.lock();
         try {
-            Index index = partition.index(partition.inner(lost.db));
-            long slot = index == null ? 0 : partition.away().find(index, lost.hash, lost.position);
-            if (index == null || slot == 0) {
-                return keyspace.mayDelete() && partialWrites() == partialWritesAtHold;
+            // SWAPDB may have moved the key to another database.
+            for (int db = 0; db < partition.databases().count(); db++) {
+                Index index = partition.index(db);
+                long slot = index == null ? 0 : partition.away().find(index, lost.hash, lost.position);
+                if (index != null && slot != 0) {
+                    settle(partition, db, index, slot, lost.hash, 0);
+                    return keyspace.mayDelete();
+                }
             }
-            settle(partition, partition.inner(lost.db), index, slot, lost.hash, 0);
-            return keyspace.mayDelete();
+            return keyspace.mayDelete() && partialWrites() == partialWritesAtHold;
         } finally {
             partition.unlock();
         }

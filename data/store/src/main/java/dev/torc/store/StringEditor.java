@@ -59,7 +59,7 @@ public final class StringEditor {
         }
         Memory.copy(bytes, value + offset, length);
         Extension.forgetUnique(Record.extension(target, Record.layout(target)));
-        reporter.setRange(db, key, offset, bytes, length);
+        reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
         return target;
     }
 

@@ -1,5 +1,7 @@
 package dev.torc.store;
 
+import java.util.Arrays;
+
 /**
  * Maps the hashes of a limited number of tags to numbers. The table consists of several parts, because enlarging a
  * whole table would take long.
@@ -17,6 +19,10 @@ final class TagTable {
 
     private final long[][] numbers = new long[PARTS][];
     private final int[] sizes = new int[PARTS];
+
+    /** Which parts a {@link #frozen} table shares, so that they are copied before a change. */
+    private final boolean[] isShared = new boolean[PARTS];
+
     private int size;
     private long newest;
 
@@ -27,6 +33,17 @@ final class TagTable {
     /** Returns the highest number in the table. */
     long newest() {
         return newest;
+    }
+
+    /** Returns a table for reading that keeps the current content. It takes no time in proportion to the tags. */
+    TagTable frozen() {
+        TagTable frozen = new TagTable();
+        System.arraycopy(tags, 0, frozen.tags, 0, PARTS);
+        System.arraycopy(numbers, 0, frozen.numbers, 0, PARTS);
+        System.arraycopy(sizes, 0, frozen.sizes, 0, PARTS);
+        frozen.size = size;
+        Arrays.fill(isShared, true);
+        return frozen;
     }
 
     /** Returns a tag's number, or 0 if it has none. */
@@ -42,7 +59,11 @@ final class TagTable {
         if (numbers[part] == null) {
             tags[part] = new int[FIRST_SLOTS];
             numbers[part] = new long[FIRST_SLOTS];
+        } else if (isShared[part]) {
+            tags[part] = tags[part].clone();
+            numbers[part] = numbers[part].clone();
         }
+        isShared[part] = false;
         int slot = slot(tags[part], numbers[part], tag);
         if (numbers[part][slot] == 0) {
             if (sizes[part] == PART_MAX) {

@@ -180,9 +180,21 @@ public final class Collection extends CollectionCursor {
 
     /** Removes up to {@code most} expired fields of a hash. Returns how many it removed. */
     public int removeExpired(long nowMs, int most) {
-        int expired = Math.min(most, countExpired(nowMs));
-        cut(0, expired);
-        return expired;
+        int expired = countExpired(nowMs);
+        if (expired <= most) {
+            cut(0, expired);
+            return expired;
+        }
+        // Each copy of a hash has its own order of fields with the same time, so no position can part them.
+        int earlier = countBelow(score(entry(most)), false);
+        cut(0, earlier);
+        for (int i = earlier; i < most; i++) {
+            long entry = entry(0);
+            try (NativeBuffer field = NativeBuffer.copyOf(Memory.toArray(name(entry), nameLength(entry)))) {
+                remove(field.address(), nameLength(entry));
+            }
+        }
+        return most;
     }
 
     /** Replaces an entry by one with another score. The new entry is added before the old one is removed. */

@@ -59,6 +59,24 @@ public final class CollectionHead {
         return Sizes.STANDARD.fitsPacked(kind, count(kind, packed), length);
     }
 
+    /** Returns whether bytes from elsewhere are a packed collection with entries, all of which lie within them. */
+    public static boolean isPacked(Kind kind, long value, int length) {
+        if (length <= PACKED || isLarge(value)) {
+            return false;
+        }
+        boolean isShort = kind == Kind.SORTED_SET && ShortScores.areIn(value);
+        int scoreBytes = isShort ? ShortScores.FORM.scoreBytes() : kind.scoreBytes;
+        long end = value + length;
+        long at = value + PACKED;
+        int entries = 0;
+        while (at < end) {
+            at = Strings.endWithin(at + scoreBytes, end, kind.keepsNumbers());
+            at = kind.hasValue ? Strings.endWithin(at, end, false) : at;
+            entries++;
+        }
+        return at == end && entries == count(kind, value);
+    }
+
     /** Returns the size in bytes of a large collection's head. */
     static int bytes(Kind kind) {
         return kind.isScored() ? NAMES + Tree.HEADER : NAMES;

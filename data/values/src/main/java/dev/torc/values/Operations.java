@@ -179,7 +179,14 @@ public final class Operations implements AutoCloseable {
         }
     }
 
-    private static void run(Kind kind, @Nullable Collection to, long address, int length) {
+    /** Returns whether well-formed operations remove any entry. */
+    public static boolean removeAny(Kind kind, long address, int length) {
+        return run(kind, null, address, length);
+    }
+
+    /** Returns whether one of the operations removes entries. */
+    private static boolean run(Kind kind, @Nullable Collection to, long address, int length) {
+        boolean removes = false;
         Input in = new Input(address, address + length);
         while (in.at < in.end) {
             int operation = Memory.getByte(in.at++);
@@ -187,6 +194,7 @@ public final class Operations implements AutoCloseable {
             if (operation < PUT || operation > CUT || byName != kind.isNamed && !(operation == CUT && kind.isOrdered)) {
                 throw new IllegalArgumentException("operation " + operation + " on a " + kind);
             }
+            removes |= operation == REMOVE || operation == CUT;
             switch (operation) {
                 case PUT -> {
                     double score = kind.scoreBytes == 0 ? 0 : Double.longBitsToDouble(in.word());
@@ -202,8 +210,8 @@ public final class Operations implements AutoCloseable {
                 }
                 case REMOVE -> {
                     long name = in.string();
-                    if (to != null) {
-                        to.remove(name, in.length);
+                    if (to != null && !to.remove(name, in.length)) {
+                        throw new IllegalArgumentException("no entry to remove (expected: one with that name)");
                     }
                 }
                 case INSERT, REPLACE -> {
@@ -228,6 +236,7 @@ public final class Operations implements AutoCloseable {
                 }
             }
         }
+        return removes;
     }
 
     private static void put(Collection to, double score, long name, int nameLength, long value, int valueLength) {

@@ -46,6 +46,20 @@ public final class Strings {
         return string + codeSize(code) + length(code);
     }
 
+    /** Returns the address behind an unchecked string, or one behind {@code limit} if there is no such string. */
+    static long endWithin(long string, long limit, boolean mayBeNumber) {
+        long last = string;
+        while (last < limit && Memory.getByte(last) < 0) {
+            last++;
+        }
+        if (last >= limit) {
+            return limit + 1;
+        }
+        int code = code(string);
+        boolean isValid = last - string + 1 == codeSize(code) && (code >= 0 || mayBeNumber && code >= -Long.BYTES);
+        return isValid ? last + 1 + length(code) : limit + 1;
+    }
+
     /** Returns whether the unsigned first byte of a stored string is small enough to be its length. */
     static boolean isLength(int firstByte) {
         return firstByte < NUMBERS;

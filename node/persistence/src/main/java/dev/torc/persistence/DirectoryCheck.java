@@ -1,28 +1,33 @@
 package dev.torc.persistence;
 
-import dev.torc.journal.Effects;
 import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalDamagedException;
 import dev.torc.journal.JournalFiles;
-import dev.torc.journal.JournalScan;
+import dev.torc.journal.StringLengths;
+import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DirectoryReport.Found;
 import dev.torc.persistence.DirectoryReport.Outcome;
 import dev.torc.persistence.DirectoryReport.Start;
 import dev.torc.snapshot.RdbCheck;
+import dev.torc.snapshot.SnapshotLoader;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
+import dev.torc.store.Keyspace;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports what {@link Recovery} would do with a directory, by reading the same files in the same order. Changes
- * nothing.
+ * Reports what {@link Recovery} would do with a directory, by loading the same files in the same way. It keeps keys and
+ * collections in memory meanwhile, and of strings only their lengths. It changes no file.
  */
 public final class DirectoryCheck {
     public interface Progress {
@@ -30,6 +35,12 @@ public final class DirectoryCheck {
     }
 
     private static final String NOT_NEEDED = "not needed";
+    private static final int PARTITIONS = 64;
+
+    /** What a start does after it has loaded a snapshot. */
+    private interface Next {
+        Start after(Keyspace keyspace, SnapshotLoader.Result loaded, String text) throws IOException;
+    }
 
     private final Storage snapshots;
     private final @Nullable Storage journal;
@@ -82,12 +93,12 @@ public final class DirectoryCheck {
 
     private Start snapshot() throws IOException {
         return snapshots.list().contains(snapshotName)
-                ? rdb(snapshots, snapshotName, "")
+                ? rdb(snapshots, snapshotName, "", (_, _, text) -> new Start(Outcome.LOADS, text))
                 : new Start(Outcome.LOADS, "is empty (there is no " + snapshotName + ")");
     }
 
     /** Reads a snapshot's file to its end. */
-    private Start rdb(Storage storage, String name, String label) throws IOException {
+    private Start rdb(Storage storage, String name, String label, Next next) throws IOException {
         try (StorageFile file = storage.open(name)) {
             long size = file.size();
             RdbCheck.Result result =
@@ -106,10 +117,30 @@ public final class DirectoryCheck {
                         "refuses " + name + ": it has " + names
                                 + " (snapshot-skip-unsupported yes starts without them)");
             }
-            return new Start(Outcome.LOADS, "loads " + name + " (" + keys + ")");
+            return load(storage, name, "loads " + name + " (" + keys + ")", next);
         } catch (RdbFormatException e) {
             contents.put(name, label + "DAMAGED or not for this version: " + e.getMessage());
             return new Start(Outcome.REFUSES, "refuses " + name + ": " + e.getMessage());
+        }
+    }
+
+    private Start load(Storage storage, String name, String text, Next next) throws IOException {
+        int workers = Runtime.getRuntime().availableProcessors();
+        try (PageHeap pages = new PageHeap(PageHeap.RANGE);
+                StorageFile file = storage.open(name);
+                ExecutorService threads = Recovery.loadThreads(workers)) {
+            Keyspace keyspace = new Keyspace(PARTITIONS, databases, pages, new SecureRandom()::nextLong, 0);
+            keyspace.hold(Keyspace.Hold.LOADING, true);
+            SnapshotLoader loader = new SnapshotLoader(keyspace, threads, workers, 0, Long.MIN_VALUE, () -> {});
+            loader.keepLengthsOnly();
+            long size = file.size();
+            return next.after(
+                    keyspace, loader.load(new FileSource(file, offset -> progress.reached(name, offset, size))), text);
+        } catch (MemoryExhaustedException e) {
+            throw new IOException("no memory for the keys and collections of " + name + ": " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while loading " + name, e);
         }
     }
 
@@ -149,23 +180,40 @@ public final class DirectoryCheck {
             contents.put(file.name(), "from position " + file.firstPosition());
         }
         String baseName = JournalDirectory.baseName(position);
-        Start first = rdb(storage, baseName, "base at position " + position + ": ");
-        return first.outcome() == Outcome.LOADS ? replay(storage, position, voidFrom, first.text()) : first;
+        return rdb(
+                storage,
+                baseName,
+                "base at position " + position + ": ",
+                (keyspace, loaded, text) -> replay(
+                        new JournalLoad(keyspace, loaded, new StringLengths(keyspace)),
+                        storage,
+                        position,
+                        voidFrom,
+                        text));
     }
 
-    private Start replay(Storage storage, long position, long voidFrom, String base) throws IOException {
+    private Start replay(JournalLoad load, Storage storage, long position, long voidFrom, String base)
+            throws IOException {
         long bytesTotal = JournalFiles.bytes(storage);
         long[] read = new long[2];
         try {
-            Effects effects = new Effects();
-            JournalCheck check = JournalScan.run(storage, position, voidFrom, (frame, length, at, next) -> {
-                UnknownDatabaseException.check(effects.of(frame), databases, at);
+            JournalCheck check = load.run(storage, position, voidFrom, 0, (frame, length, at, next) -> {
                 read[0] += length;
                 read[1]++;
                 progress.reached("the journal", read[0], bytesTotal);
             });
+            String damage = load.misfits().damage();
+            if (!damage.isEmpty()) {
+                return new Start(
+                        Outcome.REFUSES,
+                        "refuses the journal: " + damage + " (journal-load-damaged yes starts without these keys)");
+            }
+            int excused = load.misfits().excused();
             String loads = base + " and " + check.effects() + " changes in " + check.frames()
-                    + " groups of the journal, up to position " + Math.max(check.endPosition(), position);
+                    + " groups of the journal, up to position " + Math.max(check.endPosition(), position)
+                    + (excused == 0
+                            ? ""
+                            : ", and skips changes of " + excused + " invalidated keys that the base lacks");
             if (!check.isTorn()) {
                 return new Start(Outcome.LOADS, loads);
             }

@@ -189,6 +189,7 @@ final class JournalSwitch {
         }
         try {
             begin();
+            saves.rewrite();
             return null;
         } catch (IOException e) {
             log.error("appendonly cannot be turned on: {}", e.getMessage());
@@ -224,7 +225,6 @@ final class JournalSwitch {
                 directory.storage().close();
             }
         }
-        saves.rewrite();
     }
 
     /** Gives files to a journal that was in memory only. */
@@ -242,24 +242,36 @@ final class JournalSwitch {
         }
     }
 
-    /** Called after the keyspace was loaded, which the journal does not show. Replicas copy in full then. */
-    synchronized void reloaded() {
-        if (!isForReplicas || live.journal() == null) {
-            return;
+    /**
+     * Begins the journal anew after the keyspace was loaded, which the journal does not show. Replicas copy in full
+     * then. The new base is complete before any command runs, so no later write is lost with it.
+     *
+     * @param fitsFiles whether the keyspace was loaded from the journal's own files
+     * @return false if the files do not have the keyspace's data
+     */
+    synchronized boolean reloaded(boolean fitsFiles) {
+        if (live.journal() == null || fitsFiles && !isForReplicas) {
+            return true;
         }
-        log.info("The journal begins anew after a reload: replicas copy in full");
+        log.info("The journal begins anew after a reload{}", isForReplicas ? ": replicas copy in full" : "");
         boolean hadFiles = live.directory() != null;
         long end = Objects.requireNonNull(live.journal()).endPosition();
         end(true);
         try {
-            if (hadFiles) {
-                begin();
-            } else {
+            if (!hadFiles) {
                 openInMemory(end, EpochTable.EMPTY);
+                return true;
             }
+            begin();
         } catch (IOException e) {
             log.error("The journal cannot be begun anew: {}", e.getMessage());
+            return false;
         }
+        if (saves.rewriteNow()) {
+            return true;
+        }
+        saves.rewrite();
+        return false;
     }
 
     synchronized boolean isReplica() {

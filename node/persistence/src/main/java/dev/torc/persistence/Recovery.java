@@ -1,11 +1,9 @@
 package dev.torc.persistence;
 
-import dev.torc.journal.Effects;
 import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalDamagedException;
 import dev.torc.journal.JournalFiles;
-import dev.torc.journal.JournalScan;
-import dev.torc.journal.Replay;
+import dev.torc.journal.Misfits;
 import dev.torc.settings.PersistenceSettings;
 import dev.torc.snapshot.SnapshotLoader;
 import dev.torc.snapshot.UnsupportedKeys;
@@ -13,6 +11,7 @@ import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.storage.FileNames;
 import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
+import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.util.OptionalLong;
@@ -90,38 +89,47 @@ final class Recovery {
             return null;
         }
         // Expired keys too: the journal behind it may say that they live longer.
-        loadSnapshot(directory.storage(), JournalDirectory.baseName(base.getAsLong()), false, nowMs, Long.MIN_VALUE);
-        return replay(directory.storage(), base.getAsLong(), nowMs);
+        SnapshotLoader.Result first = loadSnapshot(
+                directory.storage(), JournalDirectory.baseName(base.getAsLong()), false, nowMs, Long.MIN_VALUE);
+        JournalLoad load = new JournalLoad(
+                keyspace, first, (change, key, atMs) -> ChangeReplay.apply(keyspace, change, key, atMs));
+        JournalCheck check = replay(load, directory.storage(), base.getAsLong(), nowMs);
+        return tellOfMisfits(load.misfits(), directory.storage()) ? null : check;
     }
 
-    private @Nullable JournalCheck replay(Storage storage, long from, long nowMs) throws IOException {
+    /** Returns whether damaged keys were left out. */
+    private boolean tellOfMisfits(Misfits misfits, Storage storage) throws IOException {
+        if (misfits.excused() > 0) {
+            log.warn(
+                    "An earlier version left {} keys out of the base, as their tags were invalidated while it wrote."
+                            + " The journal's changes of their old values are skipped",
+                    misfits.excused());
+        }
+        String damage = misfits.damage();
+        if (damage.isEmpty()) {
+            return false;
+        }
+        if (!settings.loadDamaged.isOn()) {
+            throw new IOException("journal in " + storage.location() + ": " + damage
+                    + " (journal-load-damaged yes starts without these keys)");
+        }
+        log.error("Journal in {}: {}. They are left out, as journal-load-damaged says", storage.location(), damage);
+        return true;
+    }
+
+    private @Nullable JournalCheck replay(JournalLoad load, Storage storage, long from, long nowMs) throws IOException {
         loading.next("the journal", JournalFiles.bytes(storage));
-        Effects effects = new Effects();
         long startNs = System.nanoTime();
         long[] bytes = new long[2]; // replayed, and at which to tell so next
-        int workers = Runtime.getRuntime().availableProcessors();
-        try (ExecutorService threads = loadThreads(workers);
-                Replay replay = new Replay(keyspace, threads, workers, nowMs)) {
-            JournalCheck check;
-            keyspace.beginBulk();
-            try {
-                check = JournalScan.run(storage, from, (frame, length, position, next) -> {
-                    UnknownDatabaseException.check(effects.of(frame), keyspace.databases(), position);
-                    replay.frame(frame, length);
-                    delay();
-                    bytes[0] += length;
-                    if (bytes[0] >= bytes[1]) {
-                        bytes[1] = bytes[0] + TELL_BYTES;
-                        loading.reached(bytes[0]);
-                    }
-                });
-            } finally {
-                try {
-                    replay.finish(); // what stands before a damage too
-                } finally {
-                    keyspace.endBulk();
+        try {
+            JournalCheck check = load.run(storage, from, Long.MAX_VALUE, nowMs, (frame, length, position, next) -> {
+                delay();
+                bytes[0] += length;
+                if (bytes[0] >= bytes[1]) {
+                    bytes[1] = bytes[0] + TELL_BYTES;
+                    loading.reached(bytes[0]);
                 }
-            }
+            });
             if (check.isTorn()) {
                 tellOfTorn(check);
             }
@@ -168,7 +176,7 @@ final class Recovery {
      * @param expiredBeforeMs entries that expired before this time are left out
      * @throws IOException if it is missing, cannot be read, or no server wrote it; the message names the file
      */
-    void loadSnapshot(Storage storage, String name, boolean merge, long nowMs, long expiredBeforeMs)
+    SnapshotLoader.Result loadSnapshot(Storage storage, String name, boolean merge, long nowMs, long expiredBeforeMs)
             throws IOException {
         long startNs = System.nanoTime();
         int workers = Runtime.getRuntime().availableProcessors();
@@ -189,6 +197,7 @@ final class Recovery {
                     expired,
                     size,
                     (System.nanoTime() - startNs) / 1_000_000);
+            return result;
         } catch (RdbFormatException e) {
             throw new IOException("snapshot '" + name + "' in " + storage.location() + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -238,7 +247,7 @@ final class Recovery {
         }
     }
 
-    private static ExecutorService loadThreads(int threads) {
+    static ExecutorService loadThreads(int threads) {
         AtomicInteger number = new AtomicInteger();
         return Executors.newFixedThreadPool(
                 threads,

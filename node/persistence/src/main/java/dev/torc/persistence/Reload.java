@@ -16,7 +16,8 @@ import org.slf4j.Logger;
  *
  * <p>Commands are refused first (after the snapshot that DEBUG RELOAD takes, during which those that write wait), then
  * those under way are waited for, then what {@link Saves} makes is given up. While the files are loaded the keyspace
- * has no sink, because what they have need not be written again; the journal stays open.
+ * has no sink, because what they have need not be written again. A dump may have other keys than the journal, and it
+ * has other rows of streams. So the journal begins anew with a base of what was loaded.
  *
  * <p><b>Threads.</b> The event loop that read the command, holding {@link Quiesce} and no lock; CONFIG SET appendonly,
  * which would change the sink too, waits for the end ({@link JournalSwitch#follow}). Partitions are all locked for each
@@ -34,6 +35,9 @@ final class Reload {
     private final Backpressure backpressure;
     private final Quiesce quiesce;
     private final Logger log;
+
+    /** Whether the journal's files give exactly what was loaded last, so that they can go on. */
+    private boolean fitsFiles;
 
     Reload(
             ServerState server,
@@ -86,12 +90,19 @@ final class Reload {
         if (!hasBase(directory)) {
             return "ERR the append-only file is only being begun";
         }
-        return reload("Error trying to load the AOF files, check server logs.", false, true, recovery -> {
-            awaitWritten(current.journal());
-            try (Storage snapshots = data.openSnapshots()) {
-                recovery.loadJournal(directory, snapshots, server.wallMs());
-            }
-        });
+        return reload(
+                "Error trying to load the AOF files, check server logs.",
+                false,
+                true,
+                recovery -> loadJournal(recovery, current, directory));
+    }
+
+    private void loadJournal(Recovery recovery, JournalSink current, JournalDirectory directory) throws IOException {
+        fitsFiles = true; // after a failure too: a base of half the data must not replace the files
+        awaitWritten(current.journal());
+        try (Storage snapshots = data.openSnapshots()) {
+            fitsFiles = recovery.loadJournal(directory, snapshots, server.wallMs()) != null;
+        }
     }
 
     private boolean hasBase(JournalDirectory directory) {
@@ -132,17 +143,35 @@ final class Reload {
             }
             quiesce.awaitLoops(); // commands that were not refused yet have ended
             saves.beginLoading();
+            String error;
+            boolean isKept;
+            fitsFiles = false;
             try {
-                return reloadNow(complaint, flush, files);
+                error = reloadNow(complaint, flush, files);
+                if (error != null && !fitsFiles) {
+                    goBackToJournal();
+                }
             } finally {
                 saves.endLoading();
                 maker.loaded();
-                journalSwitch.reloaded();
+                isKept = journalSwitch.reloaded(fitsFiles);
                 loading.end();
                 journalSwitch.follow(); // CONFIG SET may have come meanwhile; if it fails the log says so
             }
+            return error != null || isKept
+                    ? error
+                    : "ERR the data is loaded, but the journal has no base of it yet; see the log";
         } finally {
             quiesce.end();
+        }
+    }
+
+    /** Loads the journal's files after a dump has failed to load, because they still have all data. */
+    private void goBackToJournal() {
+        JournalSink current = live.sink();
+        JournalDirectory directory = live.directory();
+        if (current != null && directory != null && hasBase(directory)) {
+            reloadNow("", true, recovery -> loadJournal(recovery, current, directory));
         }
     }
 

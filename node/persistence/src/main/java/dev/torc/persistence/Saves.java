@@ -222,6 +222,17 @@ final class Saves {
         return make(Kind.SNAPSHOT, false);
     }
 
+    /** Writes a base for the journal on the calling thread. What is being made in the background is given up. */
+    boolean rewriteNow() {
+        lock.lock();
+        try {
+            beginInstead(Kind.REWRITE);
+        } finally {
+            lock.unlock();
+        }
+        return make(Kind.REWRITE, false);
+    }
+
     /**
      * Takes the last snapshot when the server ends.
      *

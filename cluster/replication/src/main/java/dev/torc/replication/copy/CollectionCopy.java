@@ -80,7 +80,7 @@ final class CollectionCopy implements AutoCloseable {
         } else {
             operations.clear();
             operations.add(piece, sent);
-            to.value(type, 0, operations.address(), (int) operations.length());
+            to.value(type, 0, operations.address(), (int) operations.length()).sizeBefore(sent);
         }
         sent += piece.count();
         return true;

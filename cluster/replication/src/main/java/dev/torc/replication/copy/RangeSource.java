@@ -210,7 +210,7 @@ public final class RangeSource implements AutoCloseable {
         write(to, whole.value(Record.STRING, Record.RAW, value, PIECE));
         // Writing the last byte first gives the string its length. The other pieces are then written at their final
         // place.
-        write(to, range(whole, value, length - 1, 1));
+        write(to, range(whole, value, length - 1, 1).sizeBefore(PIECE));
     }
 
     /** Returns a part of a string as a change by SETRANGE. */
@@ -258,7 +258,8 @@ public final class RangeSource implements AutoCloseable {
             add(to, change);
         } else if (left > 0) {
             int length = Math.min(PIECE, left);
-            write(to, range(change, change.value(), partial.offset, length));
+            int whole = change.valueLength();
+            write(to, range(change, change.value(), partial.offset, length).sizeBefore(whole));
             if (left > length) {
                 partials.add(new Partial(partial.db, partial.key, partial.offset + length));
             }

@@ -29,6 +29,7 @@ public final class Entry {
     private int fields;
     private long nextName;
     private long nextValue;
+    private long end;
     private long name;
     private int nameLength;
     private long value;
@@ -59,6 +60,7 @@ public final class Entry {
     Entry open(Collection rows, long row, long base, FieldNames names) {
         id = id(rows, row, base);
         long at = rows.value(row);
+        end = at + rows.valueLength(row);
         int number = Memory.getByte(at++);
         this.names = number == 0 ? at : names.address(rows, number);
         fields = Varints.get(this.names);
@@ -93,6 +95,9 @@ public final class Entry {
         if (fields == 0) {
             return false;
         }
+        if (nextValue >= end) {
+            throw StreamCheck.broken("an entry has fewer values than field names");
+        }
         fields--;
         nameLength = Varints.get(nextName);
         name = nextName + Varints.size(nameLength);
@@ -100,6 +105,9 @@ public final class Entry {
         int code = Strings.code(nextValue);
         value = nextValue + Strings.codeSize(code);
         nextValue = value + Strings.length(code);
+        if (fields == 0 && nextValue != end) {
+            throw StreamCheck.broken("an entry has more values than field names");
+        }
         valueLength = code;
         if (code < 0) {
             valueLength = Strings.write(value, code, digits.address());

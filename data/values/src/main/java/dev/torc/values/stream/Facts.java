@@ -10,7 +10,7 @@ import dev.torc.values.Collection;
  * is the number of present entries plus {@link #removed}.
  */
 final class Facts {
-    private static final int KIND = 0;
+    static final int KIND = 0;
 
     /** Unix milliseconds. Entries store the difference between their own time and this. */
     long base;
@@ -37,6 +37,9 @@ final class Facts {
             removed = 0;
             given = 0;
             return;
+        }
+        if (!StreamCheck.hasFacts(rows)) {
+            throw StreamCheck.broken("its first row is missing");
         }
         long at = rows.value(rows.entry(0));
         base = Numbers.get(at);

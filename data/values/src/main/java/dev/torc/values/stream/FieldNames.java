@@ -36,8 +36,11 @@ final class FieldNames {
 
     /** Returns the address of the set of field names with a number. */
     long address(Collection rows, int number) {
-        long address = addresses[number];
+        long address = number > 0 && number <= NUMBER_MAX ? addresses[number] : 0;
         if (address == 0) {
+            if (number < 1 || number > NUMBER_MAX || !isOne(rows, number)) {
+                throw StreamCheck.broken("the field names of an entry are missing");
+            }
             address = rows.value(rows.entry(number));
             addresses[number] = address;
             isAnyKnown = true;

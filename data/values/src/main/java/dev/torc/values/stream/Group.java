@@ -216,7 +216,11 @@ public final class Group {
 
     /** Finds the row with a consumer's name, for {@link #name} and {@link #nameLength}. */
     public long nameOf(long consumer) {
-        return find(named(CONSUMER_NAME, consumer));
+        long row = find(named(CONSUMER_NAME, consumer));
+        if (row == 0) {
+            throw StreamCheck.broken("the name of a consumer is missing");
+        }
+        return row;
     }
 
     /** Returns the address of the name in a row that {@link #nameOf} found. */

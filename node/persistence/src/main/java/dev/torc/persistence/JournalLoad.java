@@ -1,0 +1,64 @@
+package dev.torc.persistence;
+
+import dev.torc.journal.Effects;
+import dev.torc.journal.FrameHandler;
+import dev.torc.journal.JournalCheck;
+import dev.torc.journal.JournalDamagedException;
+import dev.torc.journal.JournalScan;
+import dev.torc.journal.Misfits;
+import dev.torc.journal.Replay;
+import dev.torc.snapshot.SnapshotLoader;
+import dev.torc.storage.Storage;
+import dev.torc.store.Keyspace;
+import java.io.IOException;
+import java.util.concurrent.ExecutorService;
+
+/** Applies the journal to a keyspace that has loaded its base. A start and {@link DirectoryCheck} both use this. */
+final class JournalLoad {
+    /** The field that is 1 in a base that has every key of its moment; see {@link Misfits}. */
+    static final String EXACT = "torc-exact";
+
+    private final Keyspace keyspace;
+    private final Misfits misfits;
+
+    JournalLoad(Keyspace keyspace, SnapshotLoader.Result base, Replay.Applier applier) {
+        this.keyspace = keyspace;
+        this.misfits = new Misfits(keyspace, applier, "1".equals(base.aux().get(EXACT)));
+    }
+
+    /**
+     * Applies all groups from a position on. Afterwards {@link #misfits} knows the keys that were left out.
+     *
+     * @param voidFrom files that begin at or behind this position do not count
+     * @param progress called after each group
+     * @throws JournalDamagedException if a file is damaged; the groups before the damage are applied
+     * @throws UnknownDatabaseException if the keyspace has too few databases
+     */
+    JournalCheck run(Storage storage, long from, long voidFrom, long nowMs, FrameHandler progress) throws IOException {
+        misfits.prepare(storage, from, voidFrom);
+        Effects effects = new Effects();
+        int workers = Runtime.getRuntime().availableProcessors();
+        try (ExecutorService threads = Recovery.loadThreads(workers);
+                Replay replay = new Replay(keyspace, misfits, threads, workers, nowMs)) {
+            keyspace.beginBulk();
+            try {
+                return JournalScan.run(storage, from, voidFrom, (frame, length, position, next) -> {
+                    UnknownDatabaseException.check(effects.of(frame), keyspace.databases(), position);
+                    replay.frame(frame, length);
+                    progress.frame(frame, length, position, next);
+                });
+            } finally {
+                try {
+                    replay.finish();
+                } finally {
+                    keyspace.endBulk();
+                }
+                misfits.finish();
+            }
+        }
+    }
+
+    Misfits misfits() {
+        return misfits;
+    }
+}
