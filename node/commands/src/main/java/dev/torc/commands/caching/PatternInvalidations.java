@@ -136,8 +136,8 @@ public final class PatternInvalidations {
      * @return whether there is more to do now
      */
     public boolean run(Keyspace keyspace, long nowMs) {
-        if (keyspace.isHeld(Keyspace.Hold.REPLICA)) {
-            walk = null; // a full copy may replace the data
+        if (keyspace.isHeld(Keyspace.Hold.REPLICA) || keyspace.isHeld(Keyspace.Hold.LOADING)) {
+            walk = null; // a full copy may replace the data, and the rest of a journal may end the pattern
             return false;
         }
         Walk at = walk;

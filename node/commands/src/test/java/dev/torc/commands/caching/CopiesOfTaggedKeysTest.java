@@ -134,6 +134,21 @@ class CopiesOfTaggedKeysTest {
         assertThat(copy.keyspace().size(0)).isZero();
     }
 
+    @Test
+    void aPatternThatTheJournalHasEndedIsNotWalkedAfterTheLoad() {
+        PatternInvalidations loading = PatternInvalidations.of(copy.server());
+        copy.keyspace().hold(Keyspace.Hold.LOADING, true);
+        follow();
+        origin.run("invalidate", "match", "page:*");
+        loading.run(copy.keyspace(), copy.nowMs());
+        while (PatternInvalidations.of(origin.server()).run(origin.keyspace(), origin.nowMs())) {}
+        origin.run("set", "page:1", "new");
+        copy.keyspace().hold(Keyspace.Hold.LOADING, false);
+        while (loading.run(copy.keyspace(), copy.nowMs())) {}
+
+        assertThat(copy.run("exists", "page:1")).isEqualTo(":1\r\n");
+    }
+
     private void expireAll() {
         origin.advance(100);
         for (int i = 0; i < origin.keyspace().partitions(); i++) {
