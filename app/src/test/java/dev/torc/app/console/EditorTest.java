@@ -351,6 +351,18 @@ class EditorTest {
     }
 
     @Test
+    void sqlShowsNumbersWithAllTheirDigits() throws Exception {
+        open(console, "sql", ".sql textarea");
+        browser.evaluate("window.fetch = async () => new Response('{\"columns\": [\"a\", \"b\", \"c\"],"
+                + " \"rows\": [[1.10, 1234567890123456789, 0.12345678901234567890]]}')");
+        browser.type(".sql textarea", "select 1");
+        browser.press("Run");
+        browser.until("document.querySelector('.result tbody')");
+        assertThat(browser.evaluate("[...document.querySelectorAll('.result td.number')].map(td => td.textContent)"))
+                .isEqualTo(List.of("1.10", "1234567890123456789", "0.12345678901234567890"));
+    }
+
+    @Test
     void quotesDoNotHideADangerousCommand() throws Exception {
         ask("SET", "kept", "v");
         open(console, "shell", ".prompt");

@@ -12,7 +12,7 @@ function exact(_, value, context) {
   return Number.isInteger(value) && !Number.isSafeInteger(value) ? context?.source ?? value : value;
 }
 
-async function send(method, path, body) {
+async function send(method, path, body, revive = exact) {
   let response;
   try {
     response = await fetch(path, {
@@ -25,7 +25,7 @@ async function send(method, path, body) {
   }
   let reply;
   try {
-    reply = JSON.parse(await response.text(), exact);
+    reply = JSON.parse(await response.text(), revive);
   } catch {
     reply = {error: response.statusText};
   }
@@ -39,7 +39,7 @@ async function send(method, path, body) {
 }
 
 export const get = path => send('GET', path);
-export const post = (path, body) => send('POST', path, body);
+export const post = (path, body, revive) => send('POST', path, body, revive);
 export const put = (path, body) => send('PUT', path, body);
 export const remove = path => send('DELETE', path);
 

@@ -4,6 +4,13 @@ import {post} from './api.js';
 import {duration, h, keyLink, number, show} from './dom.js';
 
 const CELL_LENGTH_MAX = 500;
+
+/** A number of a result as it was written. JavaScript would round long ones, and show 1.10 as 1.1. */
+class Digits extends String {}
+
+function withDigits(_, value, context) {
+  return typeof value === 'number' ? new Digits((context?.source ?? String(value)).replace(/\.0$/, '')) : value;
+}
 const EXAMPLES = [
   ['Which prefix uses most memory?',
     'select prefix(key) as prefix, count(*) as keys, sum(bytes) as bytes\nfrom keys\ngroup by 1\norder by 3 desc'],
@@ -50,7 +57,7 @@ function workspace() {
     show(output);
     const start = performance.now();
     try {
-      const result = await post('v1/sql', {query: before + editor.value, replicas: replicas.checked});
+      const result = await post('v1/sql', {query: before + editor.value, replicas: replicas.checked}, withDigits);
       const count = result.rows.length;
       status.textContent = `${number(count)} row${count === 1 ? '' : 's'} in ${duration((performance.now() - start) / 1000)}`;
       show(output,
@@ -88,7 +95,7 @@ function guide(choose) {
 }
 
 function table({columns, rows}) {
-  const classes = columns.map((_, i) => rows.some(row => typeof row[i] === 'number') ? 'number' : 'text');
+  const classes = columns.map((_, i) => rows.some(row => row[i] instanceof Digits) ? 'number' : 'text');
   return h('div', {class: 'scroll'}, h('table', {class: 'list'},
       h('thead', {}, h('tr', {}, columns.map((name, i) => h('th', {class: classes[i]}, name)))),
       h('tbody', {}, rows.map(row =>
