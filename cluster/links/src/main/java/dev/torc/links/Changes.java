@@ -1,6 +1,6 @@
 package dev.torc.links;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 
 /**
  * Changes of moving slots, and up to where the receiver then has everything.
@@ -15,9 +15,10 @@ public record Changes(long position, long asOfNs) {
     /** Bytes before the effects. */
     public static final int HEADER = 16;
 
-    public void write(long to) {
-        Memory.putLong(to, position);
-        Memory.putLong(to + 8, asOfNs);
+    /** Overwrites the first {@link #HEADER} bytes of a buffer. */
+    public void write(Buffer to) {
+        to.putLong(0, position);
+        to.putLong(8, asOfNs);
     }
 
     /** @throws LinkException if the bytes are not such a header */
@@ -25,6 +26,7 @@ public record Changes(long position, long asOfNs) {
         if (length < HEADER) {
             throw new LinkException("changes of " + length + " bytes (expected: at least " + HEADER + ")");
         }
-        return new Changes(Memory.getLong(address), Memory.getLong(address + 8));
+        MemoryRange body = new MemoryRange().set(address, length);
+        return new Changes(body.getLong(address), body.getLong(address + 8));
     }
 }

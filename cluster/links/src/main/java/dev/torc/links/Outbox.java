@@ -2,6 +2,7 @@ package dev.torc.links;
 
 import dev.torc.commands.client.ClientConnection;
 import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.memory.PageHeap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +103,8 @@ public final class Outbox implements AutoCloseable {
     /** Sends an error in place of the first message, and gives the other side some time to read it and disconnect. */
     public void refuse(String error) throws IOException {
         byte[] line = ("-" + error + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
-        Memory.copy(line, 0, chunks + (long) current * CHUNK, line.length);
+        long chunk = chunks + (long) current * CHUNK;
+        new MemoryRange().set(chunk, CHUNK).copy(line, 0, chunk, line.length);
         filled = line.length;
         flush();
         long deadline = System.nanoTime() + REFUSAL_NS;

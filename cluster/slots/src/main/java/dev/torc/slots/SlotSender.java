@@ -276,7 +276,7 @@ final class SlotSender {
 
     private void sendChanges() throws IOException {
         downgrade.effects(changes.address() + Changes.HEADER, changes.length() - Changes.HEADER);
-        new Changes(position, asOfNs).write(changes.address());
+        new Changes(position, asOfNs).write(changes);
         send(MessageType.CHANGES, changes);
         changes.extend(Changes.HEADER);
         toldPosition = position;

@@ -27,6 +27,10 @@ public final class MemoryRange {
         return address;
     }
 
+    public int getUnsignedByte(long address) {
+        return Memory.getUnsignedByte(require(address, Byte.BYTES));
+    }
+
     public short getShort(long address) {
         return Memory.getShort(require(address, Short.BYTES));
     }

@@ -110,7 +110,7 @@ final class BlockWriter {
     }
 
     private void head(Block to, int db, long extension, long expireAtMs, Copies.Past kind, int past) {
-        rdb.to(to.address + to.used);
+        rdb.to(to.address + to.used, to.room());
         boolean isHidden = db == Keyspace.HIDDEN;
         int shownDb = isHidden ? 0 : db;
         if (shownDb != blockDb) {

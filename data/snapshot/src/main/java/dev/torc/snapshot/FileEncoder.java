@@ -60,7 +60,7 @@ final class FileEncoder implements AutoCloseable {
         if (large != null) {
             long layout = Record.layout(large.record());
             put(sink, Record.keyAddress(large.record(), layout), Record.keyLength(layout));
-            rdb.to(block.address);
+            rdb.to(block.address, Block.BYTES);
             long value = Record.valueAddress(large.record(), layout);
             if (Record.isAway(large.record())) {
                 away(sink, large, block.address);
@@ -95,7 +95,7 @@ final class FileEncoder implements AutoCloseable {
             collection.read(rows -> hasMore[0] = streams.next(rows));
             if (hasMore[0] && streams.isString()) {
                 value(sink, streams.address(), (int) streams.length(), block);
-                rdb.to(block);
+                rdb.to(block, Block.BYTES);
             } else if (hasMore[0]) {
                 put(sink, streams.address(), streams.length());
             }
@@ -141,11 +141,11 @@ final class FileEncoder implements AutoCloseable {
     private void string(SnapshotSink sink, long address, int length, long block) throws IOException {
         if (rdb.position() - block + length + RdbWriter.ITEM_ROOM > Block.BYTES) {
             put(sink, block, rdb.position() - block);
-            rdb.to(block);
+            rdb.to(block, Block.BYTES);
         }
         if (length + RdbWriter.ITEM_ROOM > Block.BYTES) {
             value(sink, address, length, block);
-            rdb.to(block);
+            rdb.to(block, Block.BYTES);
         } else {
             rdb.string(address, length);
         }
@@ -182,7 +182,7 @@ final class FileEncoder implements AutoCloseable {
      * @param block an empty block
      */
     void end(Block block, SnapshotSink sink) throws IOException {
-        rdb.to(block.address).end();
+        rdb.to(block.address, Block.BYTES).end();
         put(sink, block.address, 1);
         rdb.checksum(crc);
         put(sink, block.address + 1, rdb.position() - block.address - 1);

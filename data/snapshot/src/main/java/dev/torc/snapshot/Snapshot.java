@@ -1,6 +1,6 @@
 package dev.torc.snapshot;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.AwayStrings;
 import dev.torc.store.Cut;
@@ -176,7 +176,7 @@ public final class Snapshot {
     private void writeHead() {
         try {
             Block head = Objects.requireNonNull(blocks.take());
-            RdbWriter rdb = new RdbWriter(false).to(head.address);
+            RdbWriter rdb = new RdbWriter(false).to(head.address, head.room());
             if (options.isBase()) {
                 rdb.baseHeader();
             } else {
@@ -209,7 +209,7 @@ public final class Snapshot {
                 blocks.seal(block);
                 block = Objects.requireNonNull(blocks.take());
             }
-            rdb.to(block.address + block.used).note(note);
+            rdb.to(block.address + block.used, block.room()).note(note);
             block.used = (int) (rdb.position() - block.address);
         }
         blocks.seal(block);
@@ -343,10 +343,8 @@ public final class Snapshot {
         try {
             Block memory = blocks.take();
             if (memory != null) {
-                Memory.fill(
-                        memory.address,
-                        Block.BYTES,
-                        0); // touches the pages here: page faults would prolong the time under a partition's lock
+                // Touches the pages here: page faults would prolong the time under a partition's lock.
+                new MemoryRange().set(memory.address, Block.BYTES).clear();
                 made = new Copies(memory, past, cutMs);
             }
         } catch (RuntimeException e) {

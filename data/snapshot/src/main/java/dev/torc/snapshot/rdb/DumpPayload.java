@@ -1,6 +1,6 @@
 package dev.torc.snapshot.rdb;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
 import dev.torc.store.PackedValue;
@@ -30,15 +30,11 @@ public final class DumpPayload {
      */
     public static void write(RdbWriter writer, int type, int encoding, long value, int length, long extension) {
         long start = writer.position();
-        writer.to(start + 1);
-        Memory.putByte(start, writer.value(type, encoding, value, length));
+        writer.typedValue(type, encoding, value, length);
         if (extension != 0) {
             writer.extension(extension);
         }
-        long footer = writer.position();
-        Memory.putShort(footer, Rdb.VERSION);
-        Memory.putLong(footer + 2, Crc64.update(0, start, footer + 2 - start));
-        writer.to(footer + FOOTER_BYTES);
+        writer.footer(start, Rdb.VERSION);
     }
 
     /**
@@ -50,7 +46,7 @@ public final class DumpPayload {
         RdbWriter writer = new RdbWriter(false);
         NativeBuffer buffer = NativeBuffer.confined(room(writer, type, value.address(), value.length()));
         try {
-            write(writer.to(buffer.address()), type, encoding, value.address(), value.length(), extension);
+            write(writer.to(buffer), type, encoding, value.address(), value.length(), extension);
             return buffer.prefix(writer.position() - buffer.address());
         } catch (RuntimeException e) {
             buffer.close();
@@ -61,9 +57,8 @@ public final class DumpPayload {
     /** Returns a copy of a payload with another version, and the checksum for it. */
     public static byte[] withVersion(byte[] payload, int version) {
         try (NativeBuffer buffer = NativeBuffer.copyOf(payload)) {
-            long footer = buffer.address() + payload.length - FOOTER_BYTES;
-            Memory.putShort(footer, version);
-            Memory.putLong(footer + 2, Crc64.update(0, buffer.address(), payload.length - Rdb.CHECKSUM_BYTES));
+            long start = buffer.address();
+            new RdbWriter(false).to(buffer).skip(payload.length - FOOTER_BYTES).footer(start, version);
             return buffer.toArray();
         }
     }
@@ -80,17 +75,14 @@ public final class DumpPayload {
             throw new RdbFormatException("a value of " + length + " bytes", entry.offset());
         }
         try (NativeBuffer buffer = NativeBuffer.confined(1 + length + ROOM_BEHIND)) {
-            long start = buffer.address();
-            Memory.putByte(start, entry.code());
-            Memory.copy(entry.valueStart(), start + 1, length);
-            RdbWriter behind = new RdbWriter(false).to(start + 1 + length);
+            RdbWriter writer = new RdbWriter(false).to(buffer);
+            writer.oneByte(entry.code());
+            writer.copy(entry.valueStart(), length);
             if (entry.extension() != 0) {
-                behind.extension(entry.extension());
+                writer.extension(entry.extension());
             }
-            long footer = behind.position();
-            Memory.putShort(footer, Math.max(entry.version(), Rdb.VERSION));
-            Memory.putLong(footer + 2, Crc64.update(0, start, footer + 2 - start));
-            return Memory.toArray(start, (int) (footer + FOOTER_BYTES - start));
+            writer.footer(buffer.address(), Math.max(entry.version(), Rdb.VERSION));
+            return buffer.toArray(0, (int) (writer.position() - buffer.address()));
         }
     }
 
@@ -105,13 +97,10 @@ public final class DumpPayload {
             room += library.length() + RdbWriter.ITEM_ROOM;
         }
         try (NativeBuffer buffer = NativeBuffer.confined(room)) {
-            long start = buffer.address();
-            RdbWriter writer = new RdbWriter(false).to(start);
+            RdbWriter writer = new RdbWriter(false).to(buffer);
             libraries.forEach(writer::function);
-            long footer = writer.position();
-            Memory.putShort(footer, Rdb.VERSION);
-            Memory.putLong(footer + 2, Crc64.update(0, start, footer + 2 - start));
-            return Memory.toArray(start, (int) (footer + FOOTER_BYTES - start));
+            writer.footer(buffer.address(), Rdb.VERSION);
+            return buffer.toArray(0, (int) (writer.position() - buffer.address()));
         }
     }
 
@@ -130,7 +119,8 @@ public final class DumpPayload {
             return false;
         }
         long footer = payload + length - FOOTER_BYTES;
-        return Memory.getLong(footer + 2) == Crc64.update(0, payload, length - Rdb.CHECKSUM_BYTES);
+        return new MemoryRange().set(payload, length).getLong(footer + 2)
+                == Crc64.update(0, payload, length - Rdb.CHECKSUM_BYTES);
     }
 
     /**
@@ -140,6 +130,7 @@ public final class DumpPayload {
      */
     public static void read(RdbReader reader, long payload, int length) {
         long footer = payload + length - FOOTER_BYTES;
-        reader.payload(payload, length - FOOTER_BYTES, Short.toUnsignedInt(Memory.getShort(footer)));
+        short version = new MemoryRange().set(payload, length).getShort(footer);
+        reader.payload(payload, length - FOOTER_BYTES, Short.toUnsignedInt(version));
     }
 }

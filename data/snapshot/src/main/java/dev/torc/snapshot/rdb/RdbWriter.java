@@ -1,6 +1,8 @@
 package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
 import dev.torc.store.Notes;
 import dev.torc.store.Record;
@@ -9,8 +11,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the parts of an RDB file. Integers are written as integers, and strings are compressed where Redis would. The
- * target memory must have enough room: see {@link #entryRoom}. Allocates nothing per entry.
+ * Encodes the parts of an RDB file. Integers are written as integers, and strings are compressed where Redis would. It
+ * throws an IndexOutOfBoundsException before it would write beyond its target; {@link #entryRoom} tells how much is
+ * needed. Allocates nothing per entry.
  */
 public final class RdbWriter {
     /** Name of the field that holds a {@link Notes.Note}: database, number and text, separated by spaces. */
@@ -37,6 +40,7 @@ public final class RdbWriter {
 
     private final @Nullable Lzf lzf;
     private final CollectionWriter collections;
+    private final MemoryRange target = new MemoryRange();
     private long at;
 
     /** @param compress {@code rdbcompression} */
@@ -52,25 +56,24 @@ public final class RdbWriter {
 
     /**
      * Returns the maximum size of an entry in bytes. Short elements of collections may take twice as much as in memory.
-     */
-    public static long entryRoom(int type, int keyLength, int valueLength) {
-        return ENTRY_OVERHEAD + (long) keyLength + (type == Record.STRING ? 1L : 2L) * valueLength;
-    }
-
-    /**
-     * Returns the maximum size in bytes of an entry whose value is at an address. It is also right for streams: their
-     * entries may share field names in memory which the file repeats.
+     * A stream's entries may share field names in memory which the file repeats.
      */
     public long entryRoom(int type, int keyLength, long value, int valueLength) {
-        return type == Record.STREAM
-                ? ENTRY_OVERHEAD + keyLength + collections.streamRoom(value, valueLength)
-                : entryRoom(type, keyLength, valueLength);
+        long valueRoom = type == Record.STREAM
+                ? collections.streamRoom(value, valueLength)
+                : (type == Record.STRING ? 1L : 2L) * valueLength;
+        return ENTRY_OVERHEAD + (long) keyLength + valueRoom;
     }
 
-    /** Sets the address at which the next byte is written. */
-    public RdbWriter to(long address) {
+    /** Selects the target: memory of {@code room} bytes. The next byte is written at its start. */
+    public RdbWriter to(long address, long room) {
+        target.set(address, room);
         at = address;
         return this;
+    }
+
+    public RdbWriter to(NativeBuffer buffer) {
+        return to(buffer.address(), buffer.size());
     }
 
     /** Returns the address at which the next byte is written. */
@@ -90,13 +93,13 @@ public final class RdbWriter {
 
     private void text(String ascii) {
         byte[] bytes = ascii.getBytes(StandardCharsets.ISO_8859_1);
-        Memory.copy(bytes, 0, at, bytes.length);
+        target.copy(bytes, 0, at, bytes.length);
         at += bytes.length;
     }
 
     /** Writes a field about the file. Name and value must be shorter than 64 bytes. */
     public void aux(String name, String value) {
-        Memory.putByte(at++, Rdb.AUX);
+        target.putByte(at++, Rdb.AUX);
         shortText(name);
         shortText(value);
     }
@@ -108,8 +111,8 @@ public final class RdbWriter {
         long start = at;
         text(ascii);
         if (!integer(start, ascii.length(), start)) {
-            Memory.copy(start, start + 1, ascii.length());
-            Memory.putByte(start, ascii.length());
+            target.copy(start, start + 1, ascii.length());
+            target.putByte(start, ascii.length());
             at = start + 1 + ascii.length();
         }
     }
@@ -119,11 +122,11 @@ public final class RdbWriter {
      * value before it. Takes up to two {@link #ITEM_ROOM}s and {@link Extension#BYTES_MAX} bytes.
      */
     public void extension(long extension) {
-        Memory.putByte(at++, Rdb.AUX);
+        target.putByte(at++, Rdb.AUX);
         shortText(Rdb.EXTENSION);
         int length = Extension.length(extension);
         length(length);
-        Memory.copy(extension, at, length);
+        target.copy(extension, at, length);
         at += length;
     }
 
@@ -133,10 +136,10 @@ public final class RdbWriter {
      * @param expireAtMs the entry's expiry time in Unix milliseconds, or {@link dev.torc.store.Record#NEVER}
      */
     public void hidden(long expireAtMs) {
-        Memory.putByte(at++, Rdb.AUX);
+        target.putByte(at++, Rdb.AUX);
         shortText(Rdb.HIDDEN);
         length(Long.BYTES);
-        Memory.putLong(at, expireAtMs);
+        target.putLong(at, expireAtMs);
         at += Long.BYTES;
         expireAt(LONG_AGO_MS);
     }
@@ -150,7 +153,7 @@ public final class RdbWriter {
             function(note.text().substring(Notes.FUNCTION.length()));
             return;
         }
-        Memory.putByte(at++, Rdb.AUX);
+        target.putByte(at++, Rdb.AUX);
         shortText(NOTE);
         String value = note.db() + " " + note.number() + " " + note.text();
         length(value.length());
@@ -159,41 +162,41 @@ public final class RdbWriter {
 
     /** Writes a library of functions, whose text has one character for each byte. */
     void function(String library) {
-        Memory.putByte(at++, Rdb.FUNCTION2);
+        target.putByte(at++, Rdb.FUNCTION2);
         length(library.length());
         text(library);
     }
 
     /** Writes the database to which the following entries belong. */
     public void selectDb(int db) {
-        Memory.putByte(at++, Rdb.SELECT_DB);
+        target.putByte(at++, Rdb.SELECT_DB);
         length(db);
     }
 
     /** Writes how many entries the database has, and how many of them expire. */
     public void resizeDb(long size, long expiring) {
-        Memory.putByte(at++, Rdb.RESIZE_DB);
+        target.putByte(at++, Rdb.RESIZE_DB);
         length(size);
         length(expiring);
     }
 
     /** Writes the expiry time of the entry that follows, in Unix milliseconds. */
     public void expireAt(long ms) {
-        Memory.putByte(at++, Rdb.EXPIRE_MS);
-        Memory.putLong(at, ms);
+        target.putByte(at++, Rdb.EXPIRE_MS);
+        target.putLong(at, ms);
         at += 8;
     }
 
     /** Writes the seconds since the last use of the entry that follows. */
     public void idle(long seconds) {
-        Memory.putByte(at++, Rdb.IDLE);
+        target.putByte(at++, Rdb.IDLE);
         length(seconds);
     }
 
     /** Writes the LFU counter of the entry that follows, 0 to 255. */
     public void frequency(int count) {
-        Memory.putByte(at++, Rdb.FREQUENCY);
-        Memory.putByte(at++, count);
+        target.putByte(at++, Rdb.FREQUENCY);
+        target.putByte(at++, count);
     }
 
     /**
@@ -206,11 +209,34 @@ public final class RdbWriter {
     public void entry(int type, int encoding, long key, int keyLength, long value, int valueLength) {
         long code = at++;
         string(key, keyLength);
-        Memory.putByte(code, value(type, encoding, value, valueLength));
+        target.putByte(code, value(type, encoding, value, valueLength));
+    }
+
+    /** Writes the type's code and the value, as DUMP has them. */
+    void typedValue(int type, int encoding, long value, int length) {
+        long code = at++;
+        target.putByte(code, value(type, encoding, value, length));
+    }
+
+    /** Ends a payload of DUMP that began at {@code start} with a version and the checksum. */
+    void footer(long start, int version) {
+        target.putShort(at, version);
+        at += Short.BYTES;
+        checksum(Crc64.update(0, start, at - start));
+    }
+
+    /** Leaves bytes of the target as they are. */
+    RdbWriter skip(long bytes) {
+        at += bytes;
+        return this;
+    }
+
+    void oneByte(int value) {
+        target.putByte(at++, value);
     }
 
     /** Writes a value, which follows its key in the file. Returns the code of its type, which stands before the key. */
-    int value(int type, int encoding, long value, int length) {
+    private int value(int type, int encoding, long value, int length) {
         if (type == Record.STRING) {
             string(value, length);
             return Rdb.TYPE_STRING;
@@ -220,19 +246,19 @@ public final class RdbWriter {
 
     /** Writes the type and the key's length. The caller then writes the key's bytes and the value. */
     public void entryHead(int type, int keyLength) {
-        Memory.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : collections.plainCode(type));
+        target.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : collections.plainCode(type));
         length(keyLength);
     }
 
     /** Writes a sorted set's score, which follows its member. */
     public void score(double score) {
-        Memory.putLong(at, Double.doubleToRawLongBits(score));
+        target.putLong(at, Double.doubleToRawLongBits(score));
         at += Double.BYTES;
     }
 
     /** Unix milliseconds; before the fields of a hash when the first of them expires. */
     public void time(long ms) {
-        Memory.putLong(at, ms);
+        target.putLong(at, ms);
         at += Long.BYTES;
     }
 
@@ -252,7 +278,7 @@ public final class RdbWriter {
 
     /** Writes the lengths of a compressed string. The caller writes its {@code stored} bytes. */
     public void compressedHead(int stored, int length) {
-        Memory.putByte(at++, Rdb.LZF);
+        target.putByte(at++, Rdb.LZF);
         length(stored);
         length(length);
     }
@@ -269,20 +295,20 @@ public final class RdbWriter {
 
     /** Writes the end mark. The checksum must follow. */
     public void end() {
-        Memory.putByte(at++, Rdb.EOF);
+        target.putByte(at++, Rdb.EOF);
     }
 
     /** Writes the checksum of all bytes before it, or 0 for none. */
     public void checksum(long sum) {
-        Memory.putLong(at, sum);
+        target.putLong(at, sum);
         at += Rdb.CHECKSUM_BYTES;
     }
 
     /** Writes an unsigned number of 64 bits. */
     void number(long value) {
         if (value < 0) {
-            Memory.putByte(at, Rdb.LENGTH_64);
-            Memory.putLong(at + 1, Long.reverseBytes(value));
+            target.putByte(at, Rdb.LENGTH_64);
+            target.putLong(at + 1, Long.reverseBytes(value));
             at += 9;
         } else {
             length(value);
@@ -291,30 +317,30 @@ public final class RdbWriter {
 
     /** Writes 8 bytes in the machine's byte order. */
     void word(long value) {
-        Memory.putLong(at, value);
+        target.putLong(at, value);
         at += Long.BYTES;
     }
 
     /** Copies bytes that were encoded elsewhere. */
     void copy(long from, long bytes) {
-        Memory.copy(from, at, bytes);
+        target.copy(from, at, bytes);
         at += bytes;
     }
 
     /** Writes a length, or the number of a collection's elements. */
     public void length(long length) {
         if (length < 1 << 6) {
-            Memory.putByte(at++, (int) length);
+            target.putByte(at++, (int) length);
         } else if (length < 1 << 14) {
-            Memory.putByte(at++, (int) (length >>> 8) | 0x40);
-            Memory.putByte(at++, (int) length);
+            target.putByte(at++, (int) (length >>> 8) | 0x40);
+            target.putByte(at++, (int) length);
         } else if (length < 1L << 32) {
-            Memory.putByte(at, Rdb.LENGTH_32);
-            Memory.putInt(at + 1, Integer.reverseBytes((int) length));
+            target.putByte(at, Rdb.LENGTH_32);
+            target.putInt(at + 1, Integer.reverseBytes((int) length));
             at += 5;
         } else {
-            Memory.putByte(at, Rdb.LENGTH_64);
-            Memory.putLong(at + 1, Long.reverseBytes(length));
+            target.putByte(at, Rdb.LENGTH_64);
+            target.putLong(at + 1, Long.reverseBytes(length));
             at += 9;
         }
     }
@@ -324,11 +350,11 @@ public final class RdbWriter {
         if (integer(address, length, at)) {
             return;
         }
-        if (length >= COMPRESSED_FROM && compressed(address, length)) {
+        if (lzf != null && length >= COMPRESSED_FROM && compressed(address, length)) {
             return;
         }
         length(length);
-        Memory.copy(address, at, length);
+        target.copy(address, at, length);
         at += length;
     }
 
@@ -357,16 +383,16 @@ public final class RdbWriter {
         }
         at = to;
         if (value == (byte) value) {
-            Memory.putByte(at, Rdb.INT_8);
-            Memory.putByte(at + 1, (int) value);
+            target.putByte(at, Rdb.INT_8);
+            target.putByte(at + 1, (int) value);
             at += 2;
         } else if (value == (short) value) {
-            Memory.putByte(at, Rdb.INT_16);
-            Memory.putShort(at + 1, (int) value);
+            target.putByte(at, Rdb.INT_16);
+            target.putShort(at + 1, (int) value);
             at += 3;
         } else {
-            Memory.putByte(at, Rdb.INT_32);
-            Memory.putInt(at + 1, (int) value);
+            target.putByte(at, Rdb.INT_32);
+            target.putInt(at + 1, (int) value);
             at += 5;
         }
         return true;
@@ -375,12 +401,13 @@ public final class RdbWriter {
     private boolean compressed(long address, int length) {
         // The compressed length stands before the bytes, but the width of its field is known only afterwards.
         long body = at + 1 + lengthBytes(length) * 2L;
-        int stored = compress(address, length, body, length);
+        int room = length - SAVED_MIN;
+        int stored = compress(address, length, target.require(body, room), room);
         if (stored == 0) {
             return false;
         }
         compressedHead(stored, length);
-        Memory.copy(body, at, stored);
+        target.copy(body, at, stored);
         at += stored;
         return true;
     }

@@ -1,6 +1,5 @@
 package dev.torc.snapshot.rdb;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Group;
@@ -87,8 +86,7 @@ public final class StreamPieces {
             case START -> start(rows);
             case BLOCK_ID -> {
                 to(HEAD_BYTES);
-                Memory.putByte(out.position(), 2 * Long.BYTES);
-                out.to(out.position() + 1);
+                out.oneByte(2 * Long.BYTES);
                 id(stream.id(entry));
                 finish(Step.BLOCK);
             }
@@ -122,7 +120,7 @@ public final class StreamPieces {
         if (memory.size() < bytes) {
             memory = NativeBuffer.automatic(bytes + bytes / 2);
         }
-        out.to(memory.address());
+        out.to(memory);
         isString = false;
     }
 

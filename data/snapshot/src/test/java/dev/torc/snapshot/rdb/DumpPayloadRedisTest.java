@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.peers.RedisServer;
 import dev.torc.snapshot.Native;
 import dev.torc.store.Record;
@@ -54,9 +55,9 @@ class DumpPayloadRedisTest {
 
     private static byte[] dump(RdbWriter writer, byte[] value) {
         try (Native in = Native.of(value);
-                Native out = new Native(DumpPayload.room(writer, Record.STRING, in.address(), value.length))) {
-            DumpPayload.write(writer.to(out.address()), Record.STRING, 0, in.address(), value.length, 0);
-            assertThat(out.guardsHold()).isTrue();
+                NativeBuffer out =
+                        NativeBuffer.confined(DumpPayload.room(writer, Record.STRING, in.address(), value.length))) {
+            DumpPayload.write(writer.to(out), Record.STRING, 0, in.address(), value.length, 0);
             return Memory.toArray(out.address(), (int) (writer.position() - out.address()));
         }
     }

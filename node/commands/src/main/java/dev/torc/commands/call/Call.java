@@ -8,6 +8,7 @@ import dev.torc.commands.spec.KeyFinder;
 import dev.torc.commands.spec.KeyPositions;
 import dev.torc.commands.state.States;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Numbers;
@@ -20,7 +21,6 @@ import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Stream;
-import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -42,7 +42,7 @@ public final class Call implements Arguments {
 
     private final ServerState server;
     private final Reply reply;
-    private final long scratch = Arena.global().allocate(SCRATCH_BYTES, 64).address();
+    private final NativeBuffer scratch = NativeBuffer.permanent(SCRATCH_BYTES);
     private final Key key = new Key();
     private final Key other = new Key();
     private final OpenCollections collections;
@@ -551,7 +551,7 @@ public final class Call implements Arguments {
      * Returns {@link #SCRATCH_BYTES} bytes outside the heap with undefined content, for values that a handler computes.
      */
     public long scratch() {
-        return scratch;
+        return scratch.address();
     }
 
     /** Returns a writer of values in RDB format, compressed if {@code rdbcompression} says so. */
@@ -621,10 +621,10 @@ public final class Call implements Arguments {
     /** Finds a key whose name is not among the arguments. */
     public long findCopy(byte[] name, Partition.Access access) {
         if (name.length <= SCRATCH_BYTES) {
-            return findCopy(name, scratch, access);
+            return findCopy(name, scratch.address(), access);
         }
-        try (Arena arena = Arena.ofConfined()) {
-            return findCopy(name, arena.allocate(name.length).address(), access);
+        try (NativeBuffer copy = NativeBuffer.confined(name.length)) {
+            return findCopy(name, copy.address(), access);
         }
     }
 

@@ -62,11 +62,10 @@ final class Dumps {
     private static void reply(Call call, int type, int encoding, PackedValue value, long extension) {
         long room = DumpPayload.room(call.rdbWriter(), type, value.address(), value.length());
         if (room <= Call.SCRATCH_BYTES) {
-            reply(call, call.rdbWriter().to(call.scratch()), type, encoding, value, extension);
+            reply(call, call.rdbWriter().to(call.scratch(), Call.SCRATCH_BYTES), type, encoding, value, extension);
         } else {
             try (NativeBuffer buffer = NativeBuffer.confined(room)) {
-                long to = buffer.address();
-                reply(call, call.rdbWriter().to(to), type, encoding, value, extension);
+                reply(call, call.rdbWriter().to(buffer), type, encoding, value, extension);
             }
         }
     }

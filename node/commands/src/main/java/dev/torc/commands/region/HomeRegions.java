@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.spec.KeyFlag;
 import dev.torc.commands.spec.KeyPositions;
-import dev.torc.memory.Memory;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +41,11 @@ final class HomeRegions {
             String home = config.home(key, length);
             if (home == null && needsHome && config.isReplicated(key, length)) {
                 return "HOME lists and streams of several regions cannot be merged (expected: region-homes says which"
-                        + " region writes " + shown(key, length) + ")";
+                        + " region writes " + shown(call.bytes(keys.position(i))) + ")";
             }
             if (home != null && !home.equals(config.name())) {
-                return "HOME " + home + " is the only region that may write " + shown(key, length) + " (this is "
-                        + config.name() + ")";
+                return "HOME " + home + " is the only region that may write " + shown(call.bytes(keys.position(i)))
+                        + " (this is " + config.name() + ")";
             }
         }
         return null;
@@ -60,8 +60,9 @@ final class HomeRegions {
         return false;
     }
 
-    private static String shown(long key, int length) {
-        String text = Memory.toLatin1(key, Math.min(length, SHOWN_BYTES)).replaceAll("\\p{Cntrl}", "?");
-        return "'" + text + (length > SHOWN_BYTES ? "...'" : "'");
+    private static String shown(byte[] key) {
+        String text = new String(key, 0, Math.min(key.length, SHOWN_BYTES), StandardCharsets.ISO_8859_1)
+                .replaceAll("\\p{Cntrl}", "?");
+        return "'" + text + (key.length > SHOWN_BYTES ? "...'" : "'");
     }
 }
