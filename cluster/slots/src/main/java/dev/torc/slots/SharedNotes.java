@@ -2,10 +2,10 @@ package dev.torc.slots;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.scripting.Libraries;
-import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Copies users and functions from the source of slots while a cluster is upgraded. Until the managers have them, they
@@ -20,7 +20,7 @@ final class SharedNotes {
             return;
         }
         Keyspace keyspace = server.keyspace();
-        String text = Memory.toLatin1(change.value(), change.valueLength());
+        String text = new String(change.valueToArray(), StandardCharsets.ISO_8859_1);
         boolean isUser = text.startsWith(Notes.USER);
         if (!isUser && !text.startsWith(Notes.FUNCTION)) {
             return;

@@ -60,9 +60,13 @@ public final class MemoryRange {
         return Memory.toLatin1(start, Math.toIntExact(length));
     }
 
+    public void fill(long address, long bytes, int value) {
+        Memory.fill(require(address, bytes), bytes, value);
+    }
+
     /** Fills the range with zeros. */
     public void clear() {
-        Memory.fill(start, length, 0);
+        fill(start, length, 0);
     }
 
     /** Copies bytes from anywhere into the range. */

@@ -21,6 +21,8 @@ class MemoryRangeTest {
                     () -> range.putShort(end - 1, -1),
                     () -> range.putInt(end - 3, -1),
                     () -> range.putLong(end - 7, -1),
+                    () -> range.fill(end - 2, 3, 1),
+                    () -> range.getUnsignedByte(end),
                     () -> range.getShort(end - 1),
                     () -> range.getLong(end - 7),
                     () -> range.copy(ones, 0, end - 2, 3),

@@ -1,6 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.CollectionReader;
@@ -174,7 +173,7 @@ final class LoaderPart implements Runnable {
         int length = isString ? reader.value().length() : 0;
         if (lengthOnly != null) {
             value = lengthOnly.address();
-            Memory.putInt(value, length);
+            lengthOnly.putInt(0, length);
             length = Integer.BYTES;
         }
         prepareFor(length);

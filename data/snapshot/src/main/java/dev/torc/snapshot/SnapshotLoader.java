@@ -1,6 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.RdbFormatException;
@@ -8,10 +7,10 @@ import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbReader.Item;
 import dev.torc.snapshot.rdb.RdbString;
 import dev.torc.snapshot.rdb.RdbWriter;
-import dev.torc.snapshot.rdb.Scratch;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -318,9 +317,7 @@ public final class SnapshotLoader {
         return text(string);
     }
 
-    private String text(RdbString string) {
-        try (Scratch scratch = new Scratch(keyspace.pages())) {
-            return Memory.toLatin1(scratch.bytesOf(string), string.length());
-        }
+    private static String text(RdbString string) {
+        return new String(string.toArray(), StandardCharsets.ISO_8859_1);
     }
 }

@@ -1,6 +1,6 @@
 package dev.torc.storage;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -20,6 +20,7 @@ class DirectFile implements StorageFile {
     private final FileChannel direct;
     private final ChannelFile plain;
     private final long buffer;
+    private final MemoryRange range;
     private final ByteBuffer view;
 
     private long base;
@@ -36,12 +37,13 @@ class DirectFile implements StorageFile {
         this.direct = direct;
         this.plain = plain;
         this.buffer = buffer;
+        range = new MemoryRange().set(buffer, bufferBytes);
         view = MemorySegment.ofAddress(buffer).reinterpret(bufferBytes).asByteBuffer();
     }
 
     /** Tests a direct write in the empty file. Some file systems open a file for direct writes and then refuse them. */
     boolean works() {
-        Memory.fill(buffer, Storage.BLOCK, 0);
+        range.fill(buffer, Storage.BLOCK, 0);
         try {
             boolean whole = write(view.limit(Storage.BLOCK).position(0), 0) == Storage.BLOCK;
             plain.truncate(0);
@@ -54,10 +56,10 @@ class DirectFile implements StorageFile {
     @Override
     public long append(long address, long length) throws IOException {
         int taken = (int) Math.min(length, view.capacity() - filled);
-        Memory.copy(address, buffer + filled, taken);
+        range.copy(address, buffer + filled, taken);
         int end = filled + taken;
         int padded = end + Storage.BLOCK - 1 & -Storage.BLOCK;
-        Memory.fill(buffer + end, padded - end, 0);
+        range.fill(buffer + end, padded - end, 0);
         int written = write(view.limit(padded).position(0), base);
         int appended = Math.min(written, end) - filled;
         if (appended <= 0) {
@@ -78,7 +80,7 @@ class DirectFile implements StorageFile {
         filled = end - whole;
         base += whole;
         if (whole > 0) {
-            Memory.copy(buffer + whole, buffer, filled);
+            range.copy(buffer + whole, buffer, filled);
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.torc.store;
 
 import dev.torc.memory.CheckedMode;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Change.Effect;
 import dev.torc.values.Operations;
 import dev.torc.values.ShortScores;
-import java.lang.foreign.Arena;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,10 +158,11 @@ final class ChangeReporter {
     }
 
     private static void reportWithDoubles(ChangeSink sink, Change sortedSet) {
-        try (Arena arena = Arena.ofConfined()) {
-            long value = sortedSet.value;
-            sortedSet.valueLength += ShortScores.savedBytes(value);
-            sortedSet.value = arena.allocate(sortedSet.valueLength).address();
+
+        long value = sortedSet.value;
+        sortedSet.valueLength += ShortScores.savedBytes(value);
+        try (NativeBuffer widened = NativeBuffer.confined(sortedSet.valueLength)) {
+            sortedSet.value = widened.address();
             ShortScores.widen(value, sortedSet.value);
             sink.changed(sortedSet);
         }

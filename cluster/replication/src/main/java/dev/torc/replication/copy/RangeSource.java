@@ -2,7 +2,6 @@ package dev.torc.replication.copy;
 
 import dev.torc.journal.Effects;
 import dev.torc.links.Buffer;
-import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.FrozenCollection;
@@ -109,8 +108,8 @@ public final class RangeSource implements AutoCloseable {
         long at = !collections.isEmpty()
                 ? collection(to, collections.element())
                 : partials.isEmpty() ? slice(to, position) : piece(to, position);
-        Memory.putLong(to.address() + header, done);
-        Memory.putLong(to.address() + header + 8, isWhole() ? 0 : 1);
+        to.putLong(header, done);
+        to.putLong(header + 8, isWhole() ? 0 : 1);
         return at;
     }
 
@@ -195,7 +194,7 @@ public final class RangeSource implements AutoCloseable {
 
     private long nameOf(byte[] bytes) {
         name.clear();
-        Memory.copy(bytes, 0, name.extend(bytes.length), bytes.length);
+        name.append(bytes, 0, bytes.length);
         return name.address();
     }
 
@@ -205,7 +204,7 @@ public final class RangeSource implements AutoCloseable {
             write(to, whole);
             return;
         }
-        partials.add(new Partial(whole.db(), Memory.toArray(whole.key(), whole.keyLength()), PIECE));
+        partials.add(new Partial(whole.db(), whole.keyToArray(), PIECE));
         long value = whole.value();
         write(to, whole.value(Record.STRING, Record.RAW, value, PIECE));
         // Writing the last byte first gives the string its length. The other pieces are then written at their final

@@ -1,6 +1,5 @@
 package dev.torc.snapshot.rdb;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
@@ -41,6 +40,7 @@ public final class RdbWriter {
     private final @Nullable Lzf lzf;
     private final CollectionWriter collections;
     private final MemoryRange target = new MemoryRange();
+    private final MemoryRange source = new MemoryRange();
     private long at;
 
     /** @param compress {@code rdbcompression} */
@@ -366,17 +366,18 @@ public final class RdbWriter {
         if (length == 0 || length > INTEGER_TEXT_MAX) {
             return false;
         }
-        boolean negative = Memory.getByte(address) == '-';
+        source.set(address, length);
+        boolean negative = source.getUnsignedByte(address) == '-';
         int first = negative ? 1 : 0;
         long value = 0;
         for (int i = first; i < length; i++) {
-            int digit = Memory.getByte(address + i) - '0';
+            int digit = source.getUnsignedByte(address + i) - '0';
             if (digit < 0 || digit > 9) {
                 return false;
             }
             value = value * 10 + digit;
         }
-        boolean canonical = length == 1 ? !negative : Memory.getByte(address + first) != '0' && length > first;
+        boolean canonical = length == 1 ? !negative : source.getUnsignedByte(address + first) != '0';
         value = negative ? -value : value;
         if (!canonical || value != (int) value) {
             return false;

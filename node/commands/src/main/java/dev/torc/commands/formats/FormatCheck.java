@@ -7,7 +7,7 @@ import dev.torc.commands.client.Client;
 import dev.torc.commands.spec.Arguments;
 import dev.torc.commands.spec.CommandSpec;
 import dev.torc.commands.spec.KeyPositions;
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.text.Glob;
 import dev.torc.settings.RegionSettings;
 import dev.torc.snapshot.rdb.PayloadTypes;
@@ -65,7 +65,9 @@ public final class FormatCheck implements AdmissionCheck {
     }
 
     private static @Nullable String restoredBy(Arguments arguments) {
-        int first = arguments.length(PAYLOAD) == 0 ? 0 : Memory.getUnsignedByte(arguments.address(PAYLOAD));
+        long payload = arguments.address(PAYLOAD);
+        int length = arguments.length(PAYLOAD);
+        int first = length == 0 ? 0 : new MemoryRange().set(payload, length).getUnsignedByte(payload);
         return switch (PayloadTypes.of(first)) {
             case Record.STREAM -> STREAM;
             case Record.EXPIRING_HASH -> EXPIRING_HASH;

@@ -16,7 +16,9 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import dev.torc.acceptance.Project;
+import dev.torc.acceptance.architecture.offender.AddressKeeper;
 import dev.torc.acceptance.architecture.offender.ThreadStarter;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.settings.Setting;
 import dev.torc.settings.SettingGroup;
 import dev.torc.transport.Transports;
@@ -132,6 +134,35 @@ class ArchitectureTest {
         assertThat(TextReading.readers(main))
                 .as("read what people save with TextFile; add a reader of anything else to TextReading.ALLOWED")
                 .containsExactlyInAnyOrderElementsOf(TextReading.ALLOWED.keySet());
+    }
+
+    @Test
+    void rawAddressesBelongToTheHotPath() {
+        assertThat(RawAddresses.users(main, RawAddresses.MEMORY, RawAddresses.MEMORY_USERS))
+                .as("off the path of a request, use NativeBuffer, MemoryRange or a method that returns an array")
+                .containsExactlyInAnyOrderElementsOf(RawAddresses.MEMORY_USERS);
+        assertThat(RawAddresses.users(main, RawAddresses.SEGMENTS, RawAddresses.SEGMENT_USERS))
+                .as("take memory from NativeBuffer, which has guard words")
+                .containsExactlyInAnyOrderElementsOf(RawAddresses.SEGMENT_USERS);
+    }
+
+    @Test
+    void noAddressOutlivesMemoryThatTheGarbageCollectorFrees() {
+        assertThat(RawAddresses.users(main, RawAddresses.AUTOMATIC_ARENA, List.of()))
+                .as("use NativeBuffer.automatic; the clock keeps its segment, and reads the result through it")
+                .containsExactly(NativeBuffer.class.getName(), "dev.torc.server.BootTimeClock");
+        assertThat(RawAddresses.droppedBuffers(main))
+                .as("keep an automatic buffer in a field")
+                .isEmpty();
+    }
+
+    @Test
+    void theRulesAboutAddressesFindTheirOffender() {
+        String offender = AddressKeeper.class.getName();
+        for (Pattern methods : List.of(RawAddresses.MEMORY, RawAddresses.SEGMENTS, RawAddresses.AUTOMATIC_ARENA)) {
+            assertThat(RawAddresses.users(offenders, methods, List.of())).containsExactly(offender);
+        }
+        assertThat(RawAddresses.droppedBuffers(offenders)).containsExactly(offender + ".dropBuffer()");
     }
 
     /** A setting that is said to do something, and that nothing reads, would be the worst kind of undocumented. */
