@@ -282,8 +282,8 @@ class HeldRepliesTest {
         try (TestClient writer = new TestClient(port)) {
             writer.send("set a 1\r\n");
             FollowTest.awaitTrue(() -> torc.state().keyspace().size(0) == 1);
-            pass(Duration.ofMillis(10), torc);
-            pass(Duration.ofMillis(10), torc);
+            torc.awaitLoops();
+            pass(Duration.ofSeconds(4), torc); // less than replica-ack-timeout
 
             leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
 
