@@ -7,6 +7,7 @@ import static dev.torc.acceptance.versions.Program.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.RespReply;
+import dev.torc.store.FormatLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -38,13 +39,30 @@ class RollingUpgradeTest {
         try (MixedCluster cluster = new MixedCluster(home)) {
             cluster.start(release);
             Sample.write(cluster::call, release.level);
+            boolean hasUsers = release.level >= FormatLevel.STREAMS;
+            if (hasUsers) {
+                assertThat(cluster.call("ACL", "SETUSER", "ann", "on", ">secret")
+                                .text())
+                        .isEqualTo("OK");
+                for (int shard = 0; shard < SHARDS; shard++) {
+                    cluster.primary(shard).call("FUNCTION", "LOAD", "REPLACE", GoldenFilesWriter.LIBRARY);
+                }
+            }
             Thread writer = Thread.ofPlatform().daemon().start(() -> write(cluster));
             try {
                 upgradeHalf(cluster);
                 useMixed(cluster, release);
                 upgradeRest(cluster, release);
                 Sample.verify(cluster::call, release.level);
+                if (hasUsers) {
+                    assertThat(cluster.primary(1).call("AUTH", "ann", "secret").text())
+                            .isEqualTo("OK");
+                }
                 goBack(cluster, release);
+                if (hasUsers) {
+                    assertThat(cluster.primary(1).call("FCALL", "answer", "0").text())
+                            .isEqualTo("42");
+                }
             } finally {
                 isDone.set(true);
                 writer.join();
@@ -97,7 +115,7 @@ class RollingUpgradeTest {
                     cluster.primary(0).address());
             proxy.start(TODAY);
             List<RespReply> replies = List.of(
-                    cluster.call("XADD", "{text}stream", "*", "f", "v"),
+                    cluster.primary(0).call("XADD", "{text}stream", "*", "f", "v"),
                     proxy.call("XADD", "{text}stream", "*", "f", "v"),
                     proxy.call("EVAL", "return redis.call('XADD', KEYS[1], '*', 'f', 'v')", "1", "{text}stream"));
             if (release == FIRST) {
@@ -136,8 +154,8 @@ class RollingUpgradeTest {
             late.start(FIRST);
             await("the old node is told why it cannot follow")
                     .until(() -> late.info("master_link_problem").contains("cannot hold a stream"));
-            assertThat(cluster.call("XLEN", "new").text()).isEqualTo("1");
-            cluster.call("DEL", "new");
+            assertThat(cluster.primary(0).call("XLEN", "new").text()).isEqualTo("1");
+            cluster.primary(0).call("DEL", "new");
             cluster.awaitComplete();
         }
         for (int shard = 0; shard < SHARDS; shard++) {
