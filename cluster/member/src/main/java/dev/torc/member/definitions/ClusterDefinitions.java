@@ -127,7 +127,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         Thread.ofVirtual().name("torc-definition").start(() -> {
             String reply = "-ERR internal error";
             try {
-                reply = change(edit);
+                reply = change(edit, true);
             } catch (RuntimeException e) {
                 server.log().error("A change of users or functions failed", e);
             } finally {
@@ -136,7 +136,12 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         });
     }
 
-    private String change(Edit edit) {
+    @Override
+    public String changeAtOnce(Edit edit) {
+        return change(edit, false);
+    }
+
+    private String change(Edit edit, boolean awaitsNodes) {
         Deadline deadline = new Deadline(patience.managersMs());
         String refusal = "-CLUSTERDOWN nothing was changed: this node has not joined its cluster";
         do {
@@ -148,7 +153,8 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
             try {
                 Following.Made made = managers == null ? null : attempt(managers, edit, deadline);
                 if (managers != null && made != null) {
-                    return made.reply().startsWith("-") ? made.reply() : awaitNodes(managers.followers(), made);
+                    boolean waits = awaitsNodes && !made.reply().startsWith("-");
+ return waits ? awaitNodes(managers.followers(), made) : made.reply();
                 }
                 refusal = managers == null ? refusal : "-TRYAGAIN nothing was changed: other changes came first";
             } catch (DefinitionTree.UncertainException e) {

@@ -210,8 +210,21 @@ class ClusterDefinitionsTest {
             assertThat(ask(client, "ACL SETUSER bob nonsense")).startsWith("ERR Error in ACL SETUSER modifier");
             ask(client, "MULTI");
             assertThat(ask(client, "ACL SETUSER bob")).contains("not allowed inside a transaction");
-            assertThat(ask(client, "FUNCTION FLUSH")).contains("not allowed inside a transaction");
         }
+    }
+
+    @Test
+    void aTransactionMayLoadALibraryAndCallIt() throws IOException {
+        FollowingNode a = start("a");
+        FollowingNode b = start("b");
+        try (RespClient client = a.connect()) {
+            ask(client, "MULTI");
+            ask(client, "SET k v");
+            assertThat(ask(client, "FUNCTION", "LOAD", library("jobs", "count", 7))).isEqualTo("QUEUED");
+            ask(client, "FCALL count 0");
+            assertThat(ask(client, "EXEC")).containsSubsequence("OK", "jobs", "7");
+        }
+        await(() -> b.ask("FCALL count 0").equals("7"));
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class ClusterChange {
         return cluster != null && cluster.definitions() != null;
     }
 
-    /** Returns a check that keeps these commands out of transactions in a cluster, because EXEC cannot wait. */
+    /** Returns a check that keeps these commands out of transactions in a cluster, because EXEC cannot wait for all nodes. */
     public static Function<ServerState, AdmissionCheck> outsideOfMulti(String... fullNames) {
         return server -> {
             boolean[] changes = new boolean[server.commands().table().indexLimit()];
@@ -49,25 +49,40 @@ public final class ClusterChange {
 
     /** Returns a handler that runs {@code first}, and that replies when a change which was begun there has ended. */
     public static CommandHandler around(CommandHandler first) {
-        return call -> {
+        return new Handler(first);
+    }
+
+    /** Returns whether a handler may wait for the managers, so that EXEC must release its locks for it. */
+    public static boolean isMadeBy(@Nullable CommandHandler handler, ServerState server) {
+        return handler instanceof Handler && isNeeded(server);
+    }
+
+    private record Handler(CommandHandler first) implements CommandHandler {
+        @Override
+        public void run(Call call) {
             ClusterChange change = call.client().states().find(KEY);
             if (change == null) {
                 first.run(call);
             } else {
                 change.resume(call);
             }
-        };
+        }
     }
 
     /** Begins a change in place of a reply. Only for handlers within {@link #around}, if {@link #isNeeded}. */
     public static void begin(Call call, Definitions.Edit edit) {
         Client client = call.client();
         Cluster cluster = Objects.requireNonNull(call.server().cluster());
+        Definitions definitions = Objects.requireNonNull(cluster.definitions());
+        if (!call.mayWait()) { // a transaction cannot be postponed halfway, so its event loop waits
+            write(definitions.changeAtOnce(edit), call.reply());
+            return;
+        }
         ClusterChange change = new ClusterChange();
         client.states().set(KEY, change);
         client.admitted(true);
         client.postponed(true);
-        Objects.requireNonNull(cluster.definitions()).change(edit, answer -> {
+        definitions.change(edit, answer -> {
             synchronized (change) {
                 change.answer = answer;
             }

@@ -22,7 +22,7 @@ public interface Definitions {
     /** @param name in Latin-1, like the definition's text */
     record Subject(Kind kind, String name) {}
 
-    /** Decides what a command changes. It runs on no event loop, and again if another node was faster. */
+    /** Decides what a command changes. It runs on any thread, and again if another node was faster. */
     @FunctionalInterface
     interface Edit {
         /**
@@ -40,4 +40,10 @@ public interface Definitions {
      * @param answer gets the edit's reply when all running nodes have the change, or else an error in the same form
      */
     void change(Edit edit, Consumer<String> answer);
+
+    /**
+     * Makes a change on the calling thread, which holds no partition's lock. Returns the edit's reply or an error when
+     * the managers and this node have the change; the other nodes follow by themselves.
+     */
+    String changeAtOnce(Edit edit);
 }

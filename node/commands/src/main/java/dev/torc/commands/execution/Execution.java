@@ -1,5 +1,6 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
@@ -123,7 +124,8 @@ final class Execution {
         Locking locking = registry.locking(spec);
         boolean locksKeys = locking == Locking.KEY || locking == Locking.KEYS; // PFDEBUG, which is an admin's, too
         return locking == Locking.NONE && !spec.isFast() && !spec.isReadonly() && !spec.isWrite()
-                || spec.isAdmin() && !locksKeys;
+                || spec.isAdmin() && !locksKeys
+ || ClusterChange.isMadeBy(registry.handler(spec), server);
     }
 
     /** Begins another command. */

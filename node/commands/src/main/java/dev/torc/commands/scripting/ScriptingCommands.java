@@ -15,8 +15,6 @@ public final class ScriptingCommands {
                     RunningScripts running = RunningScripts.of(server);
                     return (client, spec, arguments, context) -> running.refusal(spec, arguments, context);
                 })
-                .check(ClusterChange.outsideOfMulti(
-                        "function|load", "function|delete", "function|flush", "function|restore"))
                 .onScript("eval", Evaluation.BY_TEXT)
                 .onScript("eval_ro", Evaluation.BY_TEXT)
                 .onScript("evalsha", Evaluation.BY_DIGEST)

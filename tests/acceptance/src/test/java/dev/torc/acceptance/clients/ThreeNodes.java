@@ -1,5 +1,6 @@
 package dev.torc.acceptance.clients;
 
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -183,7 +184,19 @@ final class ThreeNodes implements AutoCloseable {
 
         @Override
         public Definitions definitions() {
-            return ThreeNodes.this::change;
+            return new Definitions() {
+                @Override
+                public void change(Edit edit, Consumer<String> answer) {
+                    ThreeNodes.this.change(edit, answer);
+                }
+
+                @Override
+                public String changeAtOnce(Edit edit) {
+                    CompletableFuture<String> answer = new CompletableFuture<>();
+                    change(edit, answer::complete);
+                    return answer.join();
+                }
+            };
         }
 
         @Override
