@@ -154,7 +154,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
                 Following.Made made = managers == null ? null : attempt(managers, edit, deadline);
                 if (managers != null && made != null) {
                     boolean waits = awaitsNodes && !made.reply().startsWith("-");
- return waits ? awaitNodes(managers.followers(), made) : made.reply();
+                    return waits ? awaitNodes(managers.followers(), made) : made.reply();
                 }
                 refusal = managers == null ? refusal : "-TRYAGAIN nothing was changed: other changes came first";
             } catch (DefinitionTree.UncertainException e) {

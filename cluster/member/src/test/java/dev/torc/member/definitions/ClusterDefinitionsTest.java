@@ -220,7 +220,8 @@ class ClusterDefinitionsTest {
         try (RespClient client = a.connect()) {
             ask(client, "MULTI");
             ask(client, "SET k v");
-            assertThat(ask(client, "FUNCTION", "LOAD", library("jobs", "count", 7))).isEqualTo("QUEUED");
+            assertThat(ask(client, "FUNCTION", "LOAD", library("jobs", "count", 7)))
+                    .isEqualTo("QUEUED");
             ask(client, "FCALL count 0");
             assertThat(ask(client, "EXEC")).containsSubsequence("OK", "jobs", "7");
         }

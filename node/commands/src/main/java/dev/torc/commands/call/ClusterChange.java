@@ -31,7 +31,10 @@ public final class ClusterChange {
         return cluster != null && cluster.definitions() != null;
     }
 
-    /** Returns a check that keeps these commands out of transactions in a cluster, because EXEC cannot wait for all nodes. */
+    /**
+     * Returns a check that keeps these commands out of transactions in a cluster, because EXEC cannot wait for all
+     * nodes.
+     */
     public static Function<ServerState, AdmissionCheck> outsideOfMulti(String... fullNames) {
         return server -> {
             boolean[] changes = new boolean[server.commands().table().indexLimit()];

@@ -1,7 +1,7 @@
 package dev.torc.commands.execution;
 
-import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
@@ -125,7 +125,7 @@ final class Execution {
         boolean locksKeys = locking == Locking.KEY || locking == Locking.KEYS; // PFDEBUG, which is an admin's, too
         return locking == Locking.NONE && !spec.isFast() && !spec.isReadonly() && !spec.isWrite()
                 || spec.isAdmin() && !locksKeys
- || ClusterChange.isMadeBy(registry.handler(spec), server);
+                || ClusterChange.isMadeBy(registry.handler(spec), server);
     }
 
     /** Begins another command. */
