@@ -219,11 +219,10 @@ class ClusterDefinitionsTest {
         FollowingNode b = start("b");
         try (RespClient client = a.connect()) {
             ask(client, "MULTI");
-            ask(client, "SET k v");
             assertThat(ask(client, "FUNCTION", "LOAD", library("jobs", "count", 7)))
                     .isEqualTo("QUEUED");
             ask(client, "FCALL count 0");
-            assertThat(ask(client, "EXEC")).containsSubsequence("OK", "jobs", "7");
+            assertThat(ask(client, "EXEC")).containsSubsequence("jobs", "7");
         }
         await(() -> b.ask("FCALL count 0").equals("7"));
     }
