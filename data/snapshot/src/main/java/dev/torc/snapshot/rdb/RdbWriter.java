@@ -55,13 +55,17 @@ public final class RdbWriter {
     }
 
     /**
-     * Returns the maximum size of an entry in bytes. Short elements of collections may take twice as much as in memory.
-     * A stream's entries may share field names in memory which the file repeats.
+     * Returns the maximum size of an entry in bytes. Short elements of collections may take twice as much as in memory,
+     * and the numbers of lists and sets three times, because the file has the long ones as text. A stream's entries may
+     * share field names in memory which the file repeats.
      */
     public long entryRoom(int type, int keyLength, long value, int valueLength) {
-        long valueRoom = type == Record.STREAM
-                ? collections.streamRoom(value, valueLength)
-                : (type == Record.STRING ? 1L : 2L) * valueLength;
+        long valueRoom = switch (type) {
+            case Record.STRING -> valueLength;
+            case Record.LIST, Record.SET -> 3L * valueLength;
+            case Record.STREAM -> collections.streamRoom(value, valueLength);
+            default -> 2L * valueLength;
+        };
         return ENTRY_OVERHEAD + (long) keyLength + valueRoom;
     }
 
