@@ -2,6 +2,7 @@ package dev.torc.persistence;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.environment.Persistence.ReloadOption;
+import dev.torc.commands.environment.ServerProcess;
 import dev.torc.journal.Journal;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.storage.Storage;
@@ -38,6 +39,9 @@ final class Reload {
 
     /** Whether the journal's files give exactly what was loaded last, so that they can go on. */
     private boolean fitsFiles;
+
+    /** Whether the last load of the journal's files has failed, so that the keyspace has only a part of their data. */
+    private boolean isPartial;
 
     Reload(
             ServerState server,
@@ -99,10 +103,12 @@ final class Reload {
 
     private void loadJournal(Recovery recovery, JournalSink current, JournalDirectory directory) throws IOException {
         fitsFiles = true; // after a failure too: a base of half the data must not replace the files
+        isPartial = true;
         awaitWritten(current.journal());
         try (Storage snapshots = data.openSnapshots()) {
             fitsFiles = recovery.loadJournal(directory, snapshots, server.wallMs()) != null;
         }
+        isPartial = false;
     }
 
     private boolean hasBase(JournalDirectory directory) {
@@ -146,6 +152,7 @@ final class Reload {
             String error;
             boolean isKept;
             fitsFiles = false;
+            isPartial = false;
             try {
                 error = reloadNow(complaint, flush, files);
                 if (error != null && !fitsFiles) {
@@ -154,9 +161,7 @@ final class Reload {
             } finally {
                 saves.endLoading();
                 maker.loaded();
-                isKept = journalSwitch.reloaded(fitsFiles);
-                loading.end();
-                journalSwitch.follow(); // CONFIG SET may have come meanwhile; if it fails the log says so
+                isKept = endLoading();
             }
             return error != null || isKept
                     ? error
@@ -164,6 +169,19 @@ final class Reload {
         } finally {
             quiesce.end();
         }
+    }
+
+    /** Lets clients and replicas have what was loaded. Returns false if the files do not have it. */
+    private boolean endLoading() {
+        if (isPartial && journalSwitch.isForReplicas()) {
+            log.error("The server stops, so that a part of the data replaces neither its files nor its replicas' data");
+            server.process().shutdown(new ServerProcess.ShutdownRequest(false, true, true, true));
+            return false;
+        }
+        boolean isKept = journalSwitch.reloaded(fitsFiles);
+        loading.end();
+        journalSwitch.follow(); // CONFIG SET may have come meanwhile; if it fails the log says so
+        return isKept;
     }
 
     /** Loads the journal's files after a dump has failed to load, because they still have all data. */

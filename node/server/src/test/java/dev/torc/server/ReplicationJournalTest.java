@@ -21,10 +21,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two servers whose journals the test connects directly, without a link. */
@@ -153,6 +157,36 @@ class ReplicationJournalTest {
             appender.check(frame, ReplicaAppender.frameBytes(Memory.getLong(frame), 1 << 20));
         } catch (BadFrameException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void aPrimaryWithReplicasStopsIfAReloadLeavesHalfOfItsData() throws Exception {
+        Node primary = new Node("primary", FILES);
+        primary.journal().want();
+        primary.write(new Random(1), 100);
+        await().until(() -> primary.client.ask("bgrewriteaof").startsWith("+"));
+        await().until(() -> primary.client.info("aof_rewrite_in_progress").equals("0")
+                && primary.client.info("aof_rewrite_scheduled").equals("0"));
+        List<Path> bases = bases(primary.home);
+        assertThat(bases).isNotEmpty();
+        for (Path base : bases) {
+            byte[] bytes = Files.readAllBytes(base);
+            Files.write(base, Arrays.copyOf(bytes, bytes.length / 2));
+        }
+
+        primary.client.send("debug loadaof\r\n");
+
+        primary.server.awaitEnd();
+        assertThat(bases(primary.home)).isEqualTo(bases);
+    }
+
+    private static List<Path> bases(Path home) throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            return files.filter(file -> file.toString().endsWith(".rdb"))
+                    .sorted()
+                    .toList();
         }
     }
 
