@@ -78,6 +78,9 @@ final class Admission {
 
     private long reservedBytes;
 
+    /** The topology when the last script or transaction was admitted, or null outside a cluster. */
+    private @Nullable ClusterView admittedIn;
+
     Admission(
             ServerState server, Call call, CommandStats stats, WriteLog log, Transactions transactions, Checks checks) {
 
@@ -103,6 +106,9 @@ final class Admission {
      * @param hash the hash of its key, if it has exactly one
      */
     Verdict check(Client client, CommandSpec spec, long hash, long nowMs) {
+        if (registry.isScript(spec)) {
+            noteTopology();
+        }
         String refusal = refusal(client, spec, hash);
         if (client.postponed()) {
             return Verdict.POSTPONED; // its slots are frozen
@@ -199,6 +205,7 @@ final class Admission {
 
     /** Decides whether EXEC may run all commands that the client has queued. */
     Verdict checkExec(Client client, Transaction transaction, CommandSpec exec, long nowMs) {
+        noteTopology();
         Call.Request outer = call.request();
         CommandSpec strictest = exec;
         long neededBytes = 0;
@@ -341,6 +348,16 @@ final class Admission {
                 return refusal;
             }
         }
+    }
+
+    private void noteTopology() {
+        Cluster cluster = server.cluster();
+        admittedIn = cluster == null ? null : cluster.view();
+    }
+
+    /** Returns the topology in which the running script was admitted. Only in a cluster. */
+    ClusterView admittedIn() {
+        return Objects.requireNonNull(admittedIn);
     }
 
     /** Whether memory was full when the running command began. */

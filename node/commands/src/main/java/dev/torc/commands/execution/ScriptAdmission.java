@@ -133,7 +133,11 @@ final class ScriptAdmission {
             return null;
         }
         long hash = admission.hashOfKey(spec);
-        if (slots.refusal(cluster.view(), client, spec, call, hash) != null || slots.hasToWait()) {
+        String refusal = slots.refusal(cluster.view(), client, spec, call, hash);
+        if (slots.hasToWait()) { // a move that froze the slot after the script began waits for the script's end
+            refusal = slots.refusalAtOnce(admission.admittedIn(), client, spec, call, hash);
+        }
+        if (refusal != null) {
             return "ERR Script attempted to access a non local key in a cluster node";
         }
         int next = crossesSlots ? -1 : slots.slot(spec, call, hash);

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeConnection;
+import dev.torc.commands.FakeProcess;
 import dev.torc.commands.client.Client;
 import dev.torc.commands.environment.ClusterView;
 import dev.torc.commands.environment.ClusterView.Node;
 import dev.torc.commands.environment.ClusterView.Shard;
+import dev.torc.commands.environment.WriteLog;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Rules about slots that Redis does not have. Slots: a 15495, b 3300, c 7365, foo 12182; the first shard has 0 to 8191.
@@ -68,6 +72,37 @@ class SlotCheckTest {
         assertThat(commands.run("RPUSH", "b", "1")).isEqualTo(":1\r\n");
         assertThat(commands.heard(waiting)).isEqualTo("-CLUSTERDOWN Hash slot not served\r\n");
         assertThat(commands.run("LRANGE", "b", "0", "-1")).isEqualTo("*1\r\n$1\r\n1\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aScriptRunsToItsEndIfItsSlotIsFrozenMeanwhile(boolean inMulti) {
+        FixedCluster cluster = be(FIRST, true);
+        commands.server().process(new FakeProcess());
+        commands.log(new WriteLog() {
+            @Override
+            public boolean hasRoomFor(long bytes) {
+                return true;
+            }
+
+            @Override
+            public boolean isComplete() {
+                return false;
+            }
+
+            @Override
+            public void beginGroup() {
+                cluster.current().freeze(SlotSet.range(3300, 3300), false);
+            }
+
+            @Override
+            public void endGroup() {}
+        });
+        if (inMulti) {
+            commands.run("MULTI");
+        }
+        String reply = commands.run("EVAL", "return redis.call('incr', KEYS[1])", "1", "b");
+        assertThat(inMulti ? commands.run("EXEC") : reply).endsWith(":1\r\n");
     }
 
     @Test
