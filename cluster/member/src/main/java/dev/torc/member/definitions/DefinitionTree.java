@@ -138,17 +138,32 @@ final class DefinitionTree {
         if (since.equals(old.changes()) && isComplete == old.isComplete()) {
             return isCurrent();
         }
+        Head head =
+                new Head(old.origin(), old.count() + 1, isComplete, old.base(), old.parts(), nextWriters(old), since);
+        return head.encode().length <= HEAD_BYTES_MAX
+                ? commit(head, known.base(), List.of(), deadline)
+                : commitAsBase(head, Edition.merged(known.base(), since), deadline);
+    }
+
+    /**
+     * Replaces the edition that was read last with a node's own. The count stays, so that a still newer one wins.
+     *
+     * @return false if the managers have another edition by now, so that nothing was changed
+     */
+    boolean replaceWith(Edition own, Deadline deadline) throws IOException {
+        Head old = own.head();
+        Head head = new Head(old.origin(), old.count(), true, old.base(), old.parts(), nextWriters(old), Map.of());
+        return commitAsBase(head, own.all(), deadline);
+    }
+
+    private List<String> nextWriters(Head old) {
         List<String> writers = new ArrayList<>(old.writers());
         writers.add(newWord());
         writers.subList(0, Math.max(0, writers.size() - WRITERS_MAX)).clear();
-        Head head = new Head(old.origin(), isComplete, old.base(), old.parts(), writers, since);
-        return head.encode().length <= HEAD_BYTES_MAX
-                ? commit(head, known.base(), List.of(), deadline)
-                : commitAsBase(head, deadline);
+        return writers;
     }
 
-    private boolean commitAsBase(Head whole, Deadline deadline) throws IOException {
-        Map<Subject, String> base = Edition.merged(known.base(), whole.changes());
+    private boolean commitAsBase(Head whole, Map<Subject, String> base, Deadline deadline) throws IOException {
         byte[] bytes = Entries.encode(base).getBytes(StandardCharsets.ISO_8859_1);
         int parts = Math.ceilDiv(bytes.length, PART_BYTES);
         if (parts > PARTS_MAX) {
@@ -167,7 +182,7 @@ final class DefinitionTree {
                 return false;
             }
         }
-        Head head = new Head(whole.origin(), whole.isComplete(), name, parts, whole.writers(), Map.of());
+        Head head = new Head(whole.origin(), whole.count(), whole.isComplete(), name, parts, whole.writers(), Map.of());
         return commit(head, base, deletions, deadline);
     }
 

@@ -58,7 +58,29 @@ final class Following {
     /** Reads the managers' definitions, and shows them to clients if they are complete. */
     void read() throws IOException {
         tree.read();
+        giveBackNewer();
         adopt();
+    }
+
+    /** Gives this node's edition to managers that were restored from an older copy of their folder. */
+    private void giveBackNewer() throws IOException {
+        while (true) {
+            Head theirs = tree.known().head();
+            Edition own = local.newerThan(theirs);
+            if (own == null) {
+                return;
+            }
+            if (tree.replaceWith(own, new Deadline(COMMIT_MS))) {
+                server.log()
+                        .warn(
+                                "The managers had older users and functions than this node, as after a restore."
+                                        + " This node has replaced their change {} with its change {}",
+                                theirs.count(),
+                                own.head().count());
+            } else {
+                tree.read();
+            }
+        }
     }
 
     private void adopt() {
@@ -69,6 +91,9 @@ final class Following {
 
     /** Does what is due after {@link #read}. It asks the managers nothing if nothing has changed. */
     void step() throws IOException {
+        if (local.newerThan(tree.known().head()) != null) {
+            read(); // a client's change has found older definitions, and could not replace them
+        }
         if (!tree.known().head().isComplete()) {
             gather();
         }

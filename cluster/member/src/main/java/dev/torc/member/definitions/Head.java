@@ -13,25 +13,32 @@ import java.util.regex.Pattern;
  * since. So a change costs little, however many definitions there are.
  *
  * @param origin random word, chosen when the value was created; versions of different origins cannot be compared
+ * @param count number of changes so far; unlike the version in the tree, it outlasts a restore of the managers
  * @param isComplete whether all shards have handed in their notes
  * @param base random word that names the base
  * @param parts number of values that the base is cut into
  * @param writers a random word for each of the last versions, the newest last
  */
 record Head(
-        String origin, boolean isComplete, String base, int parts, List<String> writers, Map<Subject, String> changes) {
+        String origin,
+        long count,
+        boolean isComplete,
+        String base,
+        int parts,
+        List<String> writers,
+        Map<Subject, String> changes) {
     private static final String KIND = "torc-definitions 1 ";
     private static final Pattern LINE =
-            Pattern.compile(KIND + "(\\w+) (complete|gathering) (\\w+) (\\d{1,3}) ([\\w,]+)\n");
+            Pattern.compile(KIND + "(\\w+) (\\d{1,18}) (complete|gathering) (\\w+) (\\d{1,3}) ([\\w,]+)\n");
 
     /** Returns the first head of a cluster. */
     static Head first(String origin) {
-        return new Head(origin, false, origin, 0, List.of(origin), Map.of());
+        return new Head(origin, 0, false, origin, 0, List.of(origin), Map.of());
     }
 
     byte[] encode() {
-        String line = KIND + origin + (isComplete ? " complete " : " gathering ") + base + " " + parts + " "
-                + String.join(",", writers);
+        String line = KIND + origin + " " + count + (isComplete ? " complete " : " gathering ") + base + " " + parts
+                + " " + String.join(",", writers);
         return (line + "\n" + Entries.encode(changes)).getBytes(StandardCharsets.ISO_8859_1);
     }
 
@@ -44,10 +51,11 @@ record Head(
         }
         return new Head(
                 line.group(1),
-                line.group(2).equals("complete"),
-                line.group(3),
-                Integer.parseInt(line.group(4)),
-                List.of(line.group(5).split(",", -1)),
+                Long.parseLong(line.group(2)),
+                line.group(3).equals("complete"),
+                line.group(4),
+                Integer.parseInt(line.group(5)),
+                List.of(line.group(6).split(",", -1)),
                 Entries.decode(text.substring(line.end())));
     }
 }

@@ -34,6 +34,15 @@ final class LocalEdition {
         return shown;
     }
 
+    /** Returns this node's complete edition if it is a later one than the managers', or else null. */
+    @Nullable Edition newerThan(Head theirs) {
+        Edition own = shown.head().isComplete() ? shown : copy;
+        if (own == null || !own.head().origin().equals(theirs.origin())) {
+            return null;
+        }
+        return own.head().count() > theirs.count() || !theirs.isComplete() ? own : null;
+    }
+
     /** Shows a complete edition of the managers, and stores it. */
     void adopt(Edition edition) {
         if (!edition.isSameAs(shown)) {

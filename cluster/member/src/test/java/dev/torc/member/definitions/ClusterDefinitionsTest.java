@@ -1,6 +1,7 @@
 package dev.torc.member.definitions;
 
 import static dev.torc.member.definitions.FollowingNode.ask;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.member.definitions.ClusterDefinitions.Patience;
@@ -8,6 +9,7 @@ import dev.torc.member.definitions.MemoryTree.Fault;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.store.FormatLevel;
 import dev.torc.topology.Coordination.Change;
+import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Shard;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -321,6 +324,49 @@ class ClusterDefinitionsTest {
             await(() -> !ask(early, "PING").startsWith("LOADING"));
             assertThat(ask(early, "PING")).startsWith("NOAUTH");
         }
+    }
+
+    @Test
+    void restoredManagersGetTheNewestOfTheNodesCopies() throws Exception {
+        FollowingNode a = start("a");
+        FollowingNode b = start("b");
+        assertThat(a.ask("ACL SETUSER bob on >old +ping")).isEqualTo("OK");
+        assertThat(a.ask("ACL SETUSER gone")).isEqualTo("OK");
+        Map<String, Versioned> copy = tree.copy();
+        assertThat(a.ask("ACL DELUSER gone")).isEqualTo("1");
+        assertThat(a.ask("FUNCTION", "LOAD", library("jobs", "count", 7))).isEqualTo("jobs");
+        stop(b, "b");
+        assertThat(a.ask("ACL SETUSER bob resetpass >new")).isEqualTo("OK");
+        stop(a, "a");
+        tree.restore(copy);
+
+        FollowingNode older = start("b");
+        assertThat(older.ask("ACL USERS")).isEqualTo("bob default");
+        FollowingNode newest = start("a");
+        assertThat(newest.ask("AUTH bob new")).isEqualTo("OK");
+        assertThat(older.ask("ACL SETUSER cid")).isEqualTo("OK");
+        for (FollowingNode node : List.of(older, newest, start("spare"))) {
+            assertThat(node.ask("ACL USERS")).isEqualTo("bob cid default");
+            assertThat(node.ask("AUTH bob old")).startsWith("WRONGPASS");
+            assertThat(node.ask("FCALL count 0")).isEqualTo("7");
+        }
+    }
+
+    @Test
+    void managersRestoredFromTheMiddleOfAnUpgradeBringNoUserBack() throws Exception {
+        FollowingNode a = start("a", with -> with.notes = List.of("user gone on nopass"));
+        await(() -> tree.copy().values().stream()
+                .anyMatch(found -> new String(found.value(), ISO_8859_1).contains("gone")));
+        Map<String, Versioned> gathering = tree.copy();
+        FollowingNode b = start("b");
+        assertThat(a.ask("ACL DELUSER gone")).isEqualTo("1");
+        stop(a, "a");
+        stop(b, "b");
+        tree.restore(gathering);
+
+        start("a");
+        assertThat(start("b").ask("ACL SETUSER cid")).isEqualTo("OK");
+        assertThat(start("spare").ask("ACL USERS")).isEqualTo("cid default");
     }
 
     @Test

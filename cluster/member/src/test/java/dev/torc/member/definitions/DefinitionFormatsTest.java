@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The texts that managers and disks have. Another text needs another version. */
 class DefinitionFormatsTest {
     private static final String HEAD = """
-            torc-definitions 1 a1 complete b2 3 c3,d4
+            torc-definitions 1 a1 57 complete b2 3 c3,d4
             user 3 15
             bob7f on nopass ~\u00ff
             library 3 0
@@ -35,7 +35,7 @@ class DefinitionFormatsTest {
                 new Subject(Kind.USER, "bob"), "7f on nopass ~\u00ff",
                 new Subject(Kind.LIBRARY, "old"), "",
                 new Subject(Kind.CONFIGURED, "ann"), "yes");
-        assertThat(head).isEqualTo(new Head("a1", true, "b2", 3, List.of("c3", "d4"), changes));
+        assertThat(head).isEqualTo(new Head("a1", 57, true, "b2", 3, List.of("c3", "d4"), changes));
         assertThat(head.encode()).isEqualTo(bytes(HEAD));
     }
 

@@ -34,6 +34,15 @@ final class MemoryTree {
         notices.forEach(Runnable::run);
     }
 
+    synchronized Map<String, Versioned> copy() {
+        return Map.copyOf(values);
+    }
+
+    synchronized void restore(Map<String, Versioned> copy) {
+        values = new TreeMap<>(copy);
+        notices.forEach(Runnable::run);
+    }
+
     synchronized long storedBytes() {
         return values.values().stream().mapToLong(found -> found.value().length).sum();
     }
