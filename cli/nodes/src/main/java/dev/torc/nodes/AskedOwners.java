@@ -105,9 +105,22 @@ public final class AskedOwners implements Owners {
         return (int) slot;
     }
 
+    /** Returns whether a server that has refused CLUSTER SLOTS is in no cluster. */
+    private static boolean isAlone(NodeClient client, RefusedException refusal) throws IOException {
+        if (refusal.error().contains("cluster support disabled")
+                || refusal.error().startsWith("ERR unknown command")) {
+            return true;
+        }
+        try {
+            RespValue mode = client.call("HELLO", "2").get("mode"); // needs no rights
+            return mode == null || !mode.text().equals("cluster");
+        } catch (RefusedException e) {
+            return !refusal.isUnready() && !e.isUnready();
+        }
+    }
+
     private Table table(Node asked, NodeClient client) throws IOException {
         @Nullable Node[] owners = new @Nullable Node[Topology.SLOTS];
-        isCluster = true;
         try {
             for (RespValue range : client.call("CLUSTER", "SLOTS").items()) {
                 RespValue primary = range.item(2);
@@ -119,7 +132,11 @@ public final class AskedOwners implements Owners {
                 int last = slot(range.item(1));
                 Arrays.fill(owners, first, Math.max(first, last + 1), owner);
             }
+            isCluster = true;
         } catch (RefusedException e) {
+            if (!isAlone(client, e)) {
+                throw e;
+            }
             isCluster = false;
             Arrays.fill(owners, asked);
         }

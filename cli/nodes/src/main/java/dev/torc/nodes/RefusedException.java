@@ -30,6 +30,11 @@ public final class RefusedException extends IOException {
         return isForTheMoment(error);
     }
 
+    /** Whether the node cannot answer just now. Such an error tells nothing about the command. */
+    public boolean isUnready() {
+        return isForTheMoment() || error.startsWith("BUSY ") || error.startsWith("MASTERDOWN");
+    }
+
     static boolean isForTheMoment(String error) {
         return FOR_THE_MOMENT.stream().anyMatch(error::startsWith);
     }
