@@ -3,6 +3,7 @@ package dev.torc.app.cluster;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.manager.UsersUnknownException;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
@@ -31,6 +32,8 @@ import picocli.CommandLine.Parameters;
         })
 final class RestartCommand extends ClusterCommand.Looking {
     private static final long FAILOVER_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final String SKIPPED = " was skipped (a spare of the new version takes no commands until it knows"
+            + " the cluster's users; if it needs a restart, end its process), ";
 
     @Parameters(paramLabel = "NODE", arity = "0..*", description = "addresses or ids (default: all)")
     private List<String> chosen = List.of();
@@ -57,8 +60,9 @@ final class RestartCommand extends ClusterCommand.Looking {
         int all = left.size();
         while (!left.isEmpty()) {
             Node node = left.getFirst();
+            String outcome;
             try {
-                restart(observer, node);
+                outcome = restart(observer, node) ? " was restarted, " : SKIPPED;
             } catch (IOException e) {
                 throw new IOException(
                         ClusterText.address(node) + ": " + e.getMessage() + ". Then go on: torc cluster restart "
@@ -66,7 +70,7 @@ final class RestartCommand extends ClusterCommand.Looking {
                         e);
             }
             left.removeFirst();
-            terminal.out().println(ClusterText.address(node) + " was restarted, " + (all - left.size()) + " of " + all);
+            terminal.out().println(ClusterText.address(node) + outcome + (all - left.size()) + " of " + all);
             terminal.out().flush();
         }
         return ExitCode.OK;
@@ -88,7 +92,8 @@ final class RestartCommand extends ClusterCommand.Looking {
         return nodes;
     }
 
-    private void restart(ClusterObserver observer, Node node) throws IOException {
+    /** Returns false if the node is a spare that cannot be told to end. */
+    private boolean restart(ClusterObserver observer, Node node) throws IOException {
         ClusterReport before = observer.look();
         Shard shard = before.topology().shardOf(node.id());
         if (shard != null && shard.primary().equals(node.id())) {
@@ -96,7 +101,14 @@ final class RestartCommand extends ClusterCommand.Looking {
         }
         Node running = before.topology().node(node.id());
         long start = running == null ? node.start() : running.start();
-        observer.shutDown(node);
+        try {
+            observer.shutDown(node);
+        } catch (UsersUnknownException e) {
+            if (shard != null) {
+                throw e;
+            }
+            return false;
+        }
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(patience);
         Waiting waiting = new Waiting(
                 observer,
@@ -113,6 +125,7 @@ final class RestartCommand extends ClusterCommand.Looking {
             throw new IOException("it is not in sync after " + patience
                     + " s. Is there a supervisor that starts it again? See its log, and torc cluster status");
         }
+        return true;
     }
 
     private static boolean isBack(ClusterReport report, Node node, long lastStart) {

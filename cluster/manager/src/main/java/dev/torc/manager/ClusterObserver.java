@@ -128,7 +128,11 @@ public final class ClusterObserver implements AutoCloseable {
         throw new IOException("the cluster changes all the time: try again");
     }
 
-    /** Ends a node's process like SHUTDOWN. A supervisor then restarts it. */
+    /**
+     * Ends a node's process like SHUTDOWN. A supervisor then restarts it.
+     *
+     * @throws UsersUnknownException if the node lets nobody in yet
+     */
     public void shutDown(Node node) throws IOException {
         nodes.shutDown(node);
     }

@@ -70,7 +70,7 @@ final class NodeConnections implements Peers, AutoCloseable {
      */
     void shutDown(Node node) throws IOException {
         try (NodeLink link = connect(node)) {
-            link.awaitEnd("SHUTDOWN");
+            link.shutDown();
         }
     }
 

@@ -22,6 +22,7 @@ final class NodeLink implements AutoCloseable {
     private final RespClient client;
 
     private @Nullable String problem;
+    private boolean lacksUsers;
 
     /**
      * Connects and logs in. A node that knows none of the passwords still answers a manager's questions.
@@ -52,7 +53,13 @@ final class NodeLink implements AutoCloseable {
         String refusal = refusal(null, passwords.password());
         if (refusal != null) {
             problem = "it refuses the managers' password for nodes: " + refusal;
+            lacksUsers = isLackOfUsers(refusal);
         }
+    }
+
+    /** A node that only loads its data takes AUTH and SHUTDOWN. So LOADING means that it does not know its users. */
+    private static boolean isLackOfUsers(String error) {
+        return error.startsWith("LOADING");
     }
 
     /** Logs in. Returns the node's error, or null. */
@@ -88,11 +95,16 @@ final class NodeLink implements AutoCloseable {
         return FormatQuestion.ask(client);
     }
 
-    /** Sends a command that ends the connection, and waits up to a minute for that. */
-    void awaitEnd(String word) throws IOException {
+    /** Sends SHUTDOWN, and waits up to a minute for the end of the connection. */
+    void shutDown() throws IOException {
         socket.setSoTimeout(END_MILLIS);
         try {
-            throw new IOException("it answers '" + request(word) + "'");
+            throw new IOException("it answers '" + client.call("SHUTDOWN").text() + "'");
+        } catch (ErrorReplyException e) {
+            if (lacksUsers || isLackOfUsers(e.text())) {
+                throw new UsersUnknownException(e);
+            }
+            throw new IOException("it answers '" + e.text() + "'", e);
         } catch (EOFException e) {
             // The node has closed the connection, as it should.
         } catch (SocketTimeoutException e) {

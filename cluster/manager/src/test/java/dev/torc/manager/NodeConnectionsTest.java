@@ -1,6 +1,7 @@
 package dev.torc.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.peers.FreePort;
 import dev.torc.topology.Node;
@@ -111,6 +112,24 @@ class NodeConnectionsTest {
             nodes.ask(node, QUESTION, answer);
             awaitHeard(PULSE.toString(), PULSE.toString(), PULSE.toString());
             assertThat(connections).hasValue(2);
+        }
+    }
+
+    @Test
+    void aNodeThatDoesNotKnowItsUsersIsToldFromOneWithAnotherPassword() throws IOException {
+        String loading = "-LOADING this node does not know the users of its cluster yet\r\n";
+        String noAuth = "-NOAUTH Authentication required.\r\n";
+        try (NodeConnections open = new NodeConnections(NodePasswords.NONE, null, Runnable::run);
+                NodeConnections guarded = new NodeConnections(new NodePasswords(null, "secret"), null, Runnable::run);
+                FakeNode spare = new FakeNode(words -> loading);
+                FakeNode guardedSpare = new FakeNode(words -> words.contains("AUTH") ? loading : noAuth);
+                FakeNode other = new FakeNode(words -> words.contains("AUTH") ? "-WRONGPASS\r\n" : noAuth)) {
+            assertThatThrownBy(() -> open.shutDown(node(1, spare.port()))).isInstanceOf(UsersUnknownException.class);
+            assertThatThrownBy(() -> guarded.shutDown(node(1, guardedSpare.port())))
+                    .isInstanceOf(UsersUnknownException.class);
+            assertThatThrownBy(() -> guarded.shutDown(node(1, other.port())))
+                    .isExactlyInstanceOf(IOException.class)
+                    .hasMessageContaining("NOAUTH");
         }
     }
 
