@@ -5,8 +5,8 @@ import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
 /**
- * The type of a field in a hash or in a JSON object, the narrowest first. Hashes have only texts. A type holds such a
- * text only if it gives the same text back: {@code 1.10} is no DOUBLE, and {@code 0815} is no number.
+ * The type of a field in a hash or in a JSON object, the narrowest first. Hashes have only texts. Such a text is a
+ * number only if a DECIMAL gives the same text back: {@code 0815} is none.
  */
 enum FieldType {
     BOOLEAN,
@@ -23,19 +23,24 @@ enum FieldType {
     private static final Pattern FRACTION = Pattern.compile("-?(0|[1-9][0-9]{0,17})\\.[0-9]{1,20}");
 
     boolean holds(JsonNode value, boolean isOfHash) {
-        String text = isOfHash || value.isNumber() ? value.asText() : "";
         return switch (this) {
             case BOOLEAN -> value.isBoolean();
-            case BIGINT -> isOfHash ? WHOLE.matcher(text).matches() : value.isInt() || value.isLong();
+            case BIGINT -> isOfHash ? WHOLE.matcher(value.asText()).matches() : value.isInt() || value.isLong();
             case DOUBLE ->
                 isOfHash
-                        ? FRACTION.matcher(text).matches()
-                                && Double.valueOf(text).toString().equals(text)
+                        ? isDecimal(value.asText())
                         : value.isFloatingPointNumber() || (value.isNumber() && Math.abs(value.asDouble()) < 0x1p53);
-            case DECIMAL ->
-                WHOLE.matcher(text).matches() || FRACTION.matcher(text).matches();
+            case DECIMAL -> isOfHash ? isDecimal(value.asText()) : value.isNumber() && fits(value.decimalValue());
             case VARCHAR -> true;
         };
+    }
+
+    private static boolean isDecimal(String text) {
+        return WHOLE.matcher(text).matches() || FRACTION.matcher(text).matches();
+    }
+
+    private static boolean fits(BigDecimal number) {
+        return number.scale() <= PLACES_MAX && number.precision() - WHOLE_DIGITS_MAX <= number.scale();
     }
 
     Object convert(JsonNode value) {
@@ -43,7 +48,8 @@ enum FieldType {
             case BOOLEAN -> value.asBoolean();
             case BIGINT -> Long.valueOf(value.asText());
             case DOUBLE -> Double.valueOf(value.asText());
-            case DECIMAL -> new BigDecimal(value.asText());
+            case DECIMAL ->
+                new BigDecimal(value.isNumber() ? value.decimalValue().toPlainString() : value.asText());
             case VARCHAR -> value.isTextual() ? value.asText() : value.toString();
         };
     }

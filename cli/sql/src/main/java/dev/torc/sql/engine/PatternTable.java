@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import dev.torc.sql.keys.Entry;
 import dev.torc.sql.keys.KeyPattern;
 import dev.torc.sql.keys.Selection;
-import java.math.BigDecimal;
 import java.sql.SQLDataException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -34,22 +33,23 @@ final class PatternTable extends CacheTable {
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
-    /** @param scale the decimal places of a DECIMAL */
-    private record Column(String name, String field, FieldType type, int scale) {
+    private record Column(String name, String field, FieldType type) {
         RelDataType sql(RelDataTypeFactory types) {
             return type == FieldType.DECIMAL
-                    ? types.createSqlType(SqlTypeName.DECIMAL, FieldType.WHOLE_DIGITS_MAX + scale, scale)
+                    ? types.createSqlType(
+                            SqlTypeName.DECIMAL,
+                            FieldType.WHOLE_DIGITS_MAX + FieldType.PLACES_MAX,
+                            FieldType.PLACES_MAX)
                     : types.createSqlType(SqlTypeName.valueOf(type.name()));
         }
 
         Object convert(JsonNode value, Entry entry) {
-            Object cell = type.holds(value, isHash(entry)) ? type.convert(value) : null;
-            if (cell == null || (cell instanceof BigDecimal number && number.scale() > scale)) {
+            if (!type.holds(value, isHash(entry))) {
                 throw Execution.fail(new SQLDataException("the field " + field + " of " + entry.key()
                         + " has another type than in the sampled keys: raise the sample, or use JSON_VALUE on the"
                         + " table keys"));
             }
-            return cell;
+            return type.convert(value);
         }
     }
 
@@ -72,7 +72,7 @@ final class PatternTable extends CacheTable {
             while (!taken.add(name)) {
                 name += "_";
             }
-            columns.add(new Column(name, field, values.type(), values.scale()));
+            columns.add(new Column(name, field, values.type()));
         });
     }
 

@@ -109,6 +109,7 @@ final class QueryPlanner extends CalcitePrepareImpl {
                 CoreRules.FILTER_PROJECT_TRANSPOSE,
                 CoreRules.FILTER_MERGE);
         return Programs.sequence(
+                (_, plan, _, _, _) -> DecimalValues.in(plan),
                 Programs.subQuery(DefaultRelMetadataProvider.INSTANCE),
                 (_, plan, _, _, _) -> NumberTexts.in(plan),
                 Programs.decorrelate(),
