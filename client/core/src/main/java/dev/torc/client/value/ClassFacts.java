@@ -1,6 +1,6 @@
 package dev.torc.client.value;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.torc.client.value.IgnoredProperties.Kept;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 /**
  * What {@link Difference} needs to know of a class. Reflection finds it once.
  *
- * @param fields those that must come back: not transient, without {@code @JsonIgnore}, and not of the JDK
+ * @param fields those that must come back: not transient, not ignored by Jackson's annotations, and not of the JDK
  * @param essence the nearest class, from this one upward, that has fields or methods of its own
  * @param isFunction whether the class is a lambda, a comparator or a function of the JDK's interfaces
  * @param isPlainCollection whether a library's collection offers nothing but its elements
  * @param isOrdered whether callers may rely on the order of a map or set
  */
 record ClassFacts(
-        List<Field> fields,
+        List<Kept> fields,
         Class<?> essence,
         boolean hasEquals,
         boolean isFunction,
@@ -63,17 +63,16 @@ record ClassFacts(
         return type.getName().startsWith("java.");
     }
 
-    private static List<Field> fields(Class<?> of) {
+    private static List<Kept> fields(Class<?> of) {
         // An inner class of a collection refers to its maker even if it never uses it.
         boolean skipsSynthetic = Collection.class.isAssignableFrom(of) || Map.class.isAssignableFrom(of);
-        List<Field> fields = new ArrayList<>();
+        List<Kept> fields = new ArrayList<>();
         for (Class<?> type = of; !isOfJdk(type); type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
                         && !(skipsSynthetic && field.isSynthetic())
-                        && !field.isAnnotationPresent(JsonIgnore.class)
                         && field.trySetAccessible()) {
-                    fields.add(field);
+                    IgnoredProperties.kept(of, field).ifPresent(fields::add);
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.torc.client.value;
 
+import dev.torc.client.value.IgnoredProperties.Kept;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what a value has lost by a codec. It also compares what {@code equals} ignores: arrays, the order and the
- * {@link Behaviour} of collections, classes, and objects without their own {@code equals}. Transient fields and those
- * with {@code @JsonIgnore} may be lost.
+ * {@link Behaviour} of collections, classes, and objects without their own {@code equals}. Transient fields and
+ * {@link IgnoredProperties} may be lost.
  *
  * <p>A class whose own {@code equals} finds no difference may lose data, such as a cached hash code. Below such an
  * object the comparison is <em>lenient</em>: it only looks for lost behaviour.
@@ -36,6 +37,9 @@ final class Difference {
 
     /** The steps from the root to the difference, added on the way back. */
     private final Deque<String> path = new ArrayDeque<>();
+
+    /** What the field that led here ignores in its value. */
+    private IgnoredProperties ignored = IgnoredProperties.NONE;
 
     private String found = "";
 
@@ -127,13 +131,21 @@ final class Difference {
 
     /** @param model has the fields that are compared */
     private boolean fieldsDiffer(Object model, Object was, Object is, boolean lenient) {
-        for (Field field : ClassFacts.of(model).fields()) {
+        IgnoredProperties here = ignored;
+        for (Kept kept : ClassFacts.of(model).fields()) {
+            if (here.has(kept.name())) {
+                continue;
+            }
+            Field field = kept.field();
+            ignored = kept.inValue();
             try {
                 if (differAt(() -> "." + field.getName(), field.get(was), field.get(is), lenient)) {
                     return true;
                 }
             } catch (IllegalAccessException e) {
                 throw new IllegalStateException(e);
+            } finally {
+                ignored = here;
             }
         }
         return false;

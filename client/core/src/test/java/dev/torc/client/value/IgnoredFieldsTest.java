@@ -1,0 +1,133 @@
+package dev.torc.client.value;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.torc.client.error.ValueException;
+import java.lang.reflect.Type;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The check of a value does not touch what annotations keep out of JSON. */
+class IgnoredFieldsTest {
+    /** Fails like a lazy collection whose session has ended. */
+    static final class Lazy extends AbstractList<String> {
+        @Override
+        public String get(int index) {
+            throw new IllegalStateException("no session");
+        }
+
+        @Override
+        public int size() {
+            throw new IllegalStateException("no session");
+        }
+    }
+
+    public static class Entity {
+        public int id;
+        List<String> orders = new ArrayList<>();
+
+        public List<String> getOrders() {
+            return orders;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Entity entity && id == entity.id;
+        }
+
+        @Override
+        public int hashCode() {
+            return id;
+        }
+    }
+
+    public static class ByGetter extends Entity {
+        @JsonIgnore
+        @Override
+        public List<String> getOrders() {
+            return orders;
+        }
+    }
+
+    public static class BySetter extends Entity {
+        @JsonIgnore
+        public void setOrders(List<String> orders) {
+            this.orders = orders;
+        }
+    }
+
+    public static class ByAccess extends Entity {
+        @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+        @Override
+        public List<String> getOrders() {
+            return orders;
+        }
+    }
+
+    @JsonIgnoreProperties("orders")
+    public static class ByClass extends Entity {}
+
+    public static class ByParent extends ByClass {}
+
+    @JsonIncludeProperties("id")
+    public static class ByOmission extends Entity {}
+
+    @JsonIgnoreType
+    public static class Session extends Entity {}
+
+    public static class Invoice {
+        @JsonIgnoreProperties("orders")
+        public List<Entity> customers = new ArrayList<>();
+
+        public Session session = new Session();
+        public Entity seller = new Entity();
+    }
+
+    static Stream<Entity> entities() {
+        return Stream.of(
+                new ByGetter(), new BySetter(), new ByAccess(), new ByClass(), new ByParent(), new ByOmission());
+    }
+
+    @ParameterizedTest
+    @MethodSource("entities")
+    void anIgnoredCollectionIsNotLoaded(Entity entity) {
+        entity.id = 7;
+        entity.orders = new Lazy();
+        ValueCodec<Entity> declared = ValueCodec.json((Type) entity.getClass());
+        ValueCodec<Object> named =
+                new FieldJson(getClass().getClassLoader(), List.of("dev.torc.client.")).values(Object.class);
+        assertThat(declared.decode(declared.encode(entity))).isEqualTo(entity);
+        assertThat(named.decode(named.encode(entity))).isEqualTo(entity);
+    }
+
+    @Test
+    void aFieldIgnoresPropertiesOnlyOfItsOwnValues() {
+        ValueCodec<Invoice> codec = ValueCodec.json(Invoice.class);
+        Invoice invoice = new Invoice();
+        invoice.customers.add(new Entity());
+        invoice.customers.getFirst().orders = new Lazy();
+        invoice.session.orders = new Lazy();
+        assertThat(codec.decode(codec.encode(invoice)).customers).containsExactly(new Entity());
+
+        invoice.seller.orders = new ArrayList<>() {
+            @Override
+            public String toString() {
+                return "special";
+            }
+        };
+        assertThatThrownBy(() -> codec.encode(invoice))
+                .isInstanceOf(ValueException.class)
+                .hasMessageContaining("seller.orders");
+    }
+}
