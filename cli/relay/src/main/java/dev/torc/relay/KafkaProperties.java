@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -23,6 +24,10 @@ import org.slf4j.LoggerFactory;
 final class KafkaProperties {
     static final String PROTOCOL = "security.protocol";
 
+    private static final String PROTOCOL_LETTERS = "securityprotocol";
+    private static final int TYPOS_MAX = 3;
+    private static final Pattern SECURE_NAME = Pattern.compile("(?i)(ssl|sasl)[._-]");
+    private static final Pattern SECURE_PROTOCOL = Pattern.compile("(?i)\\W*(SSL|SASL_SSL|SASL_PLAINTEXT)\\W*");
     private static final Logger LOG = LoggerFactory.getLogger(KafkaProperties.class);
 
     /** @param line where the property begins */
@@ -35,10 +40,19 @@ final class KafkaProperties {
 
         /** A line that ends with a backslash takes the next one into its value. */
         boolean asksForSecurity() {
-            return name.startsWith("ssl.")
-                    || name.startsWith("sasl.")
+            return SECURE_NAME.matcher(name).lookingAt()
+                    || (!isKnown() && SECURE_PROTOCOL.matcher(value).matches())
                     || value.contains(PROTOCOL)
                     || hasSchemeOfTls(value);
+        }
+
+        /** Characters outside ASCII can be invisible, or look like other letters. */
+        boolean mayMeanProtocol() {
+            String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+            return !isKnown()
+                    && (name.chars().anyMatch(character -> character > 127)
+                            || letters.contains(PROTOCOL_LETTERS)
+                            || isNear(letters, PROTOCOL_LETTERS, TYPOS_MAX));
         }
     }
 
@@ -62,7 +76,7 @@ final class KafkaProperties {
 
     private static void check(Property property, Properties all) throws IOException {
         String protocol = all.getProperty(PROTOCOL);
-        if (protocol == null && (!property.isKnown() || property.asksForSecurity())) {
+        if (protocol == null && (property.mayMeanProtocol() || property.asksForSecurity())) {
             throw property.line.problem(property.name
                     + (property.isKnown() ? " is about security" : " is unknown to Kafka's clients")
                     + ", and the relay would speak plain text (expected: a line " + PROTOCOL
@@ -74,6 +88,18 @@ final class KafkaProperties {
                     property.line.file(),
                     property.line.number());
         }
+    }
+
+    /** Returns whether so many added, dropped or replaced characters can turn one text into the other. */
+    private static boolean isNear(String a, String b, int typos) {
+        if (typos < 0 || a.isEmpty() || b.isEmpty()) {
+            return a.length() + b.length() <= typos;
+        }
+        return a.charAt(0) == b.charAt(0)
+                ? isNear(a.substring(1), b.substring(1), typos)
+                : isNear(a.substring(1), b.substring(1), typos - 1)
+                        || isNear(a.substring(1), b, typos - 1)
+                        || isNear(a, b.substring(1), typos - 1);
     }
 
     /** Returns whether addresses of brokers look like {@code SSL://host:9093}. */

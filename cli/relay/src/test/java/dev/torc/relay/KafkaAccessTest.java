@@ -43,6 +43,11 @@ class KafkaAccessTest {
     @CsvSource(delimiterString = "=>", textBlock = """
             linger.ms=1|security.protocl=SSL => kafka:2: security.protocl
             SECURITY_PROTOCOL=SSL => kafka:1: SECURITY_PROTOCOL
+            secruity.protocol=PLAINTEXT => kafka:1: secruity.protocol
+            producer.security.protocol=x => kafka:1: producer.security.protocol
+            protocol=sasl_ssl => kafka:1: protocol
+            SSL_TRUSTSTORE_LOCATION=/ca.pem => kafka:1: SSL_TRUSTSTORE_LOCATION
+            größe=1 => kafka:1: größe
             export security.protocol=SSL => kafka:1: export
             \u200Bsecurity.protocol=SSL => kafka:1:
             |ssl.truststore.location=/ca.pem => kafka:2: ssl.truststore.location
@@ -73,6 +78,12 @@ class KafkaAccessTest {
         assertThat(read("security.protocol=SASL_SSL|our.plugin=1")).containsEntry("our.plugin", "1");
         assertThat(read("security.protocol=PLAINTEXT|our.plugin=1")).containsEntry("our.plugin", "1");
         assertThat(read("linger.ms=1|fetch.min.bytes=1")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"config.providers.env.class", "schema.registry.url", "our.protocol", "our.security"})
+    void otherUnknownNamesNeedNoProtocol(String name) throws IOException {
+        assertThat(read("linger.ms=1|" + name + "=x")).containsEntry(name, "x");
     }
 
     @Test
