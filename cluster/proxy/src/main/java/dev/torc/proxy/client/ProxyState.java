@@ -70,7 +70,8 @@ public final class ProxyState {
             return;
         }
         for (Client client : byId.values()) {
-            if (deleted.contains(client.state().tenant())) {
+            Tenant tenant = client.state().tenant();
+            if (tenant != null && deleted.contains(tenant)) {
                 client.connection().loop().execute(() -> client.breakOff("its user was deleted"));
             }
         }
