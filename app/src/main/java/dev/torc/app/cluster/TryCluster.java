@@ -27,7 +27,8 @@ public final class TryCluster implements AutoCloseable {
     public static TryCluster start(TryPlan plan, boolean processes, Consumer<String> news) throws IOException {
         plan.checkPorts();
         TryCluster cluster = new TryCluster();
-        try (ExecutorService starting = Executors.newVirtualThreadPerTaskExecutor()) {
+        // Virtual threads that load many classes at once can block all their carriers for good.
+        try (ExecutorService starting = Executors.newCachedThreadPool()) {
             List<Future<TryPart>> parts = new ArrayList<>();
             for (String name : plan.parts()) {
                 parts.add(starting.submit(

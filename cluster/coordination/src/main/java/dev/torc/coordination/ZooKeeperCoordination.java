@@ -87,7 +87,8 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
         root = settings.root();
         PathUtils.validatePath(root);
         servers = new ServerList(settings.addresses());
-        keeper = Thread.ofVirtual().name("coordination").start(this::keepConnected);
+        // A virtual thread would hold its carrier while it loads the classes of ZooKeeper, which can deadlock.
+        keeper = Thread.ofPlatform().daemon().name("coordination").start(this::keepConnected);
     }
 
     /** Returns why there is no connection, as text for logs, or null if there is no problem. */
