@@ -71,16 +71,16 @@ final class ModelCache implements AutoCloseable {
             }
             case GET -> get(partition, request);
             case SET -> set(partition, request);
-            case DELETE -> partition.delete(0, key);
+            case DELETE -> locked(partition, () -> partition.delete(0, key) ? 1 : 0);
         }
         tidy();
     }
 
     private boolean get(Partition partition, TraceRequest request) {
-        long record = partition.find(0, key, nowMs, Partition.Access.READ);
+        long record = find(partition);
         if (tier != null && record != 0 && Record.isAway(record)) {
             tier.fetch(SsdTier.place(0, key.hash(), record), () -> ssdHits++);
-            record = partition.find(0, key, nowMs, Partition.Access.READ);
+            record = find(partition);
         }
         if (record == 0) {
             misses++;
@@ -95,7 +95,20 @@ final class ModelCache implements AutoCloseable {
                 && keyspace.memory().makeRoom((long) key.length() + size, nowMs, random)) {
             zeros = atLeast(zeros, size);
             long expireAtMs = request.ttlSeconds() == 0 ? Record.NEVER : nowMs + 1_000 * request.ttlSeconds();
-            partition.set(0, key, Record.STRING, 0, zeros.address(), size, expireAtMs, nowMs);
+            locked(partition, () -> partition.set(0, key, Record.STRING, 0, zeros.address(), size, expireAtMs, nowMs));
+        }
+    }
+
+    private long find(Partition partition) {
+        return locked(partition, () -> partition.find(0, key, nowMs, Partition.Access.READ));
+    }
+
+    private static long locked(Partition partition, LongSupplier access) {
+        partition.lock();
+        try {
+            return access.getAsLong();
+        } finally {
+            partition.unlock();
         }
     }
 
