@@ -70,6 +70,9 @@ final class World {
     /** Chooses the nodes that start as an older version, which neither reads nor writes patches. */
     Predicate<String> isOldVersion = id -> false;
 
+    /** When the last node will have loaded its files. */
+    private long loadedNanos;
+
     /** @param trace gets a line for each decision and fault, or null */
     World(long seed, int shards, int replicas, int acks, @Nullable List<String> trace) {
         this(seed, shards, replicas, acks, Timing.DEFAULT, trace);
@@ -192,6 +195,7 @@ final class World {
     }
 
     private void start(String id, Journal journal, long loadNanos) {
+        loadedNanos = Math.max(loadedNanos, events.now() + loadNanos);
         trace(
                 "world",
                 id + " starts with " + journal.length() + " writes, and loads for " + loadNanos / 1_000_000 + " ms");
@@ -483,7 +487,11 @@ final class World {
     }
 
     void awaitWhole() {
-        await("every shard is served and has its replicas", 30 * timing.nodeTimeoutNanos(), this::isWhole);
+        long loadingNanos = Math.max(0, loadedNanos - events.now());
+        await(
+                "every shard is served and has its replicas",
+                loadingNanos + 30 * timing.nodeTimeoutNanos(),
+                this::isWhole);
         await("every slot is where it should be", 60 * timing.nodeTimeoutNanos(), () -> {
             Topology topology = invariants.topology();
             return topology.isBalanced()
