@@ -133,7 +133,11 @@ public final class ReplicationNode implements ServerReplication {
         });
         followSettings();
         if (!role.isPrimary()) {
-            thread.submit(role::connect);
+            thread.submit(() -> {
+                if (role.link() == null) { // a REPLICAOF that came just after the loading has made the link already
+                    role.connect();
+                }
+            });
         }
         thread.submit(restarted::askReplicas);
         thread.every(TICK_MS, this::tick);
