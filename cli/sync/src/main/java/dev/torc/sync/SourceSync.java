@@ -164,6 +164,7 @@ final class SourceSync {
     }
 
     private void read(Source source, Copy copy) throws IOException {
+        copy.target().drain(); // commands of the last link must not come after the values of a new copy
         try (NodeClient client = source.connect();
                 ReplicaLink link = new ReplicaLink(from, source.node(), position, job.directory(), job.spoolMax())) {
             emptied = 0;

@@ -269,6 +269,9 @@ class SyncCommandTest {
                 running.awaitPhase(Progress.Phase.FOLLOWS);
                 writer.write(500);
                 try (RedisServer again = kept.restart()) {
+                    // The writer also flushes, and sync ends if it finds the source empty. So it has to be back first.
+                    await().ignoreExceptions().until(() -> "OK".equals(again.text("SET", "restarted", "yes")));
+                    assertEqual(again.port(), target.port());
                     new RandomWriter(again, 8).write(1_000);
                     assertEqual(again.port(), target.port());
                     assertThat(running.end).isNotDone();
