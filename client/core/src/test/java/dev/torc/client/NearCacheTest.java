@@ -117,12 +117,16 @@ class NearCacheTest {
         keep("tagged");
         await().pollDelay(ofMillis(950)).until(() -> true); // values of the last heartbeats are given up
 
-        others.clientKill(io.lettuce.core.KillArgs.Builder.typeNormal().skipme());
-        others.set(name + ":changed", "new");
-        await().ignoreExceptions().until(() -> {
-            cache.invalidateTag("team:7"); // the client's connection may still be broken
-            return true;
-        });
+        // Another client invalidates the tag. This one would forget all values if it did so while it reconnects.
+        try (Torc other = Torc.builder(server.uri()).connect()) {
+            Cache<String, String> same = other.cache(name, String.class).build();
+            others.clientKill(io.lettuce.core.KillArgs.Builder.typeNormal().skipme());
+            others.set(name + ":changed", "new");
+            await().ignoreExceptions().until(() -> {
+                same.invalidateTag("team:7"); // its connection may still be broken
+                return true;
+            });
+        }
         await().until(() -> cache.getIfPresent("changed"), "new"::equals);
         await().until(() -> cache.getIfPresent("tagged") == null);
 

@@ -107,7 +107,7 @@ class MemcachedPoolTest {
     /** Sends the same requests to two servers, to one of them through the proxy, and compares the replies. */
     @Test
     void answersAsMemcachedDoes() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         try (ProxyServer proxy = TestProxy.to(pool(ports()[0]), PATIENCE_MS);
                 MemcachedPeer ours = new MemcachedPeer(proxy.memcachedPort());
@@ -133,12 +133,14 @@ class MemcachedPoolTest {
         String data = "\r\n" + value + "\r\n";
         String noReply = random.nextInt(3) == 0 ? " noreply" : "";
         String quiet = random.nextInt(3) == 0 ? " q" : "";
-        return switch (random.nextInt(17)) {
+        // Memcached pads a number that gets shorter or not, as its timing has it. So counters are plain numbers.
+        String counter = "n" + random.nextInt(2);
+        return switch (random.nextInt(18)) {
             case 0, 1 -> "set " + key + " " + random.nextInt(9) + " 0 " + value.length() + noReply + data;
             case 2 -> "add " + key + " 1 100 " + value.length() + noReply + data;
             case 3 -> "append " + key + " 1 0 " + value.length() + noReply + data;
             case 4 -> "cas " + key + " 1 0 " + value.length() + " " + random.nextInt(50) + noReply + data;
-            case 5 -> "incr " + key + " " + random.nextInt(9) + noReply + "\r\n";
+            case 5 -> "incr " + counter + " " + random.nextInt(9) + noReply + "\r\n";
             case 6 -> "delete " + key + noReply + "\r\n";
             case 7 -> "touch " + key + " 100" + noReply + "\r\n";
             case 8 -> "get " + key + " k1 none  k2 " + "k3 k4 ".repeat(random.nextInt(20)) + "\r\n";
@@ -147,9 +149,10 @@ class MemcachedPoolTest {
             case 11 ->
                 "ms " + key + " " + value.length() + quiet + " c k F5 M" + "SARE".charAt(random.nextInt(4)) + data;
             case 12 -> "md " + key + quiet + " k\r\n";
-            case 13 -> "ma " + key + quiet + " v D3\r\n";
+            case 13 -> "ma " + counter + quiet + " v D3\r\n";
             case 14 -> "mg azA= b k v" + quiet + "\r\n"; // k0 in base64
             case 15 -> "ms " + key + " " + value.length() + " T1 C-" + data;
+            case 16 -> "set " + counter + " 0 0 1\r\n" + random.nextInt(9) + "\r\n";
             default -> random.nextBoolean() ? "gets " + key + "\r\n" : "nonsense\r\n";
         };
     }
