@@ -77,6 +77,7 @@ class RegionsTest {
 
     @Test
     void oldValuesAreForgotten() throws IOException {
+        awaitHeard(eu, us); // an earlier test may have told the other region to forget whole slots
         us.ask("set {page}1 old");
         us.ask("set {page}2 same");
         awaitHeard(us, eu);
