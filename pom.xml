@@ -11,43 +11,26 @@
     <module>tests/peers</module>
     <module>tests/kafka</module>
     <module>data/memory</module>
-    <module>data/text</module>
-    <module>data/values</module>
-    <module>data/storage</module>
-    <module>data/tier</module>
     <module>data/store</module>
-    <module>data/journal</module>
-    <module>data/snapshot</module>
+    <module>data/files</module>
     <module>wire/protocol</module>
     <module>wire/transport</module>
     <module>script</module>
     <module>node/settings</module>
     <module>node/commands</module>
-    <module>node/persistence</module>
     <module>node/server</module>
-    <module>cluster/links</module>
-    <module>cluster/messaging</module>
-    <module>cluster/nearcache</module>
-    <module>cluster/replication</module>
-    <module>cluster/slots</module>
     <module>cluster/topology</module>
     <module>cluster/coordination</module>
+    <module>cluster/replication</module>
     <module>cluster/member</module>
-    <module>cluster/manager</module>
-    <module>cluster/proxy</module>
     <module>client</module>
-    <module>cli/terminal</module>
-    <module>cli/nodes</module>
-    <module>cli/load</module>
-    <module>cli/replay</module>
-    <module>cli/plan</module>
-    <module>cli/warm</module>
-    <module>cli/objects</module>
-    <module>cli/backup</module>
-    <module>cli/sync</module>
-    <module>cli/relay</module>
-    <module>cli/sql</module>
-    <module>console</module>
+    <module>tools/kit</module>
+    <module>tools/measure</module>
+    <module>tools/copy</module>
+    <module>services/proxy</module>
+    <module>services/relay</module>
+    <module>services/sql</module>
+    <module>services/console</module>
     <module>app</module>
     <module>examples/shop</module>
     <module>tests/interleavings</module>

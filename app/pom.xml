@@ -6,23 +6,19 @@
   <name>Torc app</name>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-member</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-manager</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-coordination</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-proxy</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-replay</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-plan</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-warm</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-backup</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-sync</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-measure</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-copy</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-relay</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-console</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-terminal</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-nodes</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- Calcite lies in lib/, but the manifest does not name it: only the process for SQL opens its jars. -->
     <dependency><groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-kit</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

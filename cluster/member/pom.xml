@@ -5,7 +5,7 @@
   <artifactId>torc-member</artifactId>
   <name>Torc member</name>
   <dependencies>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-slots</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-replication</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-topology</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-coordination</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

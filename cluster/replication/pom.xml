@@ -6,13 +6,11 @@
   <name>Torc replication</name>
   <properties><torc.test.jvms>2</torc.test.jvms></properties>
   <dependencies>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-links</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-messaging</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-nearcache</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-server</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-server</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-transport</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>

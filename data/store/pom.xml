@@ -6,9 +6,6 @@
   <name>Torc store</name>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-memory</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-tier</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-tier</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-values</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>

@@ -6,10 +6,10 @@
   <name>Torc commands</name>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-settings</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-snapshot</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-files</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-script</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -6,10 +6,13 @@
   <name>Torc server</name>
   <properties><torc.test.jvms>2</torc.test.jvms></properties>
   <dependencies>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-persistence</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-commands</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-files</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-transport</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-transport</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-files</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -6,7 +6,7 @@
   <name>Torc interleavings</name>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-commands</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-journal</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-files</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jcstress</groupId><artifactId>jcstress-core</artifactId><version>${jcstress.version}</version><scope>test</scope></dependency>
   </dependencies>
 

@@ -8,7 +8,7 @@ import dev.torc.app.process.Signals;
 import dev.torc.app.process.SystemdNotice;
 import dev.torc.app.process.Version;
 import dev.torc.commands.call.CommandRegistry;
-import dev.torc.commands.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.server.MachineMemory;
 import dev.torc.server.TorcServer;

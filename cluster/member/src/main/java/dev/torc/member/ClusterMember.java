@@ -1,14 +1,14 @@
 package dev.torc.member;
 
-import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Client;
-import dev.torc.commands.environment.ClusterView;
-import dev.torc.commands.environment.CurrentView;
-import dev.torc.commands.environment.Definitions;
-import dev.torc.commands.environment.Persistence;
-import dev.torc.commands.environment.SlotLinks;
-import dev.torc.commands.formats.OlderServers;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.environment.CurrentView;
+import dev.torc.commands.call.environment.Definitions;
+import dev.torc.commands.call.environment.Persistence;
+import dev.torc.commands.call.environment.SlotLinks;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.FailPoints;

@@ -1,7 +1,7 @@
 package dev.torc.member;
 
-import dev.torc.commands.formats.FormatLimit;
-import dev.torc.commands.formats.OlderServers;
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.MalformedException;

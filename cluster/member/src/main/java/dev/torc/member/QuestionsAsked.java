@@ -1,6 +1,6 @@
 package dev.torc.member;
 
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;

@@ -1,7 +1,7 @@
 package dev.torc.member;
 
-import dev.torc.commands.environment.ClusterView;
-import dev.torc.commands.environment.CurrentView;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.FailedNodes;

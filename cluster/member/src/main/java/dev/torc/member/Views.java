@@ -1,6 +1,6 @@
 package dev.torc.member;
 
-import dev.torc.commands.environment.ClusterView;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;

@@ -2,7 +2,7 @@ package dev.torc.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.environment.ClusterView;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;

@@ -1,6 +1,6 @@
 package dev.torc.replication;
 
-import dev.torc.commands.environment.ReplyGate;
+import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.replication.primary.Follower;
 import java.util.Arrays;
 import java.util.List;

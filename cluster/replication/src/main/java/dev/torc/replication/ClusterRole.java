@@ -1,8 +1,8 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Pause;
-import dev.torc.commands.spec.CommandSpec;
+import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.journal.Epoch;
 import dev.torc.journal.Journal;
 import dev.torc.persistence.ReplicationJournal;

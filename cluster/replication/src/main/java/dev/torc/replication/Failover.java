@@ -1,7 +1,7 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Pause;
+import dev.torc.commands.call.client.Pause;
 import dev.torc.journal.Journal;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.replication.primary.Follower;

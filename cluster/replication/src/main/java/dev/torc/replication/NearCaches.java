@@ -1,8 +1,8 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Client;
-import dev.torc.commands.environment.ChangesSince;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.journal.Journal;
 import dev.torc.nearcache.JournaledChanges;
 import dev.torc.nearcache.OwnChanges;

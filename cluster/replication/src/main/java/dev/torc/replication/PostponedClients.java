@@ -1,6 +1,6 @@
 package dev.torc.replication;
 
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

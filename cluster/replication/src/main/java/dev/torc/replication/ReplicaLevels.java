@@ -1,6 +1,6 @@
 package dev.torc.replication;
 
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
 import dev.torc.links.Connector;
 import dev.torc.links.FollowRequest;
 import dev.torc.protocol.client.FormatQuestion;

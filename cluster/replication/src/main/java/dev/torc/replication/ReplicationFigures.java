@@ -1,11 +1,11 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.environment.Replication.Counts;
-import dev.torc.commands.environment.Replication.History;
-import dev.torc.commands.environment.Replication.Link;
-import dev.torc.commands.environment.Replication.Primary;
-import dev.torc.commands.environment.Replication.Replica;
+import dev.torc.commands.call.environment.Replication.Counts;
+import dev.torc.commands.call.environment.Replication.History;
+import dev.torc.commands.call.environment.Replication.Link;
+import dev.torc.commands.call.environment.Replication.Primary;
+import dev.torc.commands.call.environment.Replication.Replica;
 import dev.torc.journal.Epoch;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;

@@ -1,11 +1,11 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Client;
-import dev.torc.commands.environment.AllShards;
-import dev.torc.commands.environment.ChangesSince;
-import dev.torc.commands.environment.ReplyGate;
-import dev.torc.commands.spec.CommandSpec;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.AllShards;
+import dev.torc.commands.call.environment.ChangesSince;
+import dev.torc.commands.call.environment.ReplyGate;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;

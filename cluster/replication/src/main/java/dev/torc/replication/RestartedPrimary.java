@@ -1,7 +1,7 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.environment.Replication.Link;
+import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
 import dev.torc.persistence.ReplicationJournal;

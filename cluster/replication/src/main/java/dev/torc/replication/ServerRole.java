@@ -1,8 +1,8 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.environment.Replication.Link;
-import dev.torc.commands.interest.Leases;
+import dev.torc.commands.call.environment.Replication.Link;
+import dev.torc.commands.feature.interest.Leases;
 import dev.torc.journal.Epoch;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;

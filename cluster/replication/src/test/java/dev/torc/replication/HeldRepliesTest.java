@@ -3,7 +3,7 @@ package dev.torc.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Pause;
+import dev.torc.commands.call.client.Pause;
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.server.RunningServer;

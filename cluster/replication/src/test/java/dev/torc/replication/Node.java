@@ -1,6 +1,6 @@
 package dev.torc.replication;
 
-import dev.torc.commands.server.DataDigest;
+import dev.torc.commands.feature.server.DataDigest;
 import dev.torc.links.SocketConnector;
 import dev.torc.memory.Memory;
 import dev.torc.peers.FreePort;

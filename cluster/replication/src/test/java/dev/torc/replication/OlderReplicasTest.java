@@ -4,8 +4,8 @@ import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.torc.commands.formats.FormatLimit;
-import dev.torc.commands.formats.OlderServers;
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.links.MessageType;
 import dev.torc.peers.RespConnection;
 import dev.torc.store.Change;

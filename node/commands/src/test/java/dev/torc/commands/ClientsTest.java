@@ -2,8 +2,8 @@ package dev.torc.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.client.Client;
-import dev.torc.commands.client.Clients;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Clients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;

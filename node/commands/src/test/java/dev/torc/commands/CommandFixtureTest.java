@@ -2,7 +2,7 @@ package dev.torc.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,8 @@
 package dev.torc.commands;
 
-import dev.torc.commands.client.ClientConnection;
-import dev.torc.commands.client.MailBudget;
-import dev.torc.commands.client.Mailbox;
+import dev.torc.commands.call.client.ClientConnection;
+import dev.torc.commands.call.client.MailBudget;
+import dev.torc.commands.call.client.Mailbox;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Push;

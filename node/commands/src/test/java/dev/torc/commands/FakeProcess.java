@@ -1,6 +1,6 @@
 package dev.torc.commands;
 
-import dev.torc.commands.environment.ServerProcess;
+import dev.torc.commands.call.environment.ServerProcess;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package dev.torc.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.client.Client;
-import dev.torc.commands.client.Pause;
-import dev.torc.commands.client.Pause.Reason;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.call.client.Pause.Reason;
 import org.junit.jupiter.api.Test;
 
 /** Pauses by clients and by failovers. */

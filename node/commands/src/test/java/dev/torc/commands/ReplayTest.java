@@ -2,7 +2,7 @@ package dev.torc.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.server.DataDigest;
+import dev.torc.commands.feature.server.DataDigest;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;

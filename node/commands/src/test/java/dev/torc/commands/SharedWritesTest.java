@@ -2,8 +2,8 @@ package dev.torc.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.client.Client;
-import dev.torc.commands.stats.CommandStats;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

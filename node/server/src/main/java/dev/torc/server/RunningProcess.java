@@ -1,8 +1,8 @@
 package dev.torc.server;
 
-import dev.torc.commands.acl.UserLine;
-import dev.torc.commands.acl.Users;
-import dev.torc.commands.environment.ServerProcess;
+import dev.torc.commands.call.environment.ServerProcess;
+import dev.torc.commands.feature.users.UserLine;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.server.session.NetworkMemory;
 import dev.torc.settings.Settings;
 import dev.torc.settings.SettingsException;

@@ -1,6 +1,6 @@
 package dev.torc.server;
 
-import dev.torc.commands.environment.Cluster;
+import dev.torc.commands.call.environment.Cluster;
 import java.io.IOException;
 
 /** The cluster that a server belongs to, with the steps of the server's life. */

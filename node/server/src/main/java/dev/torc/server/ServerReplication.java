@@ -1,6 +1,6 @@
 package dev.torc.server;
 
-import dev.torc.commands.environment.Replication;
+import dev.torc.commands.call.environment.Replication;
 
 /** Replication of a server's data, with the steps of the server's life. */
 public interface ServerReplication extends Replication, AutoCloseable {

@@ -1,9 +1,9 @@
 package dev.torc.server;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.events.KeyWatch;
-import dev.torc.commands.stats.LatencyMonitor;
-import dev.torc.commands.stats.SlowLog;
+import dev.torc.commands.feature.events.KeyWatch;
+import dev.torc.commands.feature.stats.LatencyMonitor;
+import dev.torc.commands.feature.stats.SlowLog;
 import dev.torc.protocol.text.Glob;
 import dev.torc.server.session.ClientEviction;
 import dev.torc.settings.DataTypeSettings;

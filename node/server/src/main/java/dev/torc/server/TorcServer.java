@@ -1,13 +1,13 @@
 package dev.torc.server;
 
 import com.sun.net.httpserver.HttpHandler;
-import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Pause;
-import dev.torc.commands.environment.ServerProcess.ShutdownRequest;
-import dev.torc.commands.region.Regions;
-import dev.torc.commands.scripting.RunningScripts;
+import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.feature.region.Regions;
+import dev.torc.commands.feature.scripting.RunningScripts;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;
 import dev.torc.persistence.ReplicationJournal;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
 import dev.torc.peers.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.commands.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.server.TorcServer.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;

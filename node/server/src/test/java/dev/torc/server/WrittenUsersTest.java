@@ -2,8 +2,8 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.acl.Users;
 import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.peers.FreePort;
 import dev.torc.settings.Settings;
 import java.io.IOException;

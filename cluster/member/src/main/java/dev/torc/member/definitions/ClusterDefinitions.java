@@ -1,11 +1,11 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.acl.UserGate;
-import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.environment.Definitions;
-import dev.torc.commands.formats.FormatLimit;
-import dev.torc.commands.formats.OlderServers;
+import dev.torc.commands.call.environment.Definitions;
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.users.UserGate;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.store.FormatLevel;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Node;

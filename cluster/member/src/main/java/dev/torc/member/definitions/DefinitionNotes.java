@@ -1,11 +1,11 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.acl.ClusterUsers;
-import dev.torc.commands.acl.User;
-import dev.torc.commands.environment.Definitions;
-import dev.torc.commands.environment.Definitions.Kind;
-import dev.torc.commands.environment.Definitions.Subject;
-import dev.torc.commands.scripting.Libraries;
+import dev.torc.commands.call.environment.Definitions;
+import dev.torc.commands.call.environment.Definitions.Kind;
+import dev.torc.commands.call.environment.Definitions.Subject;
+import dev.torc.commands.feature.scripting.Libraries;
+import dev.torc.commands.feature.users.ClusterUsers;
+import dev.torc.commands.feature.users.User;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.environment.Definitions.Subject;
+import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;

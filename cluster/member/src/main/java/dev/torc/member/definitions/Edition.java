@@ -1,7 +1,7 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.environment.Definitions;
-import dev.torc.commands.environment.Definitions.Subject;
+import dev.torc.commands.call.environment.Definitions;
+import dev.torc.commands.call.environment.Definitions.Subject;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.environment.Definitions.Kind;
-import dev.torc.commands.environment.Definitions.Subject;
+import dev.torc.commands.call.environment.Definitions.Kind;
+import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.topology.MalformedException;
 import java.util.LinkedHashMap;
 import java.util.Locale;

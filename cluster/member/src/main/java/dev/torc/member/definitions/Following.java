@@ -1,12 +1,12 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.acl.ClusterUsers;
-import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.environment.Definitions;
-import dev.torc.commands.environment.Definitions.Subject;
-import dev.torc.commands.formats.OlderServers;
-import dev.torc.commands.scripting.Libraries;
+import dev.torc.commands.call.environment.Definitions;
+import dev.torc.commands.call.environment.Definitions.Subject;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.scripting.Libraries;
+import dev.torc.commands.feature.users.ClusterUsers;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Notes;
 import dev.torc.topology.Coordination;

@@ -1,6 +1,6 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.environment.Definitions.Subject;
+import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.topology.MalformedException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

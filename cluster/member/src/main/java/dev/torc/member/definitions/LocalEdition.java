@@ -1,10 +1,10 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.acl.ClusterUsers;
-import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.environment.Definitions.Subject;
-import dev.torc.commands.scripting.Libraries;
+import dev.torc.commands.call.environment.Definitions.Subject;
+import dev.torc.commands.feature.scripting.Libraries;
+import dev.torc.commands.feature.users.ClusterUsers;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.store.Notes;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.acl.ClusterUsers;
-import dev.torc.commands.environment.Definitions;
-import dev.torc.commands.environment.Definitions.Kind;
-import dev.torc.commands.environment.Definitions.Subject;
+import dev.torc.commands.call.environment.Definitions;
+import dev.torc.commands.call.environment.Definitions.Kind;
+import dev.torc.commands.call.environment.Definitions.Subject;
+import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.topology.Shard;
 import java.io.IOException;
 import java.util.LinkedHashMap;

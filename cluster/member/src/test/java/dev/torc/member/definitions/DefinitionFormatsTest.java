@@ -3,8 +3,8 @@ package dev.torc.member.definitions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.torc.commands.environment.Definitions.Kind;
-import dev.torc.commands.environment.Definitions.Subject;
+import dev.torc.commands.call.environment.Definitions.Kind;
+import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.MalformedException;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,12 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.client.Client;
-import dev.torc.commands.environment.ClusterView;
-import dev.torc.commands.environment.CurrentView;
-import dev.torc.commands.environment.Definitions;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.environment.CurrentView;
+import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.execution.CommandFamilies;
-import dev.torc.commands.formats.FormatLimit;
-import dev.torc.commands.formats.OlderServers;
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.server.ServerCluster;

@@ -1,6 +1,6 @@
 package dev.torc.replication.primary;
 
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
 import dev.torc.links.FollowRequest;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.torc.replication.primary;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;

@@ -1,6 +1,6 @@
 package dev.torc.replication.primary;
 
-import dev.torc.commands.client.ClientConnection;
+import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.journal.PositionGoneException;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;

@@ -1,8 +1,8 @@
 package dev.torc.replication.primary;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.formats.FormatLimit;
-import dev.torc.commands.formats.OlderServers;
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.store.FormatLevel;
 import java.util.LinkedHashMap;
 import java.util.List;

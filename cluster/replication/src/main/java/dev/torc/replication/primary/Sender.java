@@ -1,6 +1,6 @@
 package dev.torc.replication.primary;
 
-import dev.torc.commands.formats.FormatLimit;
+import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Downgrade;
 import dev.torc.journal.EpochTable;

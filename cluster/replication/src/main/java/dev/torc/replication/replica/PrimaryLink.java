@@ -1,7 +1,7 @@
 package dev.torc.replication.replica;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.environment.Replication.Link;
+import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.journal.BadFrameException;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.Connector;

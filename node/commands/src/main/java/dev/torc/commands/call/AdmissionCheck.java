@@ -1,8 +1,8 @@
 package dev.torc.commands.call;
 
-import dev.torc.commands.client.Client;
-import dev.torc.commands.spec.Arguments;
-import dev.torc.commands.spec.CommandSpec;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,12 @@
 package dev.torc.commands.call;
 
-import dev.torc.commands.client.Client;
-import dev.torc.commands.client.KeptRequest;
-import dev.torc.commands.spec.Arguments;
-import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyFinder;
-import dev.torc.commands.spec.KeyPositions;
-import dev.torc.commands.state.States;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.KeptRequest;
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.KeyFinder;
+import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.state.States;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;

@@ -1,10 +1,10 @@
 package dev.torc.commands.call;
 
-import dev.torc.commands.client.Client;
-import dev.torc.commands.environment.Cluster;
-import dev.torc.commands.environment.Definitions;
-import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.state.StateKey;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.Definitions;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.state.StateKey;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.torc.commands.call;
 
-import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.CommandTable;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandTable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.torc.commands.call;
 
-import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.CommandUsage;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandUsage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

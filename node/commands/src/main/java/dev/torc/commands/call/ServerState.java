@@ -1,15 +1,15 @@
 package dev.torc.commands.call;
 
-import dev.torc.commands.client.Client;
-import dev.torc.commands.client.Clients;
-import dev.torc.commands.client.MailBudget;
-import dev.torc.commands.client.Pause;
-import dev.torc.commands.client.WaitingClients;
-import dev.torc.commands.environment.Cluster;
-import dev.torc.commands.environment.Persistence;
-import dev.torc.commands.environment.Replication;
-import dev.torc.commands.environment.ServerProcess;
-import dev.torc.commands.state.States;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Clients;
+import dev.torc.commands.call.client.MailBudget;
+import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.Persistence;
+import dev.torc.commands.call.environment.Replication;
+import dev.torc.commands.call.environment.ServerProcess;
+import dev.torc.commands.call.state.States;
 import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
 import java.util.List;

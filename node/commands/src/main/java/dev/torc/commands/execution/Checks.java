@@ -3,8 +3,8 @@ package dev.torc.commands.execution;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Client;
-import dev.torc.commands.spec.CommandSpec;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.memory.CheckedMode;
 import org.jspecify.annotations.Nullable;
 

@@ -1,26 +1,27 @@
 package dev.torc.commands.execution;
 
-import dev.torc.commands.bitmap.BitmapCommands;
-import dev.torc.commands.caching.CachingCommands;
 import dev.torc.commands.call.CommandRegistry;
-import dev.torc.commands.cluster.ClusterCommands;
-import dev.torc.commands.connection.ConnectionCommands;
-import dev.torc.commands.formats.FormatCheck;
-import dev.torc.commands.geo.GeoCommands;
-import dev.torc.commands.hash.HashCommands;
-import dev.torc.commands.hyperloglog.HyperLogLogCommands;
-import dev.torc.commands.key.KeyCommands;
-import dev.torc.commands.list.ListCommands;
-import dev.torc.commands.memcached.MemcachedCommands;
-import dev.torc.commands.pubsub.PubSubCommands;
-import dev.torc.commands.region.RegionCommands;
-import dev.torc.commands.scripting.ScriptingCommands;
-import dev.torc.commands.server.ServerCommands;
-import dev.torc.commands.set.SetCommands;
-import dev.torc.commands.sortedset.SortedSetCommands;
-import dev.torc.commands.stream.StreamCommands;
-import dev.torc.commands.string.StringCommands;
-import dev.torc.commands.users.UserCommands;
+import dev.torc.commands.data.bitmap.BitmapCommands;
+import dev.torc.commands.data.geo.GeoCommands;
+import dev.torc.commands.data.hash.HashCommands;
+import dev.torc.commands.data.hyperloglog.HyperLogLogCommands;
+import dev.torc.commands.data.key.KeyCommands;
+import dev.torc.commands.data.list.ListCommands;
+import dev.torc.commands.data.set.SetCommands;
+import dev.torc.commands.data.sortedset.SortedSetCommands;
+import dev.torc.commands.data.stream.StreamCommands;
+import dev.torc.commands.data.string.StringCommands;
+import dev.torc.commands.feature.caching.CachingCommands;
+import dev.torc.commands.feature.cluster.ClusterCommands;
+import dev.torc.commands.feature.connection.ClientList;
+import dev.torc.commands.feature.connection.ConnectionCommands;
+import dev.torc.commands.feature.formats.FormatCheck;
+import dev.torc.commands.feature.memcached.MemcachedCommands;
+import dev.torc.commands.feature.pubsub.PubSubCommands;
+import dev.torc.commands.feature.region.RegionCommands;
+import dev.torc.commands.feature.scripting.ScriptingCommands;
+import dev.torc.commands.feature.server.ServerCommands;
+import dev.torc.commands.feature.users.UserCommands;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -46,7 +47,7 @@ public final class CommandFamilies {
             ConnectionCommands::register,
             ServerCommands::register,
             ClusterCommands::register,
-            UserCommands::register,
+            commands -> UserCommands.register(commands, (client, nowMs) -> ClientList.describe(client, nowMs, null)),
             FormatCheck::register,
             Transactions::register);
 

@@ -2,10 +2,10 @@ package dev.torc.commands.execution;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Client;
-import dev.torc.commands.interest.ValueFetches;
-import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.KeyPositions;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.feature.interest.ValueFetches;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;

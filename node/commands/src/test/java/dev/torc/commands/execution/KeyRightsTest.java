@@ -7,7 +7,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import org.junit.jupiter.api.AfterEach;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.CommandRegistry;
-import dev.torc.commands.client.Client;
-import dev.torc.commands.client.Pause;
-import dev.torc.commands.collection.Stores;
-import dev.torc.commands.environment.WriteLog;
-import dev.torc.commands.set.SetCommands;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.call.environment.WriteLog;
+import dev.torc.commands.data.collection.Stores;
+import dev.torc.commands.data.set.SetCommands;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.Key;

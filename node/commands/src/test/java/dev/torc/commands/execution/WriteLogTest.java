@@ -3,7 +3,7 @@ package dev.torc.commands.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
-import dev.torc.commands.environment.WriteLog;
+import dev.torc.commands.call.environment.WriteLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

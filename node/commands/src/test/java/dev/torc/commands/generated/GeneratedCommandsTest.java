@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.CommandRegistry;
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.commands.generated.Sample.Role;
-import dev.torc.commands.spec.CommandSpec;
 import dev.torc.memory.CheckedMode;
 import java.util.ArrayList;
 import java.util.List;

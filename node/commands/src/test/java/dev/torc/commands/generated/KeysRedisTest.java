@@ -2,7 +2,7 @@ package dev.torc.commands.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;

@@ -1,9 +1,9 @@
 package dev.torc.commands.generated;
 
+import dev.torc.commands.call.spec.CommandArgument;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.generated.Sample.Role;
 import dev.torc.commands.generated.Sample.Word;
-import dev.torc.commands.spec.CommandArgument;
-import dev.torc.commands.spec.CommandSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

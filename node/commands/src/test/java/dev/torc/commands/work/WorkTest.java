@@ -3,8 +3,8 @@ package dev.torc.commands.work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.execution.CommandFamilies;
-import dev.torc.commands.spec.CommandSpec;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

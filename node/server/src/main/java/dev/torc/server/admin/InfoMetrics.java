@@ -1,6 +1,6 @@
 package dev.torc.server.admin;
 
-import dev.torc.commands.server.info.InfoText;
+import dev.torc.commands.feature.server.info.InfoText;
 import java.util.List;
 
 /** Maps INFO's fields to the names of redis_exporter, so that its dashboards and alerts work. */

@@ -2,10 +2,10 @@ package dev.torc.server.session;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.execution.Dispatcher;
-import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.stats.CommandStats;
+import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Push;
 import dev.torc.protocol.request.Requests;

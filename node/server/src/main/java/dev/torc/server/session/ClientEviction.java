@@ -1,9 +1,9 @@
 package dev.torc.server.session;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Client;
-import dev.torc.commands.client.ClientConnection;
-import dev.torc.commands.connection.ClientList;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.ClientConnection;
+import dev.torc.commands.feature.connection.ClientList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.torc.server.session;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.state.StateKey;
+import dev.torc.commands.call.state.StateKey;
 import dev.torc.persistence.LoopLog;
 import dev.torc.transport.EventLoop;
 import java.util.ArrayDeque;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of one loop whose replies wait for the disk ({@code appendfsync always}) or for replicas
- * ({@link dev.torc.commands.environment.ReplyGate}), in the order of their positions.
+ * ({@link dev.torc.commands.call.environment.ReplyGate}), in the order of their positions.
  */
 public final class HeldReplies {
     private static final StateKey<ServerState, List<HeldReplies>> ALL =

@@ -1,12 +1,12 @@
 package dev.torc.server.session;
 
-import dev.torc.commands.caching.PatternInvalidations;
-import dev.torc.commands.interest.Leases;
-import dev.torc.commands.region.Regions;
-import dev.torc.commands.region.StampTidying;
-import dev.torc.commands.stats.Activity;
-import dev.torc.commands.stats.LatencyMonitor;
-import dev.torc.commands.stats.LoopStats;
+import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.region.Regions;
+import dev.torc.commands.feature.region.StampTidying;
+import dev.torc.commands.feature.stats.Activity;
+import dev.torc.commands.feature.stats.LatencyMonitor;
+import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.PartitionStats;

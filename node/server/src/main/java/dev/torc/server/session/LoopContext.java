@@ -2,11 +2,11 @@ package dev.torc.server.session;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Mailbox;
+import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.execution.Dispatcher;
-import dev.torc.commands.stats.CommandStats;
-import dev.torc.commands.stats.LoopStats;
-import dev.torc.commands.stats.LoopTraffic;
+import dev.torc.commands.feature.stats.CommandStats;
+import dev.torc.commands.feature.stats.LoopStats;
+import dev.torc.commands.feature.stats.LoopTraffic;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;

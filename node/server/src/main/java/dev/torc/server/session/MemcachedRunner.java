@@ -1,16 +1,16 @@
 package dev.torc.server.session;
 
-import dev.torc.commands.acl.Users;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.execution.Dispatcher;
-import dev.torc.commands.memcached.CacheDump;
-import dev.torc.commands.memcached.MemcachedState;
-import dev.torc.commands.memcached.MemcachedState.Counter;
-import dev.torc.commands.memcached.Statistics;
-import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.stats.CommandStats;
+import dev.torc.commands.feature.memcached.CacheDump;
+import dev.torc.commands.feature.memcached.MemcachedState;
+import dev.torc.commands.feature.memcached.MemcachedState.Counter;
+import dev.torc.commands.feature.memcached.Statistics;
+import dev.torc.commands.feature.stats.CommandStats;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.memcached.MemcachedParser.Outcome;

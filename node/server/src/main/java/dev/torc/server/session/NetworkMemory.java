@@ -1,6 +1,6 @@
 package dev.torc.server.session;
 
-import dev.torc.commands.client.Client;
+import dev.torc.commands.call.client.Client;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Guards;
 import dev.torc.memory.Heap;

@@ -1,10 +1,10 @@
 package dev.torc.server.session;
 
-import dev.torc.commands.acl.Users;
-import dev.torc.commands.client.Client;
-import dev.torc.commands.client.ClientConnection;
-import dev.torc.commands.client.Mailbox;
-import dev.torc.commands.environment.Cluster;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.ClientConnection;
+import dev.torc.commands.call.client.Mailbox;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.ErrorReply;

@@ -1,6 +1,6 @@
 package dev.torc.server.session;
 
-import dev.torc.commands.memcached.MemcachedState;
+import dev.torc.commands.feature.memcached.MemcachedState;
 import dev.torc.transport.LoopTask;
 
 /** Checks the sessions of one loop once a second, for clients that do nothing. */

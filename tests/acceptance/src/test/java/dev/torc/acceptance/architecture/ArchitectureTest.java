@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ArchitectureTest {
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
-    private static final String[] PURE_MODULES = {
+    private static final String[] PURE_PACKAGES = {
         "dev.torc.memory..",
         "dev.torc.values..",
         "dev.torc.store..",
@@ -71,12 +71,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void arrowsBetweenModulesOfAFolderRunDownward() {
+    void arrowsBetweenPackagesOfAFolderRunDownward() {
         data().check(main);
         wire().check(main);
         node().check(main);
         cluster().check(main);
-        cli().check(main);
+        tools().check(main);
+        services().check(main);
     }
 
     @Test
@@ -103,8 +104,8 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @MethodSource("dev.torc.acceptance.architecture.Purity#all")
-    void pureModulesReachForNothingThatIsHandedIn(Purity purity) {
-        purity.ruleFor(PURE_MODULES).check(main);
+    void purePackagesReachForNothingThatIsHandedIn(Purity purity) {
+        purity.ruleFor(PURE_PACKAGES).check(main);
     }
 
     @ParameterizedTest
@@ -209,17 +210,15 @@ class ArchitectureTest {
                 .definedBy("dev.torc.peers..")
                 .layer("app")
                 .definedBy("dev.torc.app..")
-                .layer("console")
-                .definedBy("dev.torc.console..")
-                .layer("cli")
+                .layer("services")
+                .definedBy("dev.torc.console..", "dev.torc.sql..", "dev.torc.relay..", "dev.torc.proxy..")
+                .layer("tools")
                 .definedBy(
                         "dev.torc.replay..",
                         "dev.torc.load..",
                         "dev.torc.plan..",
                         "dev.torc.warm..",
-                        "dev.torc.sql..",
                         "dev.torc.sync..",
-                        "dev.torc.relay..",
                         "dev.torc.backup..",
                         "dev.torc.objects..",
                         "dev.torc.nodes..",
@@ -234,8 +233,7 @@ class ArchitectureTest {
                         "dev.torc.replication..",
                         "dev.torc.slots..",
                         "dev.torc.member..",
-                        "dev.torc.manager..",
-                        "dev.torc.proxy..")
+                        "dev.torc.manager..")
                 .layer("examples")
                 .definedBy("dev.torc.shop..")
                 .layer("frameworks")
@@ -262,34 +260,34 @@ class ArchitectureTest {
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("app")
                 .mayNotBeAccessedByAnyLayer()
-                .whereLayer("console")
+                .whereLayer("services")
                 .mayOnlyBeAccessedByLayers("app")
-                .whereLayer("cli")
-                .mayOnlyBeAccessedByLayers("app", "console")
+                .whereLayer("tools")
+                .mayOnlyBeAccessedByLayers("app", "services")
                 .whereLayer("cluster")
-                .mayOnlyBeAccessedByLayers("app", "console", "cli")
+                .mayOnlyBeAccessedByLayers("app", "services", "tools")
                 .whereLayer("examples")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("frameworks")
                 .mayOnlyBeAccessedByLayers("examples")
                 .whereLayer("client")
-                .mayOnlyBeAccessedByLayers("examples", "frameworks", "app", "cli", "cluster")
+                .mayOnlyBeAccessedByLayers("examples", "frameworks")
                 .whereLayer("node")
-                .mayOnlyBeAccessedByLayers("app", "cli", "cluster")
+                .mayOnlyBeAccessedByLayers("app", "services", "tools", "cluster")
                 .whereLayer("script")
-                .mayOnlyBeAccessedByLayers("app", "cli", "cluster", "node")
+                .mayOnlyBeAccessedByLayers("app", "services", "tools", "cluster", "node")
                 .whereLayer("wire")
-                .mayOnlyBeAccessedByLayers("app", "console", "cli", "cluster", "node")
+                .mayOnlyBeAccessedByLayers("app", "services", "tools", "cluster", "node")
                 .whereLayer("data")
-                .mayOnlyBeAccessedByLayers("app", "console", "cli", "cluster", "node", "wire");
+                .mayOnlyBeAccessedByLayers("app", "services", "tools", "cluster", "node", "wire");
     }
 
     private static LayeredArchitecture data() {
-        return modules("snapshot", "journal", "store", "values", "storage", "tier", "text", "memory")
+        return packages("snapshot", "journal", "store", "values", "storage", "tier", "text", "memory")
                 .whereLayer("text")
                 .mayNotAccessAnyLayer()
                 .whereLayer("snapshot")
-                .mayOnlyAccessLayers("store", "values", "memory")
+                .mayOnlyAccessLayers("journal", "store", "values", "memory")
                 .whereLayer("journal")
                 .mayOnlyAccessLayers("store", "values", "storage", "memory")
                 .whereLayer("store")
@@ -305,7 +303,7 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture wire() {
-        return modules("transport", "protocol")
+        return packages("transport", "protocol")
                 .whereLayer("transport")
                 .mayNotAccessAnyLayer()
                 .whereLayer("protocol")
@@ -313,7 +311,7 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture node() {
-        return modules("server", "persistence", "commands", "settings")
+        return packages("server", "persistence", "commands", "settings")
                 .whereLayer("persistence")
                 .mayOnlyAccessLayers("commands", "settings")
                 .whereLayer("commands")
@@ -322,36 +320,27 @@ class ArchitectureTest {
                 .mayNotAccessAnyLayer();
     }
 
-    /** A package that is in no other layer is a family of commands: it sees what a handler needs, and features. */
     private static LayeredArchitecture commands() {
-        String[] spec = commands("spec", "state");
-        String[] clients = commands("client", "environment");
-        String[] call = commands("call", "collection");
-        String[] features = commands("interest", "channels", "tracking", "events", "stats", "acl", "formats");
-        String[] server = commands("server..", "connection", "cluster", "pubsub", "memcached", "users");
-        String[] execution = commands("execution");
-        String[] others = Stream.of(spec, clients, call, features, server, execution, commands(""))
-                .flatMap(Stream::of)
-                .toArray(String[]::new);
+        String[] steering = commands("feature.server..", "feature.connection", "feature.cluster", "feature.memcached");
         return layers().layer("execution")
-                .definedBy(execution)
-                .layer("server")
-                .definedBy(server)
-                .layer("families")
-                .definedBy(resideInAPackage("dev.torc.commands..").and(resideOutsideOfPackages(others)))
+                .definedBy(commands("execution"))
+                .layer("steering")
+                .definedBy(steering)
+                .layer("data")
+                .definedBy(commands("data.."))
                 .layer("features")
-                .definedBy(features)
+                .definedBy(resideInAPackage("dev.torc.commands.feature..").and(resideOutsideOfPackages(steering)))
                 .layer("call")
-                .definedBy(call)
+                .definedBy(commands("call"))
                 .layer("clients")
-                .definedBy(clients)
+                .definedBy(commands("call.client", "call.environment"))
                 .layer("spec")
-                .definedBy(spec)
+                .definedBy(commands("call.spec", "call.state"))
                 .whereLayer("execution")
                 .mayNotBeAccessedByAnyLayer()
-                .whereLayer("server")
+                .whereLayer("steering")
                 .mayOnlyBeAccessedByLayers("execution")
-                .whereLayer("families")
+                .whereLayer("data")
                 .mayOnlyAccessLayers("features", "call", "clients", "spec")
                 .whereLayer("features")
                 .mayOnlyAccessLayers("call", "clients", "spec")
@@ -364,13 +353,11 @@ class ArchitectureTest {
     }
 
     private static String[] commands(String... packages) {
-        return Stream.of(packages)
-                .map(name -> name.isEmpty() ? "dev.torc.commands" : "dev.torc.commands." + name)
-                .toArray(String[]::new);
+        return Stream.of(packages).map(name -> "dev.torc.commands." + name).toArray(String[]::new);
     }
 
     private static LayeredArchitecture cluster() {
-        return modules(
+        return packages(
                         "topology",
                         "coordination",
                         "links",
@@ -379,8 +366,7 @@ class ArchitectureTest {
                         "replication",
                         "slots",
                         "member",
-                        "manager",
-                        "proxy")
+                        "manager")
                 .whereLayer("slots")
                 .mayOnlyAccessLayers("replication", "links")
                 .whereLayer("replication")
@@ -397,45 +383,36 @@ class ArchitectureTest {
                 .mayNotAccessAnyLayer();
     }
 
-    private static LayeredArchitecture cli() {
-        return modules(
-                        "replay",
-                        "load",
-                        "plan",
-                        "warm",
-                        "sql",
-                        "sync",
-                        "relay",
-                        "backup",
-                        "objects",
-                        "nodes",
-                        "terminal")
+    private static LayeredArchitecture tools() {
+        return packages("replay", "load", "plan", "warm", "sync", "backup", "objects", "nodes", "terminal")
                 .whereLayer("replay")
-                .mayOnlyAccessLayers("load", "terminal")
+                .mayOnlyAccessLayers("load", "nodes", "terminal")
                 .whereLayer("load")
-                .mayOnlyAccessLayers("terminal")
+                .mayOnlyAccessLayers("nodes", "terminal")
                 .whereLayer("plan")
                 .mayOnlyAccessLayers("terminal")
-                .whereLayer("sql")
-                .mayOnlyAccessLayers("nodes", "terminal")
-                .whereLayer("warm")
-                .mayOnlyAccessLayers("nodes", "terminal")
-                .whereLayer("sync")
-                .mayOnlyAccessLayers("nodes", "terminal")
-                .whereLayer("relay")
-                .mayOnlyAccessLayers("nodes", "terminal")
-                .whereLayer("backup")
-                .mayOnlyAccessLayers("objects", "nodes", "terminal")
                 .whereLayer("objects")
                 .mayNotAccessAnyLayer()
                 .whereLayer("nodes")
-                .mayNotAccessAnyLayer()
+                .mayOnlyAccessLayers("terminal")
                 .whereLayer("terminal")
                 .mayNotAccessAnyLayer();
     }
 
-    /** A layer for each module of a folder. */
-    private static LayeredArchitecture modules(String... names) {
+    private static LayeredArchitecture services() {
+        return packages("console", "sql", "relay", "proxy")
+                .whereLayer("console")
+                .mayOnlyAccessLayers("sql")
+                .whereLayer("sql")
+                .mayNotAccessAnyLayer()
+                .whereLayer("relay")
+                .mayNotAccessAnyLayer()
+                .whereLayer("proxy")
+                .mayNotAccessAnyLayer();
+    }
+
+    /** A layer for each of these packages below dev.torc. */
+    private static LayeredArchitecture packages(String... names) {
         LayeredArchitecture layers = layers();
         for (String name : names) {
             layers = layers.layer(name).definedBy("dev.torc." + name + "..");

@@ -1,8 +1,8 @@
 package dev.torc.acceptance.differential;
 
-import dev.torc.commands.spec.CommandArgument;
-import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.CommandTable;
+import dev.torc.commands.call.spec.CommandArgument;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.torc.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.server.CommandCommand;
-import dev.torc.commands.spec.Arguments;
-import dev.torc.commands.spec.CommandSpec;
-import dev.torc.commands.spec.CommandTable;
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandTable;
+import dev.torc.commands.feature.server.CommandCommand;
 import dev.torc.memory.Memory;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReader;

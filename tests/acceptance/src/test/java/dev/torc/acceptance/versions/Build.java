@@ -47,12 +47,12 @@ enum Build {
                     "dev.torc.app.Main");
         }
         Process build = new ProcessBuilder(
-                        Project.ROOT.resolve("tools/build-commit").toString(), commit)
+                        Project.ROOT.resolve("build/build-commit").toString(), commit)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String launcher = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         assertThat(build.waitFor())
-                .as("exit code of tools/build-commit %s", commit)
+                .as("exit code of build/build-commit %s", commit)
                 .isZero();
         return List.of(launcher);
     }

@@ -1,4 +1,4 @@
-package dev.torc.commands.client;
+package dev.torc.commands.call.client;
 
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.openjdk.jcstress.annotations.Actor;

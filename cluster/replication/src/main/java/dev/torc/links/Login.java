@@ -1,0 +1,135 @@
+package dev.torc.links;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.settings.ReplicationSettings;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The commands that begin a connection to another server. */
+public final class Login {
+    private static final int LINE_MAX = 4096;
+
+    private Login() {}
+
+    /**
+     * Turns a connection into a link for messages: logs in, and sends a command whose only possible reply is an error.
+     *
+     * @param words words of the command
+     * @return stream of the messages
+     */
+    public static PushbackInputStream link(Socket open, ServerState server, List<String> words) throws IOException {
+        long timeoutSeconds = server.settings().replication.timeout.longValue();
+        open.setTcpNoDelay(true);
+        open.setSoTimeout((int) Math.min(Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(timeoutSeconds)));
+        PushbackInputStream in = new PushbackInputStream(open.getInputStream(), 1);
+        OutputStream out = open.getOutputStream();
+        authenticate(in, out, server);
+        out.write(command(words));
+        int first = in.read();
+        if (first < 0) {
+            throw new IOException("it closed the connection");
+        }
+        in.unread(first);
+        if (first == '-') {
+            throw new IOException(refusal(line(in).substring(1)));
+        }
+        return in;
+    }
+
+    /**
+     * Logs in at another server: with the cluster's secret if there is one and the other server knows it, otherwise
+     * with masteruser and masterauth.
+     */
+    public static void authenticate(InputStream in, OutputStream out, ServerState server) throws IOException {
+        Cluster cluster = server.cluster();
+        String secret = cluster == null ? null : cluster.secret();
+        if (secret != null) {
+            out.write(command(List.of("AUTH", Cluster.MEMBER, secret)));
+            if (line(in).startsWith("+")) {
+                return;
+            }
+        }
+        ReplicationSettings settings = server.settings().replication;
+        authenticate(in, out, settings.user.value(), settings.password.value());
+    }
+
+    /**
+     * @param user user name, or an empty string for the default user
+     * @param password password, or an empty string if none is needed
+     */
+    public static void authenticate(InputStream in, OutputStream out, String user, String password) throws IOException {
+        if (password.isEmpty()) {
+            return;
+        }
+        List<String> auth = new ArrayList<>(List.of("AUTH"));
+        if (!user.isEmpty()) {
+            auth.add(user);
+        }
+        auth.add(password);
+        out.write(command(auth));
+        String answer = line(in);
+        if (!answer.startsWith("+")) {
+            throw new IOException("it refuses masteruser and masterauth: " + answer.substring(1));
+        }
+    }
+
+    /** Explains to an operator why the other server refused a link, and what helps. */
+    private static String refusal(String error) {
+        if (error.startsWith("NOAUTH") || error.contains("unauthenticated")) {
+            return "it asks for a password (set masterauth)";
+        }
+        if (error.startsWith("ERR unknown command")) {
+            return "it is no Torc server (to move data from Redis, load its dump.rdb)";
+        }
+        return "it refuses: " + error;
+    }
+
+    /** Returns a command in RESP. */
+    public static byte[] command(List<String> words) {
+        return encode(words.stream()
+                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
+                .toList());
+    }
+
+    /** Returns a command in RESP. Its words may be any bytes. */
+    public static byte[] encode(List<byte[]> words) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.writeBytes(("*" + words.size() + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+        for (byte[] bytes : words) {
+            out.writeBytes(("$" + bytes.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+            out.writeBytes(bytes);
+            out.writeBytes(new byte[] {'\r', '\n'});
+        }
+        return out.toByteArray();
+    }
+
+    /** Returns a reply of one line without its line end. */
+    public static String line(InputStream in) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int c = in.read(); c != '\n'; c = in.read()) {
+            if (c < 0) {
+                throw new EOFException("the connection was closed");
+            }
+            if (line.length() == LINE_MAX) {
+                throw new IOException("its answer is no line of Redis's protocol");
+            }
+            if (c != '\r') {
+                line.append((char) c);
+            }
+        }
+        if (line.isEmpty()) {
+            throw new IOException("its answer is empty");
+        }
+        return line.toString();
+    }
+}

@@ -1,0 +1,119 @@
+package dev.torc.messaging.channels;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.pubsub.Message;
+import dev.torc.commands.feature.pubsub.PubSub;
+import dev.torc.links.Connector;
+import dev.torc.links.Login;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives another server's published messages for this server's clients. A broken link is opened again a second later.
+ * Messages of that time are lost, as for any subscriber. If this server reads too slowly, the other one's buffer for it
+ * fills up to {@code client-output-buffer-limit pubsub}.
+ */
+final class MessageLink implements AutoCloseable {
+    private static final int RETRY_MS = 1_000;
+
+    /** After this silence a PING is sent. Its answer must come within the same time. */
+    private static final int SILENCE_MS = 5_000;
+
+    private final ServerState server;
+    private final Connector connector;
+    private final Peer peer;
+    private final Thread thread;
+    private volatile boolean closed;
+    private volatile @Nullable Socket socket;
+
+    MessageLink(ServerState server, Connector connector, Peer peer) {
+        this.server = server;
+        this.connector = connector;
+        this.peer = peer;
+        this.thread = Thread.ofVirtual()
+                .name("torc-messages-" + peer.host() + ":" + peer.port())
+                .start(this::run);
+    }
+
+    private void run() {
+        String problem = "";
+        while (!closed) {
+            try (Socket open = connector.connect(peer.host(), peer.port())) {
+                socket = open;
+                follow(open);
+            } catch (IOException | RuntimeException e) {
+                String next = String.valueOf(e.getMessage());
+                if (!closed && !next.equals(problem)) {
+                    server.log().info("No messages from {}:{} for now: {}", peer.host(), peer.port(), next);
+                }
+                problem = next;
+            }
+            pause(RETRY_MS);
+        }
+    }
+
+    private void follow(Socket open) throws IOException {
+        open.setSoTimeout(SILENCE_MS);
+        MessageReader in = new MessageReader(open.getInputStream());
+        OutputStream out = open.getOutputStream();
+        Login.authenticate(in.stream(), out, server);
+        out.write(Login.command(List.of("TORC", "MESSAGES", "SHARDS", peer.sameShard() ? "yes" : "no")));
+        String answer = Login.line(in.stream());
+        if (!answer.equals("+OK")) {
+            throw new IOException(answer);
+        }
+        while (!closed) {
+            try {
+                in.await();
+            } catch (SocketTimeoutException e) {
+                out.write(Login.command(List.of("PING")));
+                in.await();
+            }
+            MessageReader.Received received = in.read();
+            Message message = received.message();
+            if (message != null) {
+                publish(message, received.toShard());
+            }
+        }
+    }
+
+    private void publish(Message message, boolean toShard) {
+        while (server.mail().isBehind() && !closed) {
+            pause(1);
+        }
+        if (toShard) {
+            PubSub.of(server).publishToShard(message);
+        } else {
+            PubSub.of(server).publish(message);
+        }
+        if (server.cluster() == null) {
+            PubSub.of(server).relay(message, toShard); // also send it to this replica's own replicas
+        }
+    }
+
+    private void pause(int ms) {
+        try {
+            Thread.sleep(ms);
+        } catch (InterruptedException e) {
+            closed = true;
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        thread.interrupt();
+        Socket open = socket;
+        if (open != null) {
+            try {
+                open.close();
+            } catch (IOException e) {
+                server.log().debug("Closing a link for messages", e);
+            }
+        }
+    }
+}

@@ -1,0 +1,300 @@
+package dev.torc.slots;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.SlotLinks;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.journal.BeyondLevelException;
+import dev.torc.journal.Journal;
+import dev.torc.journal.PositionGoneException;
+import dev.torc.links.FetchRequest;
+import dev.torc.links.FollowRequest;
+import dev.torc.links.LinkException;
+import dev.torc.replication.ClusterRole;
+import dev.torc.replication.copy.ObstacleSearch;
+import dev.torc.server.TorcServer;
+import dev.torc.store.FormatLevel;
+import dev.torc.store.SlotSet;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The slots that leave this shard. The primary of another shard connects and fetches them: first a copy, then changes.
+ * {@link Outgoing} is one such link, and {@link SlotSender} sends its data.
+ *
+ * <p>Before the owner of slots changes, they are frozen. While they are frozen, no new fetch may begin, because the
+ * change of owner may already be committed. Thread-safe.
+ */
+public final class LeavingSlots implements SlotLinks {
+    /**
+     * Maximum number of links, each with a thread. Only one move leaves at a time, but the end of earlier ones may not
+     * be known yet.
+     */
+    private static final int OUTGOING_MAX = 16;
+
+    /** The stages of a move. */
+    public enum Stage {
+        /** No target is fetching the slots. */
+        WAITING,
+        /** The target is copying the slots' data. */
+        COPYING,
+        /** The target is at most some milliseconds behind. */
+        READY,
+        /** The slots are frozen, and the target has all their data. */
+        SEALED
+    }
+
+    /**
+     * The progress of a move.
+     *
+     * @param targetEpoch epoch in which the target's primary leads
+     */
+    public record Progress(Stage stage, long targetEpoch, long keys, long bytes, long totalBytes) {
+        static final Progress NONE = new Progress(Stage.WAITING, 0, 0, 0, 0);
+    }
+
+    private final TorcServer torc;
+    private final ServerState server;
+    private final ClusterRole role;
+    private final FrozenSlots frozen;
+    private final ObstacleSearch obstacles;
+    private final Consumer<Runnable> later;
+    private final Runnable onStage;
+    private final Consumer<String> steps;
+
+    /** The link of each move, by the move's name. */
+    private final Map<String, Outgoing> outgoing = new HashMap<>();
+
+    /** The frozen slots of each move that is about to end, by the move's name. */
+    private final Map<String, FrozenSlots.Hold> held = new HashMap<>();
+
+    /** The progress of each move whose target has everything, by the move's name. */
+    private final Map<String, Progress> sealed = new HashMap<>();
+
+    private SlotSet owned = SlotSet.NONE;
+    private boolean leads;
+
+    /**
+     * @param later runs tasks on another thread
+     * @param onStage run when the stage of a move may have changed
+     * @param steps gets the name of each step before it is done
+     */
+    LeavingSlots(
+            TorcServer torc,
+            ClusterRole role,
+            FrozenSlots frozen,
+            Consumer<Runnable> later,
+            Runnable onStage,
+            Consumer<String> steps) {
+        this.torc = torc;
+        this.server = torc.state();
+        this.role = role;
+        this.obstacles = new ObstacleSearch(server.keyspace());
+        this.frozen = frozen;
+        this.later = later;
+        this.onStage = onStage;
+        this.steps = steps;
+    }
+
+    /** Sets the slots that others may fetch while this server leads the shard. */
+    synchronized void own(SlotSet slots) {
+        owned = slots;
+        leads = true;
+    }
+
+    /** Ends all moves. Called when this server no longer leads the shard. */
+    synchronized void rest() {
+        leads = false;
+        held.values().forEach(frozen::thaw);
+        held.clear();
+        sealed.clear();
+        outgoing.values().forEach(Outgoing::cut);
+        outgoing.clear();
+    }
+
+    @Override
+    public @Nullable String serve(Client client, List<String> arguments) {
+        FetchRequest request;
+        try {
+            request = FetchRequest.parse(arguments);
+        } catch (LinkException e) {
+            return "ERR " + e.getMessage();
+        }
+        if (client.replica()) {
+            return "ERR this connection is a link already";
+        }
+        Outgoing move = new Outgoing(client, request);
+        synchronized (this) {
+            if (!leads || !role.leads(request.epoch())) {
+                return "ERR this node does not lead in epoch " + request.epoch();
+            }
+            if (held.containsKey(request.move())) {
+                return "ERR these slots stand frozen now: come again";
+            }
+            if (!request.slots().without(owned).isEmpty()) {
+                return "ERR this shard does not have all of slots " + request.slots();
+            }
+            if (outgoing.size() >= OUTGOING_MAX && !outgoing.containsKey(request.move())) {
+                return "ERR too many moves (expected: at most " + OUTGOING_MAX + ")";
+            }
+            Outgoing before = outgoing.put(request.move(), move);
+            if (before != null) {
+                before.cut();
+            }
+            client.replica(true);
+        }
+        Thread.ofPlatform().name("torc-slots-send-" + request.move()).daemon().start(() -> send(move));
+        return null;
+    }
+
+    private void send(Outgoing move) {
+        SlotSet slots = move.request().slots();
+        try {
+            Journal journal = torc.replicationJournal().want();
+            long timeoutNs = TimeUnit.SECONDS.toNanos(
+                    server.settings().replication.timeout.longValue());
+            SlotSender sender =
+                    new SlotSender(move, journal, server.keyspace(), levelOf(move.request()), timeoutNs, steps);
+            move.sender(sender);
+            server.log().info("Slots {} are copied to another shard", slots);
+            sender.run(obstacles);
+        } catch (BeyondLevelException e) {
+            server.log()
+                    .warn(
+                            "Slots {} wait for their next shard: {} (expected: upgrade its nodes)",
+                            slots,
+                            e.getMessage());
+        } catch (PositionGoneException e) {
+            server.log().warn("Changes of slots {} that their next shard needs are gone: the copy begins again", slots);
+        } catch (IOException e) {
+            server.log().info("Copying slots {} to another shard ends: {}", slots, e.getMessage());
+        } catch (RuntimeException | Error e) {
+            server.log().error("Copying slots {} to another shard failed", slots, e);
+        } finally {
+            forget(move);
+            move.client().connection().kill();
+        }
+    }
+
+    /**
+     * Returns the format level of a link. A target that announces none has level 1 or 2, and it has level 2 if the
+     * managers have found that to be the lowest in the cluster.
+     */
+    private int levelOf(FetchRequest request) {
+        if (request.formats() != FollowRequest.NOT_ANNOUNCED) {
+            return Math.min(request.formats(), FormatLevel.CURRENT);
+        }
+        boolean hasStreams = OlderServers.of(server).levelOfAllNodes() == FormatLevel.STREAMS;
+        return hasStreams ? FormatLevel.STREAMS : FormatLevel.FIRST;
+    }
+
+    private void forget(Outgoing move) {
+        synchronized (this) {
+            outgoing.remove(move.request().move(), move);
+        }
+        onStage.run();
+    }
+
+    @Override
+    public void reached(Client client, long asOfNs, long hold) {
+        synchronized (this) {
+            Outgoing move = of(client);
+            if (move == null) {
+                return;
+            }
+            boolean wasReady = move.isReady();
+            move.reached(asOfNs);
+            String name = move.request().move();
+            FrozenSlots.Hold frozenNow = held.get(name);
+            if (frozenNow != null && hold == frozenNow.number()) {
+                steps.accept("source-sealed");
+                sealed.put(name, progress(move, Stage.SEALED));
+            } else if (wasReady == move.isReady()) {
+                return;
+            }
+        }
+        onStage.run();
+    }
+
+    @Override
+    public void forget(Client client) {
+        Outgoing move;
+        synchronized (this) {
+            move = of(client);
+        }
+        if (move != null) {
+            move.cut();
+        }
+    }
+
+    private @Nullable Outgoing of(Client client) {
+        for (Outgoing move : outgoing.values()) {
+            if (move.client() == client) {
+                return move;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the progress of a move. */
+    public synchronized Progress progress(String move) {
+        Progress last = sealed.get(move);
+        if (last != null) {
+            return last;
+        }
+        Outgoing known = outgoing.get(move);
+        return known == null ? Progress.NONE : progress(known, known.isReady() ? Stage.READY : Stage.COPYING);
+    }
+
+    private static Progress progress(Outgoing move, Stage stage) {
+        return new Progress(
+                stage,
+                move.request().targetEpoch(),
+                move.keys(),
+                move.bytes(),
+                Math.max(move.bytes(), move.totalBytes()));
+    }
+
+    /** Lets commands on the slots of a move wait, so that the target gets their last changes. */
+    public synchronized void hold(String move, SlotSet slots) {
+        if (!leads || held.containsKey(move)) {
+            return;
+        }
+        FrozenSlots.Hold hold = frozen.freeze(slots);
+        held.put(move, hold);
+        steps.accept("source-held");
+        later.accept(() -> {
+            torc.awaitLoops(); // then all commands that saw the slots unfrozen have ended
+            Journal journal = torc.replicationJournal().journal();
+            synchronized (this) {
+                Outgoing link = outgoing.get(move);
+                if (journal != null && link != null && held.get(move) == hold) {
+                    link.hold(journal.endPosition(), hold.number());
+                }
+            }
+        });
+    }
+
+    /**
+     * Ends {@link #hold} for a move. Commands on its slots then run or are redirected, depending on the topology. If
+     * the slots still belong to this shard, the target begins the move again.
+     */
+    public synchronized void release(String move) {
+        FrozenSlots.Hold hold = held.remove(move);
+        if (hold != null) {
+            steps.accept("source-released");
+            frozen.thaw(hold);
+            sealed.remove(move);
+            Outgoing left = outgoing.remove(move);
+            if (left != null) {
+                left.cut();
+            }
+            frozen.publish();
+        }
+    }
+}

@@ -1,0 +1,330 @@
+package dev.torc.slots;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.environment.CurrentView;
+import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.events.KeyWatch;
+import dev.torc.commands.feature.interest.Leases;
+import dev.torc.links.Connector;
+import dev.torc.replication.ClusterRole;
+import dev.torc.server.TorcServer;
+import dev.torc.store.SlotSet;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data of slots that move to or from this shard. The cluster's decisions command the moves.
+ *
+ * <pre>
+ *   {@link LeavingSlots}  slots that other shards fetch
+ *   {@link SlotFetch}     fetches slots from another shard, and applies the changes with {@link SlotWriter}
+ *   {@link FrozenSlots}   slots whose commands wait on both sides while their owner changes
+ *   {@link SlotCleaner}   deletes keys of slots that belong to another shard
+ * </pre>
+ *
+ * <p>Thread-safe. Only {@link #close} blocks.
+ */
+public final class MovingSlots implements AutoCloseable {
+    private static final long PRIMARY_CHECK_MS = 10;
+
+    /** Maximum number of simultaneous fetches. Each has a thread, which the journal knows. */
+    private static final int FETCHES_MAX = 6;
+
+    /**
+     * A move to this shard.
+     *
+     * @param move name of the move
+     * @param sourceEpoch epoch in which the source's primary leads
+     * @param maxRate limit for the copy in bytes per second, or 0 for none
+     */
+    public record Fetch(String move, SlotSet slots, String host, int port, long sourceEpoch, long maxRate) {}
+
+    /**
+     * Pattern invalidations of this age and younger are passed on after slots have left. A move always ends sooner
+     * after its slots were frozen.
+     */
+    private static final long PATTERNS_MS = 30_000;
+
+    private final TorcServer torc;
+    private final ServerState server;
+    private final ClusterRole role;
+    private final Connector connector;
+    private final Consumer<String> steps;
+    private final SlotCleaner cleaner;
+    private final ExecutorService fetchers;
+    private final ScheduledExecutorService control;
+
+    private final FrozenSlots frozen;
+    private final LeavingSlots leaving;
+    private final Confirmations confirmations;
+
+    /** The frozen slots of each fetch that is about to end. */
+    private final Map<SlotFetch, FrozenSlots.Hold> coming = new HashMap<>();
+
+    private final List<SlotFetch> fetches = new ArrayList<>();
+    private SlotSet owned = SlotSet.NONE;
+
+    /** Freezes all slots until their owners are known. */
+    private FrozenSlots.@Nullable Hold unknown;
+
+    /** Freezes the slots that this server led until now. It ends when this server follows their new primary. */
+    private FrozenSlots.@Nullable Hold handedOver;
+
+    private boolean resting = true;
+    private boolean closed;
+
+    /**
+     * @param view the topology that commands see
+     * @param onStage run when the stage of a leaving move may have changed
+     * @param steps gets the name of each step of a move before it is done; a test may end the process there
+     * @param cleaningDelayMs how long keys stay after their slot has moved to another shard
+     */
+    public MovingSlots(
+            TorcServer torc,
+            ClusterRole role,
+            Connector connector,
+            CurrentView view,
+            Runnable onStage,
+            Consumer<String> steps,
+            long cleaningDelayMs) {
+        this.torc = torc;
+        this.server = torc.state();
+        this.role = role;
+        this.connector = connector;
+        this.steps = steps;
+        this.cleaner = new SlotCleaner(
+                server.keyspace(), torc.persistence().newLoopLog(), server.log(), steps, cleaningDelayMs);
+        this.fetchers = Executors.newFixedThreadPool(
+                FETCHES_MAX,
+                task -> Thread.ofPlatform().name("torc-slots-fetch").daemon().unstarted(task));
+        this.control = Executors.newSingleThreadScheduledExecutor(
+                task -> Thread.ofPlatform().name("torc-slots").daemon().unstarted(task));
+        this.frozen = new FrozenSlots(view, control);
+        this.leaving = new LeavingSlots(torc, role, frozen, this::submit, onStage, steps);
+        this.confirmations = new Confirmations(torc, role);
+    }
+
+    /** Returns the slots that other shards fetch. */
+    public LeavingSlots leaving() {
+        return leaving;
+    }
+
+    /** Sends recent pattern invalidations to all shards: a key may have left before its pattern came here. */
+    private void passPatternsOn() {
+        for (byte[] pattern : PatternInvalidations.of(server).since(server.keyspace(), server.wallMs() - PATTERNS_MS)) {
+            server.replication()
+                    .allShards()
+                    .run(List.of(
+                            "INVALIDATE".getBytes(StandardCharsets.US_ASCII),
+                            "MATCH".getBytes(StandardCharsets.US_ASCII),
+                            pattern));
+        }
+    }
+
+    /**
+     * Sets the slots that this shard has, and those that it must fetch, while this server leads it. Keys of all other
+     * slots are deleted in the background.
+     */
+    public synchronized void own(SlotSet slots, List<Fetch> wanted) {
+        boolean same = !resting
+                && slots.equals(owned)
+                && wanted.equals(fetches.stream().map(SlotFetch::what).toList());
+        if (same || closed) {
+            return;
+        }
+        SlotSet lost = owned.without(slots);
+        if (!resting && !lost.isEmpty()) {
+            submit(() -> {
+                KeyWatch.of(server).forget(lost);
+                Leases.of(server).forget(server.keyspace(), lost);
+                passPatternsOn();
+            });
+        }
+        steps.accept("slots-known");
+        resting = false;
+        owned = slots;
+        leaving.own(slots);
+        List<SlotFetch> next = new ArrayList<>();
+        for (Fetch fetch : wanted) {
+            next.add(running(fetch));
+        }
+        List<SlotFetch> ended = new ArrayList<>(fetches);
+        ended.removeAll(next);
+        ended.forEach(SlotFetch::stop);
+        SlotSet fetched = SlotSet.NONE;
+        for (Fetch fetch : wanted) {
+            fetched = fetched.with(fetch.slots());
+        }
+        server.keyspace().keepSlots(fetched);
+        cleaner.keep(slots.with(fetched));
+        next.removeAll(fetches);
+        fetches.removeAll(ended);
+        fetches.addAll(next);
+        next.forEach(fetchers::execute);
+        // Frozen slots stay frozen until the next view. Otherwise clients would be redirected back and forth.
+    }
+
+    /** Lets commands with keys wait until the owners of slots are known. Called when the server starts. */
+    public synchronized void awaitView() {
+        frozen.thaw(unknown);
+        unknown = frozen.freeze(SlotSet.ALL);
+    }
+
+    /**
+     * Shows a new topology to commands. Must be called after {@link #own}. If this server has just lost its role as
+     * primary, commands wait until the next primary serves. That one may hear of its role later, and would send clients
+     * back.
+     */
+    public synchronized void show(ClusterView next) {
+        ClusterView.Shard mine = next.myShard();
+        boolean leads = mine != null && mine.primary().id().equals(next.myself().id());
+        List<FrozenSlots.Hold> ended = new ArrayList<>();
+        if (unknown != null) {
+            ended.add(unknown);
+        }
+        if (leads && handedOver != null) {
+            ended.add(handedOver);
+        } else if (!leads && !resting && mine != null && !frozen.has(handedOver)) {
+            handedOver = frozen.freezeBriefly(owned);
+            submit(this::awaitPrimary);
+        }
+        coming.forEach((fetch, hold) -> {
+            if (!fetches.contains(fetch)) {
+                ended.add(hold);
+            }
+        });
+        coming.keySet().retainAll(fetches);
+        frozen.show(next, ended);
+    }
+
+    private synchronized void awaitPrimary() {
+        if (frozen.has(handedOver) && role.isLinked()) {
+            frozen.thaw(handedOver);
+            frozen.publish();
+        }
+        if (frozen.has(handedOver) && !closed) {
+            control.schedule(this::awaitPrimary, PRIMARY_CHECK_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private SlotFetch running(Fetch what) {
+        for (SlotFetch fetch : fetches) {
+            if (fetch.what().equals(what)) {
+                return fetch;
+            }
+        }
+        return new SlotFetch(
+                what, role.epoch(), server, torc.persistence().newLoopLog(), connector, new HomeOfFetches());
+    }
+
+    /** Ends all moves, holds and deletions. Called when this server does not lead any more. */
+    public synchronized void rest() {
+        if (resting) {
+            return;
+        }
+        resting = true;
+        fetches.forEach(SlotFetch::stop);
+        fetches.clear();
+        coming.values().forEach(frozen::thaw);
+        coming.clear();
+        leaving.rest();
+        cleaner.rest();
+        server.keyspace().keepSlots(SlotSet.NONE);
+        frozen.publish();
+    }
+
+    /** Sets the processes of the replicas that must have a change before it is confirmed to its source. */
+    public void confirmWith(List<String> processes) {
+        confirmations.requireReplicas(processes);
+    }
+
+    /** Returns the journal position before which all confirmed changes lie, or 0 if there are none. */
+    public long confirmedOffset() {
+        return confirmations.confirmedOffset();
+    }
+
+    private final class HomeOfFetches implements SlotFetch.Home {
+        @Override
+        public void hold(SlotFetch fetch) {
+            synchronized (MovingSlots.this) {
+                if (!fetches.contains(fetch)) {
+                    return; // the fetch was just stopped
+                }
+                coming.put(fetch, frozen.freeze(fetch.what().slots()));
+            }
+            torc.awaitLoops();
+        }
+
+        @Override
+        public void reached(String step) {
+            steps.accept(step);
+        }
+
+        @Override
+        public void release(SlotFetch fetch) {
+            synchronized (MovingSlots.this) {
+                FrozenSlots.Hold hold = coming.remove(fetch);
+                if (hold != null) {
+                    frozen.thaw(hold);
+                    frozen.publish();
+                }
+            }
+        }
+
+        @Override
+        public boolean isReplicated(long position) {
+            return confirmations.isReplicated(position);
+        }
+
+        @Override
+        public boolean isSafe(long position) {
+            return confirmations.isSafe(position);
+        }
+
+        @Override
+        public void confirmed(long position) {
+            confirmations.confirmed(position);
+        }
+    }
+
+    private void submit(Runnable task) {
+        try {
+            control.execute(task);
+        } catch (RejectedExecutionException e) {
+            server.log().debug("the server ends: no slots move");
+        }
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            rest();
+            closed = true;
+        }
+        control.shutdownNow();
+        fetchers.shutdown();
+        cleaner.close();
+        boolean interrupted = false;
+        while (!fetchers.isTerminated()) {
+            try {
+                fetchers.awaitTermination(1, TimeUnit.SECONDS);
+            } catch (InterruptedException e) {
+                interrupted = true; // go on waiting, because the threads may still write
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

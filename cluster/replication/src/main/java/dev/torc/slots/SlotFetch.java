@@ -1,0 +1,353 @@
+package dev.torc.slots;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.links.Changes;
+import dev.torc.links.Connector;
+import dev.torc.links.FetchRequest;
+import dev.torc.links.FetchRequest.Rest;
+import dev.torc.links.HoldNumber;
+import dev.torc.links.Inbox;
+import dev.torc.links.LinkException;
+import dev.torc.links.Login;
+import dev.torc.links.MessageType;
+import dev.torc.links.Start;
+import dev.torc.persistence.LoopLog;
+import dev.torc.replication.copy.RangeTarget;
+import dev.torc.store.Change;
+import dev.torc.store.ChangeReplay;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.SlotSet;
+import dev.torc.store.SsdTier;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches the data of slots that move to this shard, and follows their changes, until it is stopped. After a broken
+ * link it goes on where it was, if the source's journal still has what changed meanwhile; otherwise it begins again.
+ *
+ * <pre>
+ *   connect ─▶ START ─▶ SLICE, CHANGES ... ─▶ COPIED ─▶ CHANGES ... ─▶ HOLD ─▶ confirmed
+ *      ▲   if it begins again, what was there is deleted                           │
+ *      └───────────────── the link breaks ◀────────────────────────────────────────┘
+ * </pre>
+ *
+ * <p>What is confirmed may be this shard's already, though nobody here has heard so: it stays as it is, also when the
+ * link breaks, until the source lets the fetch begin anew or it is stopped.
+ *
+ * <p>One thread, but for {@link #stop}.
+ */
+final class SlotFetch implements Runnable {
+    /** The parts of the server that a fetch needs. */
+    interface Home {
+        /** Lets commands on these slots, and commands on all keys, wait. Returns when all running ones have ended. */
+        void hold(SlotFetch fetch);
+
+        /** Called when the fetch reaches a step. A test may end the process there. */
+        void reached(String step);
+
+        /** Ends {@link #hold}. */
+        void release(SlotFetch fetch);
+
+        /** Returns whether replicas have this server's journal up to a position. */
+        boolean isReplicated(long position);
+
+        /**
+         * Returns whether the replicas, and this server's disk if it has one, have the journal up to a position. If
+         * not, a sync is requested.
+         */
+        boolean isSafe(long position);
+
+        /** Notes the position in this server's journal after everything that was confirmed. */
+        void confirmed(long position);
+    }
+
+    private static final long PAUSE_MIN_MS = 20;
+    private static final long PAUSE_MAX_MS = 1_000;
+
+    /** Maximum pause between full copies, which are expensive for the source. */
+    private static final long PAUSE_FULL_MS = 10_000;
+
+    private static final long SAFE_WAIT_NS = 200_000;
+
+    private final MovingSlots.Fetch what;
+    private final long targetEpoch;
+    private final ServerState server;
+    private final Keyspace keyspace;
+    private final LoopLog log;
+    private final Connector connector;
+    private final Home home;
+    private volatile boolean stopped;
+    private volatile @Nullable Socket socket;
+    private String problem = "";
+    private boolean isFull;
+
+    private @Nullable SlotWriter writer;
+    private @Nullable RangeTarget target;
+
+    /**
+     * Position in the source's journal before which the target has applied all changes, or -1 if a message was applied
+     * only in part.
+     */
+    private long madeUpTo = -1;
+
+    private boolean held;
+    private int flushes;
+    private @Nullable Changes last;
+
+    /** Position in this server's journal after the changes of {@link #last}. */
+    private long lastAt;
+
+    SlotFetch(
+            MovingSlots.Fetch what, long targetEpoch, ServerState server, LoopLog log, Connector connector, Home home) {
+        this.what = what;
+        this.targetEpoch = targetEpoch;
+        this.server = server;
+        this.keyspace = server.keyspace();
+        this.log = log;
+        this.connector = connector;
+        this.home = home;
+    }
+
+    MovingSlots.Fetch what() {
+        return what;
+    }
+
+    /** Ends the fetch. Partitions that are locked afterwards are not changed any more. */
+    void stop() {
+        stopped = true;
+        Socket open = socket;
+        if (open != null) {
+            try {
+                open.close();
+            } catch (IOException e) {
+                server.log().debug("closing the link of move {} failed: {}", what.move(), e.getMessage());
+            }
+        }
+    }
+
+    private SlotSet writable() {
+        return stopped ? SlotSet.NONE : what.slots();
+    }
+
+    @Override
+    public void run() {
+        long pauseMs = PAUSE_MIN_MS;
+        try (SlotWriter mine = new SlotWriter(keyspace, log, this::writable)) {
+            writer = mine;
+            while (!stopped) {
+                long startNs = server.nanoTime();
+                try {
+                    fetch();
+                } catch (CancellationException | IOException e) {
+                    fail(String.valueOf(e.getMessage()));
+                } catch (RuntimeException | Error e) {
+                    server.log().error("Fetching slots {} failed", what.slots(), e);
+                }
+                boolean wasThere = server.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(PAUSE_MAX_MS);
+                pauseMs = wasThere ? PAUSE_MIN_MS : Math.min(PAUSE_MAX_MS, 2 * pauseMs);
+                if (!stopped) {
+                    LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(isFull ? PAUSE_FULL_MS : pauseMs));
+                }
+                isFull = false;
+            }
+        }
+    }
+
+    private void fail(String why) {
+        if (!stopped && !held && !why.equals(problem)) { // log the same reason only once
+            problem = why;
+            server.log()
+                    .warn("Fetching slots {} from {}:{} has to wait: {}", what.slots(), what.host(), what.port(), why);
+        }
+    }
+
+    // ---- the link
+
+    private void fetch() throws IOException {
+        try (Socket open = connector.connect(what.host(), what.port())) {
+            socket = open;
+            if (stopped) {
+                return;
+            }
+            List<String> words = new ArrayList<>(List.of("TORC", "FETCH"));
+            int level = OlderServers.of(server).limitOfReplicas().level();
+            words.addAll(new FetchRequest(
+                            what.move(), what.slots(), what.sourceEpoch(), targetEpoch, what.maxRate(), rest(), level)
+                    .arguments());
+            PushbackInputStream in = Login.link(open, server, words);
+            OutputStream out = open.getOutputStream();
+            try (Inbox messages = new Inbox(in, keyspace.pages())) {
+                while (!stopped) {
+                    receive(messages, out);
+                }
+            }
+        } finally {
+            socket = null;
+        }
+    }
+
+    /** Returns the usable part of an interrupted copy, or null if there is none. */
+    private @Nullable Rest rest() {
+        RangeTarget there = target;
+        return there == null || !there.isResumable() || madeUpTo < 0 || keyspace.flushes() != flushes
+                ? null
+                : new Rest(there.lastHash(), madeUpTo);
+    }
+
+    private void receive(Inbox messages, OutputStream out) throws IOException {
+        MessageType type = messages.next();
+        if (messages.epoch() != what.sourceEpoch()) {
+            throw new LinkException("epoch " + messages.epoch() + " (expected: " + what.sourceEpoch() + ")");
+        }
+        long body = messages.body();
+        long length = messages.length();
+        switch (type) {
+            case START -> begin(Start.read(body, length));
+            case SLICE -> {
+                makeRoom(length);
+                long slicedAt = madeUpTo;
+                madeUpTo = -1;
+                target().slice(body, length, server.wallMs());
+                madeUpTo = slicedAt;
+                home.reached("target-slice");
+            }
+            case CHANGES -> {
+                Changes changes = Changes.read(body, length);
+                if (length > Changes.HEADER) {
+                    makeRoom(length);
+                    madeUpTo = -1;
+                    target().changes(body + Changes.HEADER, length - Changes.HEADER, server.wallMs());
+                }
+                madeUpTo = changes.position();
+                report(changes, out);
+            }
+            case COPIED -> {
+                server.log().info("Copied slots {}: {} keys", what.slots(), target().keys());
+                home.reached("target-copied");
+            }
+            case HOLD -> confirm(HoldNumber.read(body, length), out);
+            case FRAMES, HEARTBEAT -> throw new LinkException(type + " (expected: what moves slots)");
+        }
+    }
+
+    private RangeTarget target() throws LinkException {
+        RangeTarget there = target;
+        if (there == null || held) {
+            throw new LinkException("data " + (held ? "of slots that stand still" : "without a start"));
+        }
+        return there;
+    }
+
+    private void begin(Start start) throws IOException {
+        SlotWriter to = Objects.requireNonNull(writer);
+        if (held) {
+            held = false;
+            home.release(this);
+        }
+        last = null;
+        madeUpTo = start.position();
+        if (start.mode() == Start.Mode.RESUME && target != null) {
+            server.log()
+                    .info(
+                            "Copying slots {} from {}:{} goes on, {} keys are left",
+                            what.slots(),
+                            what.host(),
+                            what.port(),
+                            start.keys());
+            problem = "";
+            return;
+        }
+        flushes = keyspace.flushes();
+        long deleted = to.delete(what.slots());
+        server.log()
+                .info(
+                        "Copying slots {}, {} keys, from {}:{}{}",
+                        what.slots(),
+                        start.keys(),
+                        what.host(),
+                        what.port(),
+                        deleted == 0 ? "" : "; " + deleted + " keys of an earlier attempt are gone");
+        problem = "";
+        home.reached("target-begun");
+        target = new RangeTarget(keyspace, start.seed(), this::make);
+    }
+
+    private void make(Change change, long nowMs) {
+        SlotWriter to = Objects.requireNonNull(writer);
+        switch (change.effect()) {
+            case FLUSH -> to.delete(what.slots()); // other data on this server does not come from the source
+            case SWAP -> throw new IllegalStateException("databases change places in no cluster");
+            case NOTE -> SharedNotes.take(server, change);
+            case INVALIDATE ->
+                ChangeReplay.apply(keyspace, change, new Key(), nowMs); // applying this again does no harm
+            default -> to.make(change, nowMs);
+        }
+    }
+
+    private void makeRoom(long bytes) throws IOException {
+        SsdTier ssd = keyspace.ssd();
+        if (ssd != null) {
+            ssd.awaitRoom(); // a busy SSD would refuse values, and they would be evicted
+        }
+        if (keyspace.memory().maxmemory() != 0
+                && !keyspace.memory().makeRoom(bytes, server.wallMs(), server.random())) {
+            isFull = true;
+            throw new IOException("this server has no room for more data (maxmemory)");
+        }
+    }
+
+    // ---- what the source hears
+
+    /** Tells the source the position up to which everything is safe here. The next message contains the rest. */
+    private void report(Changes now, OutputStream out) throws IOException {
+        Changes before = last;
+        if (before == null || home.isReplicated(lastAt)) {
+            if (before != null) {
+                say(before, 0, out);
+            }
+            last = now;
+            lastAt = Objects.requireNonNull(writer).endPosition();
+        }
+    }
+
+    private static void say(Changes reached, long hold, OutputStream out) throws IOException {
+        out.write(Login.command(List.of("TORC", "FETCHED", Long.toString(reached.asOfNs()), Long.toString(hold))));
+    }
+
+    private void confirm(long number, OutputStream out) throws IOException {
+        Changes reached = last;
+        if (reached == null || held) {
+            throw new LinkException("a hold (expected: changes first, and one hold)");
+        }
+        held = true;
+        home.hold(this);
+        home.reached("target-held");
+        if (keyspace.flushes() != flushes) {
+            held = false;
+            home.release(this);
+            throw new IOException("this server was emptied meanwhile: the copy begins again");
+        }
+        long position = Objects.requireNonNull(writer).endPosition();
+        while (!home.isSafe(position)) {
+            if (stopped) {
+                return;
+            }
+            LockSupport.parkNanos(this, SAFE_WAIT_NS);
+        }
+        home.confirmed(position);
+        home.reached("target-safe");
+        say(reached, number, out);
+        home.reached("target-confirmed");
+    }
+}

@@ -1,5 +1,0 @@
-/** Commands for caches: tags, invalidation, and leases, so that one client loads a missing value instead of many. */
-@NullMarked
-package dev.torc.commands.caching;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,124 @@
+package dev.torc.commands.call.client;
+
+import dev.torc.commands.call.spec.CommandSpec;
+
+/** Makes commands wait for a time. Thread-safe. */
+public final class Pause {
+    /** The cause of a pause. Ending one does not end the other. */
+    public enum Reason {
+        /** CLIENT PAUSE. */
+        COMMAND,
+        /**
+         * This server or another one is about to become primary. Commands without keys go on, because some are needed
+         * for it.
+         */
+        FAILOVER
+    }
+
+    /** @param writesOnly whether commands that only read go on */
+    private record Span(long untilMs, boolean writesOnly) {
+        private static final Span NONE = new Span(0, false);
+
+        boolean isOn(long nowMs) {
+            return untilMs > nowMs;
+        }
+
+        boolean isOver(long nowMs) {
+            return untilMs != 0 && !isOn(nowMs);
+        }
+
+        boolean holds(boolean writes, long nowMs) {
+            return isOn(nowMs) && (!writesOnly || writes);
+        }
+    }
+
+    private final WaitingClients waiting = new WaitingClients();
+    private volatile Span byCommand = Span.NONE;
+    private volatile Span byFailover = Span.NONE;
+
+    /**
+     * Pauses until a time. A current pause can only get longer and stricter, as in Redis.
+     *
+     * @param writes whether only commands that may write wait
+     */
+    public synchronized void start(Reason reason, long endMs, boolean writes, long nowMs) {
+        Span old = reason == Reason.COMMAND ? byCommand : byFailover;
+        set(
+                reason,
+                old.isOn(nowMs)
+                        ? new Span(Math.max(old.untilMs, endMs), old.writesOnly && writes)
+                        : new Span(endMs, writes));
+    }
+
+    /** Lets commands that only read go on during the pause. */
+    public synchronized void allowReads(Reason reason) {
+        Span old = reason == Reason.COMMAND ? byCommand : byFailover;
+        if (old.untilMs != 0 && !old.writesOnly) {
+            set(reason, new Span(old.untilMs, true));
+            waiting.release();
+        }
+    }
+
+    /** Ends a pause, after CLIENT UNPAUSE or a failover. */
+    public synchronized void end(Reason reason) {
+        set(reason, Span.NONE);
+        waiting.release();
+    }
+
+    private void set(Reason reason, Span to) {
+        if (reason == Reason.COMMAND) {
+            byCommand = to;
+        } else {
+            byFailover = to;
+        }
+    }
+
+    public boolean isOn(long nowMs) {
+        return byCommand.isOn(nowMs) || byFailover.isOn(nowMs);
+    }
+
+    /**
+     * Whether a command has to wait. If so, its client is postponed until the pause is over.
+     *
+     * @param writes whether the command may change keys
+     */
+    public boolean holds(Client client, CommandSpec spec, boolean writes, long nowMs) {
+        if (!holds(spec, writes, nowMs)) {
+            return false;
+        }
+        waiting.add(client);
+        return holds(spec, writes, nowMs) || !waiting.takeBack(client); // the pause may have ended just now
+    }
+
+    private boolean holds(CommandSpec spec, boolean writes, long nowMs) {
+        return byCommand.holds(writes, nowMs) || byFailover.holds(writes, nowMs) && spec.concernsKeys();
+    }
+
+    /** Lets the waiting clients continue if a pause has just ended. Called regularly; returns whether one has ended. */
+    public boolean releaseIfOver(long nowMs) {
+        if (!byCommand.isOver(nowMs) && !byFailover.isOver(nowMs)) {
+            return false;
+        }
+        synchronized (this) {
+            byCommand = byCommand.isOver(nowMs) ? Span.NONE : byCommand;
+            byFailover = byFailover.isOver(nowMs) ? Span.NONE : byFailover;
+        }
+        waiting.release();
+        return true;
+    }
+
+    /** Forgets a client that has disconnected. */
+    public void forget(Client client) {
+        waiting.forget(client);
+    }
+
+    /** Whether a client waits for the end of a pause. */
+    public boolean keeps(Client client) {
+        return waiting.has(client);
+    }
+
+    /** Returns how many clients wait. */
+    public int waiting() {
+        return waiting.count();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.torc.commands.call.environment;
+
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The users and the libraries of functions of a cluster. The managers keep them under one version, and each node
+ * follows it. Any thread.
+ */
+public interface Definitions {
+    /** The text of a definition that does not exist. */
+    String NONE = "";
+
+    /** What a definition defines. */
+    enum Kind {
+        USER,
+        LIBRARY,
+        /** A user that some node has in its own files. The cluster remembers the deletion of such users only. */
+        CONFIGURED
+    }
+
+    /** @param name in Latin-1, like the definition's text */
+    record Subject(Kind kind, String name) {}
+
+    /** Decides what a command changes. It runs on any thread, and again if another node was faster. */
+    @FunctionalInterface
+    interface Edit {
+        /**
+         * Called when this node has taken the newest definitions. It takes no others meanwhile.
+         *
+         * @param changes gets the new texts, or {@link #NONE}; ignored if the reply is an error
+         * @return the reply, which begins with its kind: {@code +OK}, {@code :1}, {@code $name} or {@code -ERR why}
+         */
+        String apply(Map<Subject, String> changes);
+    }
+
+    /**
+     * Begins a change, and returns at once.
+     *
+     * @param answer gets the edit's reply when all running nodes have the change, or else an error in the same form
+     */
+    void change(Edit edit, Consumer<String> answer);
+
+    /**
+     * Makes a change on the calling thread, which holds no partition's lock. Returns the edit's reply or an error when
+     * the managers and this node have the change; the other nodes follow by themselves.
+     */
+    String changeAtOnce(Edit edit);
+}

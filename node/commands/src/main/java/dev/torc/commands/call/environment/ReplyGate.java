@@ -1,0 +1,51 @@
+package dev.torc.commands.call.environment;
+
+/**
+ * Decides when replies to writes may be sent, besides the disk ({@code appendfsync always}): when enough replicas have
+ * the write, and in a cluster only while no other node can have become primary. Cheap; asked by event loops.
+ */
+public interface ReplyGate {
+    /** Lets every reply go at once. */
+    ReplyGate OPEN = new ReplyGate() {
+        @Override
+        public boolean isOn() {
+            return false;
+        }
+
+        @Override
+        public boolean isOpen(long position) {
+            return true;
+        }
+
+        @Override
+        public long timeoutNs() {
+            return Long.MAX_VALUE;
+        }
+    };
+
+    /** Whether replies have to ask at all. */
+    boolean isOn();
+
+    /**
+     * Whether the reply to a write may be sent now.
+     *
+     * @param position where the write ends in the journal
+     */
+    boolean isOpen(long position);
+
+    /**
+     * Whether replies to reads wait too, until the changes that they show are {@link #isSafe}. Otherwise a failover
+     * could take back what a client has read.
+     */
+    default boolean guardsReads() {
+        return false;
+    }
+
+    /** Whether enough replicas have all changes before a position. */
+    default boolean isSafe(long position) {
+        return true;
+    }
+
+    /** Returns how long a reply waits. After that the client is told that the outcome is unknown. */
+    long timeoutNs();
+}

@@ -1,0 +1,58 @@
+package dev.torc.commands.call.environment;
+
+/** The journal as one event loop's dispatcher uses it: asks for room before a command, and groups changes. */
+public interface WriteLog {
+    /** For servers without journal and snapshots: there is always room. */
+    WriteLog NONE = new WriteLog() {
+        @Override
+        public boolean hasRoomFor(long bytes) {
+            return true;
+        }
+
+        @Override
+        public boolean isComplete() {
+            return false;
+        }
+
+        @Override
+        public void beginGroup() {}
+
+        @Override
+        public void endGroup() {}
+    };
+
+    /**
+     * Whether a writing command may run now. If not, its client is postponed until there is room. Asked before anything
+     * is locked.
+     *
+     * @param bytes about how many bytes its changes take
+     */
+    boolean hasRoomFor(long bytes);
+
+    /** Whether the server ends and its last snapshot is taken, so that there will be no room again. */
+    boolean isComplete();
+
+    /**
+     * Begins a group of changes that are replayed together or not at all. Their locks are held until {@link #endGroup}.
+     */
+    void beginGroup();
+
+    void endGroup();
+
+    /** Whether replies may only show changes that are safe. Then {@link #saw} must be called. */
+    default boolean guardsReads() {
+        return false;
+    }
+
+    /**
+     * Notes that a command has read or changed a key.
+     *
+     * @param hash the key's hash
+     */
+    default void saw(long hash) {}
+
+    /** Returns where this loop's changes end in the journal; 0 without a journal. */
+    default long endPosition() {
+        return 0;
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * CLUSTER, READONLY and READWRITE: what clients ask a node about its cluster. Nothing here changes the cluster; its
- * managers decide.
- */
-@NullMarked
-package dev.torc.commands.cluster;
-
-import org.jspecify.annotations.NullMarked;

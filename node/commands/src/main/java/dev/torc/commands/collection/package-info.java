@@ -1,8 +1,0 @@
-/**
- * What the commands on lists, sets, sorted sets and hashes share: scans, random members, waiting for the first filled
- * key.
- */
-@NullMarked
-package dev.torc.commands.collection;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Commands about connections and the server's clients. */
-@NullMarked
-package dev.torc.commands.connection;
-
-import org.jspecify.annotations.NullMarked;

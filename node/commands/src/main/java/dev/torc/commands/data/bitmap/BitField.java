@@ -1,0 +1,253 @@
+package dev.torc.commands.data.bitmap;
+
+import dev.torc.commands.call.Call;
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.text.Numbers;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** BITFIELD: integers of 1 to 64 bits anywhere in a string. All operations are checked before the first one runs. */
+final class BitField {
+    private enum Action {
+        GET,
+        SET,
+        INCRBY
+    }
+
+    private enum Overflow {
+        WRAP,
+        SAT,
+        FAIL
+    }
+
+    private record Operation(Action action, boolean signed, int bits, long offset, long value, Overflow overflow) {
+        /** Returns how long the string must be for this operation. */
+        long bytes() {
+            return (offset + bits + 7) / 8;
+        }
+    }
+
+    private BitField() {}
+
+    /** Returns how many bytes the command may add beyond its arguments. */
+    static long growth(Call call) {
+        long longest = 0;
+        for (int i = 2; i + 3 < call.count(); i++) {
+            if (call.is(i, "set") || call.is(i, "incrby")) {
+                long offset = offset(call, i + 2, 64);
+                longest = Math.max(longest, offset < 0 ? 0 : offset / 8 + 9);
+            }
+        }
+        return longest == 0 || longest > BitmapCommands.maxLength(call) ? 0 : BitmapCommands.growthTo(call, longest);
+    }
+
+    static void run(Call call, boolean readonly) {
+        List<Operation> operations = parse(call, readonly);
+        if (operations == null) {
+            return;
+        }
+        boolean writes = operations.stream().anyMatch(each -> each.action != Action.GET);
+        Key key = call.key(1);
+        long record = call.find(key, writes ? Access.WRITE : Access.READ);
+        if (!BitmapCommands.isString(call, record)) {
+            return;
+        }
+        // With a single operation, writing extends the string.
+        if (writes && (operations.size() > 1 || operations.getFirst().overflow == Overflow.FAIL)) {
+            record = extend(call, key, record, operations);
+        }
+        call.reply().array(operations.size());
+        for (Operation each : operations) {
+            record = run(call, key, record, each);
+        }
+    }
+
+    private static @Nullable List<Operation> parse(Call call, boolean readonly) {
+        List<Operation> operations = new ArrayList<>();
+        Overflow overflow = Overflow.WRAP;
+        for (int i = 2; i < call.count(); ) {
+            int left = call.count() - i - 1;
+            Action action = call.is(i, "get") && left >= 2
+                    ? Action.GET
+                    : call.is(i, "set") && left >= 3
+                            ? Action.SET
+                            : call.is(i, "incrby") && left >= 3 ? Action.INCRBY : null;
+            if (action == null && call.is(i, "overflow") && left >= 1) {
+                Overflow named = overflow(call, i + 1);
+                if (named == null) {
+                    call.reply().error(BitmapErrors.BAD_OVERFLOW);
+                    return null;
+                }
+                overflow = named;
+                i += 2;
+                continue;
+            }
+            if (action == null) {
+                call.reply().error(Errors.SYNTAX);
+                return null;
+            }
+            boolean signed = startsWith(call, i + 1, 'i');
+            int bits = bits(call, i + 1);
+            if (bits == 0) {
+                call.reply().error(BitmapErrors.BAD_BITFIELD_TYPE);
+                return null;
+            }
+            long offset = offset(call, i + 2, bits);
+            long last = action == Action.GET ? offset : offset + bits - 1; // a write must fit as a whole
+            if (offset < 0 || last >>> 3 >= BitmapCommands.maxLength(call)) {
+                call.reply().error(BitmapErrors.BAD_BIT_OFFSET);
+                return null;
+            }
+            long value = 0;
+            if (action != Action.GET) {
+                if (!call.isInteger(i + 3)) {
+                    call.reply().error(Errors.NOT_AN_INTEGER);
+                    return null;
+                }
+                value = call.integer(i + 3);
+            }
+            operations.add(new Operation(action, signed, bits, offset, value, overflow));
+            i += action == Action.GET ? 3 : 4;
+        }
+        if (readonly && operations.stream().anyMatch(each -> each.action != Action.GET)) {
+            call.reply().error(BitmapErrors.BITFIELD_RO_GET);
+            return null;
+        }
+        return operations;
+    }
+
+    private static @Nullable Overflow overflow(Call call, int i) {
+        return call.is(i, "wrap")
+                ? Overflow.WRAP
+                : call.is(i, "sat") ? Overflow.SAT : call.is(i, "fail") ? Overflow.FAIL : null;
+    }
+
+    private static boolean startsWith(Call call, int i, char c) {
+        return call.length(i) > 0 && Memory.getByte(call.address(i)) == c;
+    }
+
+    /** Returns the width of a type, i1 to i64 or u1 to u63; 0 if the argument is no type. */
+    private static int bits(Call call, int i) {
+        boolean signed = startsWith(call, i, 'i');
+        int length = call.length(i) - 1;
+        if (!signed && !startsWith(call, i, 'u') || length < 1 || length > 2) {
+            return 0;
+        }
+        int bits = 0;
+        for (int d = 1; d <= length; d++) {
+            int digit = Memory.getByte(call.address(i) + d) - '0';
+            if (digit < 0 || digit > 9 || d == 1 && digit == 0) {
+                return 0;
+            }
+            bits = bits * 10 + digit;
+        }
+        return bits > (signed ? 64 : 63) ? 0 : bits;
+    }
+
+    /** Returns the offset of a bit, or of a field if {@code #} precedes its number; -1 if the argument is no offset. */
+    private static long offset(Call call, int i, int bits) {
+        int skipped = startsWith(call, i, '#') ? 1 : 0;
+        long address = call.address(i) + skipped;
+        int length = call.length(i) - skipped;
+        if (!Numbers.isLong(address, length)) {
+            return -1;
+        }
+        long number = Numbers.parseLong(address, length);
+        long most = Long.MAX_VALUE / 128;
+        return number < 0 || number > most ? -1 : skipped == 0 ? number : number * bits;
+    }
+
+    /** Whether the string has at least so many bytes. */
+    private static boolean isLong(long record, long bytes) {
+        return record != 0 && Record.valueLength(Record.layout(record)) >= bytes;
+    }
+
+    /** Extends the string with zeros as far as the writing operations need. */
+    private static long extend(Call call, Key key, long record, List<Operation> operations) {
+        long longest = 0;
+        for (Operation each : operations) {
+            longest = Math.max(longest, each.action == Action.GET ? 0 : each.bytes());
+        }
+        if (isLong(record, longest)) {
+            return record;
+        }
+        int last = (int) longest - 1;
+        Memory.putByte(call.scratch(), BitmapCommands.byteAt(record, last));
+        return call.partition(key).strings().setRange(call.db(), key, record, last, call.scratch(), 1, call.nowMs());
+    }
+
+    private static long run(Call call, Key key, long record, Operation operation) {
+        long before = read(record, operation);
+        if (operation.action == Action.GET) {
+            call.reply().integer(before);
+            return record;
+        }
+        boolean adds = operation.action == Action.INCRBY;
+        BigInteger wanted = BigInteger.valueOf(operation.value);
+        if (!operation.signed && !adds && operation.value < 0) {
+            wanted = wanted.add(BigInteger.ONE.shiftLeft(64)); // SET reads the value as unsigned then
+        }
+        wanted = adds ? wanted.add(BigInteger.valueOf(before)) : wanted;
+        int magnitude = operation.signed ? operation.bits - 1 : operation.bits;
+        BigInteger most = BigInteger.ONE.shiftLeft(magnitude).subtract(BigInteger.ONE);
+        BigInteger least =
+                operation.signed ? BigInteger.ONE.shiftLeft(magnitude).negate() : BigInteger.ZERO;
+        if (wanted.compareTo(most) > 0 || wanted.compareTo(least) < 0) {
+            if (operation.overflow == Overflow.FAIL) {
+                call.reply().nullValue();
+                return record;
+            }
+            if (operation.overflow == Overflow.SAT) {
+                // As Redis: a value so far below that its distance from the greatest exceeds 63 bits counts as too
+                // great.
+                boolean isFarBelow = !adds && most.subtract(wanted).bitLength() > 63 && operation.bits < 64;
+                wanted = wanted.signum() > 0 || operation.signed && isFarBelow ? most : least;
+            }
+        }
+        long target = write(call, key, record, operation, wanted.longValue());
+        call.reply().integer(adds ? read(target, operation) : before);
+        return target;
+    }
+
+    private static long read(long record, Operation operation) {
+        long value = 0;
+        for (int i = 0; i < operation.bits; i++) {
+            long at = operation.offset + i;
+            value = value << 1 | BitmapCommands.byteAt(record, at >>> 3) >>> (7 - (at & 7)) & 1;
+        }
+        int unused = Long.SIZE - operation.bits;
+        return operation.signed ? value << unused >> unused : value;
+    }
+
+    /** Writes the lowest bits of a value into at most nine bytes. An equal value is reported as no change. */
+    private static long write(Call call, Key key, long record, Operation operation, long value) {
+        long first = operation.offset >>> 3;
+        int bytes = (int) (operation.bytes() - first);
+        for (int i = 0; i < bytes; i++) {
+            Memory.putByte(call.scratch() + i, BitmapCommands.byteAt(record, first + i));
+        }
+        boolean changes = !isLong(record, operation.bytes());
+        for (int i = 0; i < operation.bits; i++) {
+            long at = operation.offset + i;
+            long address = call.scratch() + (at >>> 3) - first;
+            int mask = 0x80 >>> (at & 7);
+            boolean set = (value >>> (operation.bits - 1 - i) & 1) != 0;
+            int before = Memory.getByte(address);
+            int after = set ? before | mask : before & ~mask;
+            Memory.putByte(address, after);
+            changes |= (byte) after != (byte) before;
+        }
+        if (!changes) {
+            return record;
+        }
+        return call.partition(key)
+                .strings()
+                .setRange(call.db(), key, record, (int) first, call.scratch(), bytes, call.nowMs());
+    }
+}

@@ -1,0 +1,111 @@
+package dev.torc.commands.data.bitmap;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+
+/** Attaches the commands on bitmaps; runs SETBIT and GETBIT. */
+public final class BitmapCommands {
+    /** Returned after an error reply. */
+    static final long INVALID = -1;
+
+    private BitmapCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("setbit", BitmapCommands::growth, BitmapCommands::set)
+                .on("getbit", BitmapCommands::get)
+                .on("bitcount", BitRanges::count)
+                .on("bitpos", BitRanges::position)
+                .on("bitop", Locking.KEYS, BitOperation::need, BitOperation::run)
+                .on("bitfield", Locking.KEYS, BitField::growth, call -> BitField.run(call, false))
+                .on("bitfield_ro", call -> BitField.run(call, true));
+    }
+
+    /** Whether a record is a string or 0 for a missing key; otherwise replies with an error. */
+    static boolean isString(Call call, long record) {
+        if (record != 0 && Record.type(record) != Record.STRING) {
+            call.reply().error(Errors.WRONG_TYPE);
+            return false;
+        }
+        return true;
+    }
+
+    /** Returns the bit offset of argument {@code i}, or {@link #INVALID} after an error if no string can be so long. */
+    static long offset(Call call, int i) {
+        long offset = call.isInteger(i) ? call.integer(i) : INVALID;
+        if (offset < 0 || offset >>> 3 >= maxLength(call)) {
+            call.reply().error(BitmapErrors.BAD_BIT_OFFSET);
+            return INVALID;
+        }
+        return offset;
+    }
+
+    static long maxLength(Call call) {
+        return Math.min(call.server().settings().network.maxBulkLength.longValue(), Record.VALUE_MAX);
+    }
+
+    /** Returns how many bytes SETBIT may add beyond its arguments. */
+    private static long growth(Call call) {
+        long offset = call.isInteger(2) ? call.integer(2) : INVALID;
+        return offset < 0 || offset >>> 3 >= maxLength(call) ? 0 : growthTo(call, (offset >>> 3) + 1);
+    }
+
+    /** Returns how many bytes the string of argument 1 must grow to have a length, with spare room included. */
+    static long growthTo(Call call, long length) {
+        int before = call.keyspace().valueLength(call.db(), call.key(1), call.nowMs());
+        return length <= before ? 0 : length - before + length / 4;
+    }
+
+    private static void set(Call call) {
+        long offset = offset(call, 2);
+        if (offset == INVALID) {
+            return;
+        }
+        if (!call.isInteger(3) || (call.integer(3) & ~1) != 0) {
+            call.reply().error(BitmapErrors.BAD_BIT);
+            return;
+        }
+        Key key = call.key();
+        long record = call.find(key, Access.WRITE);
+        if (!isString(call, record)) {
+            return;
+        }
+        int before = byteAt(record, offset >>> 3);
+        int mask = 0x80 >>> (offset & 7);
+        int after = call.integer(3) == 0 ? before & ~mask : before | mask;
+        if (after != before || record == 0 || offset >>> 3 >= Record.valueLength(Record.layout(record))) {
+            Memory.putByte(call.scratch(), after);
+            call.partition(key)
+                    .strings()
+                    .setRange(call.db(), key, record, (int) (offset >>> 3), call.scratch(), 1, call.nowMs());
+        }
+        call.reply().integer((before & mask) == 0 ? 0 : 1);
+    }
+
+    private static void get(Call call) {
+        long offset = offset(call, 2);
+        if (offset == INVALID) {
+            return;
+        }
+        long record = call.find(call.key());
+        if (isString(call, record)) {
+            call.reply().integer(byteAt(record, offset >>> 3) >>> (7 - (offset & 7)) & 1);
+        }
+    }
+
+    /** Returns a byte of a string, or 0 behind its end. */
+    static int byteAt(long record, long index) {
+        if (record == 0) {
+            return 0;
+        }
+        long layout = Record.layout(record);
+        return index >= Record.valueLength(layout)
+                ? 0
+                : Memory.getUnsignedByte(Record.valueAddress(record, layout) + index);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.torc.commands.data.geo;
+
+/** Distances on the earth, taken as a sphere, in meters. */
+final class Earth {
+    static final double RADIUS = 6372797.560856;
+    private static final double DEGREE = Math.PI / 180;
+
+    private Earth() {}
+
+    static double radians(double degrees) {
+        return degrees * DEGREE;
+    }
+
+    static double degrees(double radians) {
+        return radians / DEGREE;
+    }
+
+    /** Returns a distance by the haversine formula. */
+    static double distance(double longitude1, double latitude1, double longitude2, double latitude2) {
+        double latitude1Radians = radians(latitude1);
+        double latitude2Radians = radians(latitude2);
+        double u = Trigonometry.sin((latitude2Radians - latitude1Radians) / 2);
+        double v = Trigonometry.sin((radians(longitude2) - radians(longitude1)) / 2);
+        double a = u * u + Trigonometry.cos(latitude1Radians) * Trigonometry.cos(latitude2Radians) * v * v;
+        return 2 * RADIUS * Trigonometry.asin(Math.sqrt(a));
+    }
+}

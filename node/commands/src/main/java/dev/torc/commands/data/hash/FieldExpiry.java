@@ -1,0 +1,122 @@
+package dev.torc.commands.data.hash;
+
+import dev.torc.commands.call.Call;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import java.util.List;
+
+/** HEXPIRE, HTTL, HPERSIST and the like. They reply with a number for each field; -2 means that it is missing. */
+final class FieldExpiry {
+    private static final List<String> CONDITIONS = List.of("nx", "xx", "gt", "lt");
+    private static final int MISSING = -2;
+    private static final int WITHOUT_TIME = -1;
+
+    private FieldExpiry() {}
+
+    /** HEXPIRE, HPEXPIRE, HEXPIREAT and HPEXPIREAT. Fields whose time has passed are deleted. */
+    static void expire(Call call, boolean seconds, boolean relative) {
+        long expireAtMs = FieldOptions.timeMs(call, 2, seconds, relative);
+        FieldOptions options = new FieldOptions();
+        if (expireAtMs == FieldOptions.INVALID || !options.parseConditions(call, CONDITIONS)) {
+            return;
+        }
+        Collection opened = HashCommands.write(call);
+        if (opened == null) {
+            return;
+        }
+        Collection hash = opened;
+        boolean deletes = expireAtMs <= call.nowMs();
+        int changed = 0;
+        call.reply().array(options.count);
+        for (int i = options.first; i < options.first + options.count; i++) {
+            long entry = hash.find(call.address(i), call.length(i));
+            if (entry == 0) {
+                call.reply().integer(MISSING);
+            } else if (!holds(options.condition, ExpiringFields.expireAtMs(hash, entry), expireAtMs)) {
+                call.reply().integer(0);
+            } else {
+                changed++;
+                if (deletes) {
+                    hash.remove(call.address(i), call.length(i));
+                } else {
+                    hash = ExpiringFields.of(call, hash);
+                    hash.expireAt(call.address(i), call.length(i), expireAtMs);
+                }
+                call.reply().integer(deletes ? 2 : 1);
+            }
+        }
+        if (changed > 0 && deletes) {
+            ExpiringFields.tellDeleted(call, hash);
+        } else if (changed > 0) {
+            ExpiringFields.store(call, opened, hash);
+            ExpiringFields.tell(call, "hexpire");
+        }
+    }
+
+    /** Whether a condition allows another time. A field that never expires has the last time of all. */
+    private static boolean holds(String condition, long before, long after) {
+        return switch (condition) {
+            case "nx" -> before == Record.NEVER;
+            case "xx" -> before != Record.NEVER;
+            case "gt" -> before != Record.NEVER && after > before;
+            case "lt" -> before == Record.NEVER || after < before;
+            default -> true;
+        };
+    }
+
+    static void persist(Call call) {
+        Collection hash = hasFields(call) ? HashCommands.write(call) : null;
+        if (hash == null) {
+            return;
+        }
+        boolean changed = false;
+        call.reply().array(call.count() - 4L);
+        for (int i = 4; i < call.count(); i++) {
+            long entry = hash.find(call.address(i), call.length(i));
+            if (entry == 0 || ExpiringFields.expireAtMs(hash, entry) == Record.NEVER) {
+                call.reply().integer(entry == 0 ? MISSING : WITHOUT_TIME);
+            } else {
+                hash.expireAt(call.address(i), call.length(i), Kind.NEVER);
+                changed = true;
+                call.reply().integer(1);
+            }
+        }
+        if (changed) {
+            ExpiringFields.tell(call, "hpersist");
+        }
+    }
+
+    /** HTTL, HPTTL, HEXPIRETIME and HPEXPIRETIME. Seconds are rounded up. */
+    static void timeToLive(Call call, boolean seconds, boolean absolute) {
+        Collection hash = hasFields(call) ? HashCommands.read(call) : null;
+        if (hash == null) {
+            return;
+        }
+        call.reply().array(call.count() - 4L);
+        for (int i = 4; i < call.count(); i++) {
+            long entry = hash.find(call.address(i), call.length(i));
+            long at = entry == 0 ? Record.NEVER : ExpiringFields.expireAtMs(hash, entry);
+            if (at == Record.NEVER) {
+                call.reply().integer(entry == 0 ? MISSING : WITHOUT_TIME);
+            } else {
+                long ms = absolute ? at : at - call.nowMs();
+                call.reply().integer(seconds ? (ms + 999) / 1000 : ms);
+            }
+        }
+    }
+
+    /** Whether the arguments are the word FIELDS, a number, and so many fields; otherwise replies with an error. */
+    static boolean hasFields(Call call) {
+        if (!call.is(2, "fields")) {
+            call.reply().error(HashErrors.FIELDS_MISPLACED);
+        } else if (!call.isInteger(3) || call.integer(3) < 1) {
+            call.reply().error(HashErrors.FIELDS_NUMBER_NOT_POSITIVE);
+        } else if (call.integer(3) != call.count() - 4) {
+            call.reply().error(HashErrors.FIELDS_NUMBER_DIFFERS);
+        } else {
+            return true;
+        }
+        return false;
+    }
+}

@@ -1,0 +1,170 @@
+package dev.torc.commands.data.hash;
+
+import dev.torc.commands.call.Call;
+import dev.torc.protocol.reply.ErrorReply;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Record;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The arguments of commands that give fields a time: options, and {@code FIELDS} with the number of fields and these,
+ * in any order.
+ */
+final class FieldOptions {
+    /** Returned instead of a time after an error reply. */
+    static final long INVALID = Long.MIN_VALUE;
+
+    /** Redis keeps times in 46 bits. */
+    private static final long TIME_MAX = (1L << 46) - 1;
+
+    private static final List<String> TIMES = List.of("ex", "px", "exat", "pxat");
+
+    /** The condition, in lower case; empty for none. */
+    String condition = "";
+
+    /** When fields shall expire, Unix milliseconds, or {@link Record#NEVER}. */
+    long expireAtMs = Record.NEVER;
+
+    /** Whether PERSIST or KEEPTTL was given. */
+    boolean keeps;
+
+    /** The first field's argument, and how many there are. */
+    int first;
+
+    int count;
+
+    private boolean hasTime;
+
+    /**
+     * Reads the arguments of HGETEX or HSETEX from 2 on.
+     *
+     * @param other the option beside those with a time
+     * @param conditions that exclude each other
+     * @param width arguments for each field
+     * @return false after an error reply
+     */
+    boolean parse(Call call, String other, List<String> conditions, int width) {
+        int i = 2;
+        while (i < call.count()) {
+            int time = indexOf(call, i, TIMES);
+            int found = indexOf(call, i, conditions);
+            if (call.is(i, "fields")) {
+                if (!parseFields(call, i, width, HashErrors.TOO_FEW_ARGUMENTS, HashErrors.BAD_FIELDS_NUMBER)) {
+                    return false;
+                }
+                i = first + count * width;
+            } else if (time >= 0 || call.is(i, other)) {
+                if (hasTime || time >= 0 && i + 1 == call.count()) {
+                    call.reply().error(HashErrors.severalTimes(other.toUpperCase(Locale.ROOT)));
+                    return false;
+                }
+                hasTime = true;
+                keeps = time < 0;
+                expireAtMs = time < 0 ? Record.NEVER : timeMs(call, i + 1, time % 2 == 0, time < 2);
+                if (expireAtMs == INVALID) {
+                    return false;
+                }
+                i += time < 0 ? 1 : 2;
+            } else if (found >= 0) {
+                if (!condition.isEmpty()) {
+                    call.reply().error(HashErrors.FNX_AND_FXX);
+                    return false;
+                }
+                condition = conditions.get(found);
+                i++;
+            } else {
+                call.reply().error(HashErrors.unknownArgument(call.textToZero(i)));
+                return false;
+            }
+        }
+        return hasFields(call);
+    }
+
+    /** Reads the arguments of HEXPIRE and the like behind the time. Returns false after an error reply. */
+    boolean parseConditions(Call call, List<String> conditions) {
+        int i = 3;
+        while (i < call.count()) {
+            int found = indexOf(call, i, conditions);
+            if (call.is(i, "fields")) {
+                if (count > 0) {
+                    call.reply().error(HashErrors.SEVERAL_FIELDS);
+                    return false;
+                }
+                if (!parseFields(call, i, 1, HashErrors.FIELDS_WITHOUT_FIELD, HashErrors.FIELDS_NUMBER_NOT_ABOVE_0)) {
+                    return false;
+                }
+                i = first + count;
+            } else if (found >= 0) {
+                if (!condition.isEmpty() && !condition.equals(conditions.get(found))) {
+                    call.reply().error(HashErrors.SEVERAL_CONDITIONS);
+                    return false;
+                }
+                condition = conditions.get(found);
+                i++;
+            } else {
+                call.reply().error(HashErrors.unknownArgument(call.textToZero(i)));
+                return false;
+            }
+        }
+        return hasFields(call);
+    }
+
+    private boolean hasFields(Call call) {
+        if (count == 0) {
+            call.reply().error(HashErrors.NO_FIELDS);
+        }
+        return count > 0;
+    }
+
+    private boolean parseFields(Call call, int at, int width, ErrorReply incomplete, ErrorReply badNumber) {
+        if (at + 2 >= call.count()) {
+            call.reply().error(incomplete);
+            return false;
+        }
+        if (!call.isInt(at + 1) || call.integer(at + 1) < 1) {
+            call.reply().error(badNumber);
+            return false;
+        }
+        first = at + 2;
+        count = (int) call.integer(at + 1);
+        if ((long) count * width > call.count() - first) {
+            call.reply().error(HashErrors.TOO_FEW_ARGUMENTS);
+            return false;
+        }
+        return true;
+    }
+
+    private static int indexOf(Call call, int i, List<String> words) {
+        for (int word = 0; word < words.size(); word++) {
+            if (call.is(i, words.get(word))) {
+                return word;
+            }
+        }
+        return -1;
+    }
+
+    /**
+     * Returns a time among the arguments as Unix milliseconds, or {@link #INVALID} after an error reply.
+     *
+     * @param seconds whether it is in seconds, not milliseconds
+     * @param relative whether it counts from now on
+     */
+    static long timeMs(Call call, int at, boolean seconds, boolean relative) {
+        if (!call.isInteger(at)) {
+            call.reply().error(Errors.NOT_AN_INTEGER);
+            return INVALID;
+        }
+        long value = call.integer(at);
+        if (value < 0) {
+            call.reply().error(HashErrors.NEGATIVE_TIME);
+            return INVALID;
+        }
+        long most = TIME_MAX - (relative ? call.nowMs() : 0);
+        if (value > (seconds ? most / 1000 : most)) {
+            call.reply().error(HashErrors.badExpireTime(call.spec().fullName()));
+            return INVALID;
+        }
+        return (seconds ? value * 1000 : value) + (relative ? call.nowMs() : 0);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.torc.commands.data.hyperloglog;
+
+import dev.torc.commands.call.Call;
+import dev.torc.memory.Memory;
+import dev.torc.store.Key;
+import dev.torc.store.Partition;
+import dev.torc.store.Record;
+
+/**
+ * A copy of a key's HyperLogLog in the call's scratch memory, which is changed and then stored. It becomes dense when
+ * it outgrows {@code hll-sparse-max-bytes}.
+ */
+final class Draft {
+    /** Where the copy begins. The scratch memory has room for {@link Registers}, a sparse copy and a dense one. */
+    private static final int COPY = Registers.BYTES;
+
+    private static final int DENSE_COPY = COPY + Sparse.LENGTH_MAX + Sparse.GROWTH_MAX;
+
+    static {
+        if (DENSE_COPY + Dense.LENGTH > Call.SCRATCH_BYTES) {
+            throw new AssertionError("scratch memory is too small");
+        }
+    }
+
+    private final Call call;
+    private long string;
+    private final long sparseMax;
+    private int length;
+    private boolean damaged;
+
+    /** @param record the key's record; 0 makes an empty HyperLogLog */
+    Draft(Call call, long record) {
+        this.call = call;
+        this.string = call.scratch() + COPY;
+        this.sparseMax =
+                Math.min(call.server().settings().dataTypes.hyperLogLogBytes.longValue(), Sparse.LENGTH_MAX);
+        if (record == 0) {
+            length = Sparse.writeEmpty(string);
+        } else {
+            long layout = Record.layout(record);
+            length = Record.valueLength(layout);
+            damaged = length > Math.max(Sparse.LENGTH_MAX, Dense.LENGTH);
+            length = damaged ? Header.LENGTH : length;
+            Memory.copy(Record.valueAddress(record, layout), string, length);
+        }
+    }
+
+    boolean isSparse() {
+        return Header.form(string) == Header.SPARSE;
+    }
+
+    /** Whether the string lacks registers that a change needed. The draft must not be used then. */
+    boolean isDamaged() {
+        return damaged;
+    }
+
+    /** Gives a register a rank unless it has a higher one. Returns whether that changed anything. */
+    boolean raise(int register, int rank) {
+        if (isSparse()) {
+            int before = Sparse.rank(string, length, register);
+            damaged |= before < 0;
+            if (damaged || before >= rank) {
+                return false;
+            }
+            int after = Sparse.raise(string, length, register, rank, sparseMax);
+            if (after > 0) {
+                length = after;
+                return true;
+            }
+            makeDense();
+            if (damaged) {
+                return false;
+            }
+        }
+        if (Dense.rank(string, register) >= rank) {
+            return false;
+        }
+        Dense.put(string, register, rank, string + Dense.offset(register));
+        return true;
+    }
+
+    void makeDense() {
+        if (!isSparse()) {
+            return;
+        }
+        if (!Sparse.isValid(string, length)) {
+            damaged = true;
+            return;
+        }
+        long dense = call.scratch() + DENSE_COPY;
+        Memory.fill(dense, Dense.LENGTH, 0);
+        Header.write(dense, Header.DENSE);
+        Memory.putLong(dense + Header.ESTIMATE, Header.estimate(string));
+        Registers.forEachRanked(
+                string, length, (register, rank) -> Dense.put(dense, register, rank, dense + Dense.offset(register)));
+        string = dense;
+        length = Dense.LENGTH;
+    }
+
+    int[] histogram() {
+        return Registers.histogram(string, length);
+    }
+
+    void makeStale() {
+        Header.makeStale(string);
+    }
+
+    /** Stores the draft under its key. Returns the record. */
+    long store(Key key, long record) {
+        Partition partition = call.partition(key);
+        return record == 0
+                ? partition.set(call.db(), key, Record.STRING, Record.RAW, string, length, Record.NEVER, call.nowMs())
+                : partition.strings().setValue(call.db(), key, record, Record.RAW, string, length);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.torc.commands.data.hyperloglog;
+
+import dev.torc.commands.call.Call;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+
+/** PFDEBUG: shows how a HyperLogLog is stored. */
+final class Inspection {
+    private Inspection() {}
+
+    static void debug(Call call) {
+        Key key = call.key(2);
+        long record = call.find(key, Access.WRITE);
+        if (record == 0) {
+            call.reply().error(HyperLogLogErrors.KEY_MISSING);
+            return;
+        }
+        if (!HyperLogLogCommands.beginsAsOne(call, record)) {
+            return;
+        }
+        long string = HyperLogLogCommands.string(record);
+        boolean isSparse = Header.form(string) == Header.SPARSE;
+        if (call.is(1, "getreg")) {
+            if (HyperLogLogCommands.isWhole(call, record)) {
+                replyRegisters(call, makeDense(call, key, record));
+            }
+        } else if (call.is(1, "decode")) {
+            if (isSparse) {
+                call.reply().bulk(runs(string, HyperLogLogCommands.length(record)));
+            } else {
+                call.reply().error(HyperLogLogErrors.HYPERLOGLOG_NOT_SPARSE);
+            }
+        } else if (call.is(1, "encoding")) {
+            call.reply().simple(isSparse ? "sparse" : "dense");
+        } else if (call.is(1, "todense")) {
+            if (HyperLogLogCommands.isWhole(call, record)) {
+                makeDense(call, key, record);
+                call.reply().integer(isSparse ? 1 : 0);
+            }
+        } else {
+            call.reply().error("ERR Unknown PFDEBUG subcommand '" + call.textToZero(1) + "'");
+        }
+    }
+
+    /** Converts a sparse HyperLogLog to the dense form. Returns the record. */
+    private static long makeDense(Call call, Key key, long record) {
+        if (Header.form(HyperLogLogCommands.string(record)) == Header.DENSE) {
+            return record;
+        }
+        Draft draft = new Draft(call, record);
+        draft.makeDense();
+        return draft.store(key, record);
+    }
+
+    private static void replyRegisters(Call call, long record) {
+        call.reply().array(Element.REGISTERS);
+        for (int i = 0; i < Element.REGISTERS; i++) {
+            call.reply().integer(Dense.rank(HyperLogLogCommands.string(record), i));
+        }
+    }
+
+    /**
+     * Returns the runs as text, also damaged ones: {@code z} or {@code Z} and a number of empty registers; {@code v}, a
+     * rank and a number of registers that have it.
+     */
+    private static String runs(long string, int length) {
+        StringBuilder text = new StringBuilder();
+        long end = string + length;
+        for (long at = string + Header.LENGTH; at < end && at + Sparse.size(at) <= end; at += Sparse.size(at)) {
+            int rank = Sparse.rank(at);
+            text.append(text.isEmpty() ? "" : " ")
+                    .append(rank > 0 ? "v:" + rank + "," : Sparse.size(at) == 1 ? "z:" : "Z:")
+                    .append(Sparse.run(at));
+        }
+        return text.toString();
+    }
+}

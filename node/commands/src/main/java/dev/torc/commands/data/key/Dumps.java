@@ -1,0 +1,260 @@
+package dev.torc.commands.data.key;
+
+import dev.torc.commands.call.Call;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.snapshot.rdb.CollectionReader;
+import dev.torc.snapshot.rdb.DumpPayload;
+import dev.torc.snapshot.rdb.RdbFormatException;
+import dev.torc.snapshot.rdb.RdbReader;
+import dev.torc.snapshot.rdb.RdbWriter;
+import dev.torc.store.CollectionBuffer;
+import dev.torc.store.Key;
+import dev.torc.store.PackedValue;
+import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+import org.jspecify.annotations.Nullable;
+
+/** DUMP and RESTORE: values in the format of RDB files. */
+final class Dumps {
+    private static final long NONE = -1;
+
+    /**
+     * How many times larger than its payload a packed collection may get: a small integer grows from a byte or two to
+     * an element with an index entry.
+     */
+    private static final int COLLECTION_GROWTH_MAX = 8;
+
+    /** How many bytes can be compressed in the time of visiting an entry. */
+    private static final int BYTES_LIKE_AN_ENTRY = 50;
+
+    /** A low estimate of the bytes that an entry takes in a payload. */
+    private static final int PAYLOAD_BYTES_AN_ENTRY = 8;
+
+    private Dumps() {}
+
+    static void dump(Call call) {
+        long record = call.find(call.key(), Access.READ);
+        if (record == 0) {
+            call.reply().nullValue();
+            return;
+        }
+        int type = Record.type(record);
+        int encoding = Record.encoding(record);
+        long extension = Record.extension(record, Record.layout(record));
+        if (type == Record.STRING || extension != 0) {
+            try (PackedValue value = new PackedValue(call.keyspace().pages())) {
+                reply(call, type, encoding, value.of(call.partition(call.key()), record), extension);
+            }
+            return;
+        }
+        Collection collection = call.open(call.key(), type, record);
+        long work = Math.max(collection.count(), collection.packedLength() / BYTES_LIKE_AN_ENTRY);
+        call.finish(new Collection[] {collection}, work, copies -> {
+            try (PackedValue value = new PackedValue(call.keyspace().pages())) {
+                reply(call, type, encoding, value.of(copies[0]), 0);
+            }
+        });
+    }
+
+    private static void reply(Call call, int type, int encoding, PackedValue value, long extension) {
+        long room = DumpPayload.room(call.rdbWriter(), type, value.address(), value.length());
+        if (room <= Call.SCRATCH_BYTES) {
+            reply(call, call.rdbWriter().to(call.scratch(), Call.SCRATCH_BYTES), type, encoding, value, extension);
+        } else {
+            try (NativeBuffer buffer = NativeBuffer.confined(room)) {
+                reply(call, call.rdbWriter().to(buffer), type, encoding, value, extension);
+            }
+        }
+    }
+
+    private static void reply(Call call, RdbWriter writer, int type, int encoding, PackedValue value, long extension) {
+        long start = writer.position();
+        DumpPayload.write(writer, type, encoding, value.address(), value.length(), extension);
+        call.reply().bulk(start, (int) (writer.position() - start));
+    }
+
+    /** RESTORE's options. */
+    private static final class Options {
+        boolean replace;
+        boolean absoluteTtl;
+        long idleSeconds = NONE;
+        long frequency = NONE;
+
+        /** Reads the options. Returns false after an error reply. */
+        boolean read(Call call) {
+            for (int i = 4; i < call.count(); i++) {
+                boolean hasOperand = i + 1 < call.count();
+                if (call.is(i, "replace")) {
+                    replace = true;
+                } else if (call.is(i, "absttl")) {
+                    absoluteTtl = true;
+                } else if (call.is(i, "idletime") && hasOperand && frequency == NONE) {
+                    if (!requireInteger(call, ++i)) {
+                        return false;
+                    }
+                    idleSeconds = call.integer(i);
+                    if (idleSeconds < 0) {
+                        call.reply().error(KeyErrors.BAD_IDLETIME);
+                        return false;
+                    }
+                } else if (call.is(i, "freq") && hasOperand && idleSeconds == NONE) {
+                    if (!requireInteger(call, ++i)) {
+                        return false;
+                    }
+                    frequency = call.integer(i);
+                    if (frequency < 0 || frequency > 255) {
+                        call.reply().error(KeyErrors.BAD_FREQ);
+                        return false;
+                    }
+                } else {
+                    call.reply().error(Errors.SYNTAX);
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    private static boolean requireInteger(Call call, int i) {
+        if (!call.isInteger(i)) {
+            call.reply().error(Errors.NOT_AN_INTEGER);
+            return false;
+        }
+        return true;
+    }
+
+    static void restore(Call call) {
+        Options options = new Options();
+        if (!options.read(call)) {
+            return;
+        }
+        Key key = call.key();
+        if (!options.replace && call.findKey(key, Access.WRITE) != 0) {
+            call.reply().error(KeyErrors.BUSY_KEY);
+            return;
+        }
+        if (!requireInteger(call, 2)) {
+            return;
+        }
+        long ttl = call.integer(2);
+        if (ttl < 0) {
+            call.reply().error(KeyErrors.BAD_TTL);
+            return;
+        }
+        if (!call.isRepeated() && !DumpPayload.isIntact(call.address(3), call.length(3))) {
+            call.reply().error(KeyErrors.BAD_DUMP);
+            return;
+        }
+        long expireAtMs = ttl == 0 ? Record.NEVER : options.absoluteTtl ? ttl : ttl + call.nowMs();
+        try {
+            RdbReader reader = new RdbReader();
+            DumpPayload.read(reader, call.address(3), call.length(3));
+            if (reader.type() == Record.STRING) {
+                restoreString(call, key, reader, options, expireAtMs);
+            } else {
+                long entries = call.length(3) / PAYLOAD_BYTES_AN_ENTRY;
+                CollectionBuffer value = call.build(new Collection[0], entries, none -> collection(call, reader));
+                if (value == null) {
+                    return;
+                }
+                store(call, key, value, 0, 0, reader.extension(), options, expireAtMs);
+            }
+            call.reply().ok();
+        } catch (RdbFormatException e) {
+            refuse(call, e);
+        }
+    }
+
+    private static void refuse(Call call, RdbFormatException why) {
+        if (why.isUnsupported()) {
+            call.reply().error("ERR Bad data format, " + why.getMessage());
+        } else {
+            call.reply().error(KeyErrors.BAD_DATA_FORMAT);
+        }
+    }
+
+    /** Builds a payload's collection. Returns null after an error reply. */
+    private static @Nullable CollectionBuffer collection(Call call, RdbReader reader) {
+        CollectionBuffer buffer = call.newCollection();
+        try (CollectionReader collections = new CollectionReader(call.keyspace().pages(), buffer)) {
+            if (collections.read(reader).isEmpty()) {
+                throw new RdbFormatException("empty collection", 0);
+            }
+            return buffer;
+        } catch (RdbFormatException e) {
+            refuse(call, e);
+            return null;
+        }
+    }
+
+    private static void restoreString(Call call, Key key, RdbReader reader, Options options, long expireAtMs) {
+        int length = reader.value().length();
+        if (reader.value().isPlain()) {
+            store(call, key, null, reader.value().address(), length, reader.extension(), options, expireAtMs);
+        } else if (length <= Call.SCRATCH_BYTES) {
+            reader.value().copyTo(call.scratch());
+            store(call, key, null, call.scratch(), length, reader.extension(), options, expireAtMs);
+        } else {
+            try (NativeBuffer buffer = NativeBuffer.confined(length)) {
+                long value = buffer.address();
+                reader.value().copyTo(value);
+                store(call, key, null, value, length, reader.extension(), options, expireAtMs);
+            }
+        }
+    }
+
+    /** @param collection the value; null to store the string at {@code value} */
+    private static void store(
+            Call call,
+            Key key,
+            @Nullable CollectionBuffer collection,
+            long value,
+            int length,
+            long extension,
+            Options options,
+            long expireAtMs) {
+        Partition partition = call.partition(key);
+        int db = call.db();
+        if (expireAtMs != Record.NEVER && expireAtMs <= call.nowMs()) {
+            // The new value has expired already. The old one is deleted all the same.
+            if (options.replace) {
+                partition.delete(db, key);
+            }
+            return;
+        }
+        if (collection == null) {
+            partition.setExtended(db, key, Record.STRING, 0, value, length, expireAtMs, extension, call.nowMs());
+        } else {
+            collection.store(db, key, partition, expireAtMs, extension, call.nowMs());
+        }
+        if (options.idleSeconds == NONE && options.frequency == NONE) {
+            return;
+        }
+        int state = partition.evictionState(db, key);
+        if (options.idleSeconds != NONE) {
+            long idleMs = Math.min(options.idleSeconds, Integer.MAX_VALUE) * 1000;
+            state = partition.evictor().withIdle(state, idleMs, call.nowMs());
+        } else {
+            state = partition.evictor().withFrequency(state, (int) options.frequency, call.nowMs());
+        }
+        partition.evictionState(db, key, state);
+    }
+
+    /** Returns how many bytes a payload's value has beyond the payload, once decompressed. */
+    static long memoryNeed(Call call) {
+        if (call.count() < 4 || !DumpPayload.isIntact(call.address(3), call.length(3))) {
+            return 0;
+        }
+        try {
+            RdbReader reader = new RdbReader();
+            DumpPayload.read(reader, call.address(3), call.length(3));
+            int factor = reader.type() == Record.STRING ? 1 : COLLECTION_GROWTH_MAX;
+            return Math.max(0, (long) factor * reader.value().length() - call.length(3));
+        } catch (RdbFormatException refused) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package dev.torc.commands.data.key;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandHandler;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.spec.SortOptions;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+
+/** Attaches the commands on keys of any type, and runs the short ones. */
+public final class KeyCommands {
+    private KeyCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("del", KeyCommands::delete)
+                .on("unlink", KeyCommands::delete)
+                .on("exists", call -> countFound(call, Access.INSPECT))
+                .on("touch", KeyCommands::touch)
+                .on("type", KeyCommands::type)
+                .on("expire", call -> Expiry.expire(call, true, true))
+                .on("pexpire", call -> Expiry.expire(call, false, true))
+                .on("expireat", call -> Expiry.expire(call, true, false))
+                .on("pexpireat", call -> Expiry.expire(call, false, false))
+                .on("persist", Expiry::persist)
+                .on("ttl", call -> Expiry.timeToLive(call, true, false))
+                .on("pttl", call -> Expiry.timeToLive(call, false, false))
+                .on("expiretime", call -> Expiry.timeToLive(call, true, true))
+                .on("pexpiretime", call -> Expiry.timeToLive(call, false, true))
+                .on("rename", Locking.KEYS, Moves::valueBytes, call -> Moves.rename(call, false))
+                .on("renamenx", Locking.KEYS, Moves::valueBytes, call -> Moves.rename(call, true))
+                .on("move", Locking.KEYS, Moves::valueBytes, Moves::move)
+                .on("copy", Locking.KEYS, Moves::valueBytes, Moves::copy)
+                .onCollections("dump", Dumps::dump)
+                .on("restore", Locking.KEY, Dumps::memoryNeed, CommandHandler.onCollections(Dumps::restore))
+                .on("restore-asking", Locking.KEY, Dumps::memoryNeed, CommandHandler.onCollections(Dumps::restore))
+                .on("scan", Locking.NONE, Walks::scan)
+                .on("keys", Locking.NONE, Walks::keys)
+                .on("randomkey", Locking.NONE, Walks::randomKey)
+                .on("object|encoding", ObjectCommand::encoding)
+                .on("object|refcount", ObjectCommand::referenceCount)
+                .on("object|idletime", ObjectCommand::idleTime)
+                .on("object|freq", ObjectCommand::frequency)
+                .onAnyKey("sort", SortOptions::leadToOtherKeys, CommandHandler.onCollections(Sort::sort))
+                .onAnyKey("sort_ro", SortOptions::leadToOtherKeys, CommandHandler.onCollections(Sort::sort));
+    }
+
+    private static void delete(Call call) {
+        Key key = call.key();
+        long deleted = 0;
+        for (int i = 1; i < call.count(); i++) {
+            call.key(i, key);
+            // The look-up deletes an expired key, which then does not count.
+            if (call.findKey(key, Access.PEEK) == 0) {
+                call.partition(key).outdate(call.db(), key);
+            } else if (call.partition(key).delete(call.db(), key)) {
+                deleted++;
+            }
+        }
+        call.reply().integer(deleted);
+    }
+
+    private static void countFound(Call call, Access access) {
+        Key key = call.key();
+        long found = 0;
+        for (int i = 1; i < call.count(); i++) {
+            if (call.findKey(call.key(i, key), access) != 0) {
+                found++;
+            }
+        }
+        call.reply().integer(found);
+    }
+
+    /** Counts as a use also for a client with CLIENT NO-TOUCH, as in Redis: it is what the command is for. */
+    private static void touch(Call call) {
+        Key key = call.key();
+        long found = 0;
+        for (int i = 1; i < call.count(); i++) {
+            Key each = call.key(i, key);
+            if (call.partition(each).find(call.db(), each, call.nowMs(), Access.READ) != 0) {
+                found++;
+            }
+        }
+        call.reply().integer(found);
+    }
+
+    private static void type(Call call) {
+        long record = call.findKey(call.key(), Access.INSPECT);
+        call.reply().simple(record == 0 ? "none" : typeName(record));
+    }
+
+    /** Returns the name of a record's type in TYPE and SCAN. */
+    static String typeName(long record) {
+        return switch (Record.plainType(record)) {
+            case Record.STRING -> "string";
+            case Record.LIST -> "list";
+            case Record.SET -> "set";
+            case Record.SORTED_SET -> "zset";
+            case Record.STREAM -> "stream";
+            case Record.HASH -> "hash";
+            default -> "unknown";
+        };
+    }
+}

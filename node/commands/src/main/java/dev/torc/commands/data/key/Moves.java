@@ -1,0 +1,164 @@
+package dev.torc.commands.data.key;
+
+import dev.torc.commands.call.Call;
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.CollectionView;
+import dev.torc.store.Key;
+import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+
+/** RENAME, MOVE and COPY. */
+final class Moves {
+    private Moves() {}
+
+    /** Returns the bytes of the value that will be stored a second time. */
+    static long valueBytes(Call call) {
+        return call.keyspace().valueLength(call.db(), call.key(1), call.nowMs());
+    }
+
+    /** RENAME and RENAMENX. */
+    static void rename(Call call, boolean onlyIfNew) {
+        Key from = call.key(1, new Key());
+        Key to = call.key(2, new Key());
+        long record = call.find(from, Access.WRITE);
+        if (record == 0) {
+            call.reply().error(Errors.NO_SUCH_KEY);
+            return;
+        }
+        boolean same = from.length() == to.length() && Memory.equal(from.address(), to.address(), from.length());
+        if (!same) {
+            // Looked up in any case: an old value whose time has passed expires, and counts as expired.
+            if (call.findKey(to, Access.WRITE) != 0 && onlyIfNew) {
+                call.reply().integer(0);
+                return;
+            }
+            moveTo(call, from, record, to, call.db());
+        }
+        if (onlyIfNew) {
+            call.reply().integer(same ? 0 : 1);
+        } else {
+            call.reply().ok();
+        }
+    }
+
+    /**
+     * Runs MOVE. It is locked like a command with several keys, because its two effects are one group of the journal.
+     */
+    static void move(Call call) {
+        if (isClusterWithOneDatabase(call)) {
+            call.reply().error(Errors.notInCluster("MOVE"));
+            return;
+        }
+        Key key = call.key(1, new Key());
+        int target = database(call, 2);
+        if (target < 0) {
+            return;
+        }
+        if (target == call.db()) {
+            call.reply().error(KeyErrors.SAME_OBJECT);
+            return;
+        }
+        long record = call.find(key, Access.WRITE);
+        if (record == 0 || call.partition(key).find(target, key, call.nowMs(), Access.WRITE) != 0) {
+            call.reply().integer(0);
+            return;
+        }
+        moveTo(call, key, record, key, target);
+        call.reply().integer(1);
+    }
+
+    private static boolean isClusterWithOneDatabase(Call call) {
+        return call.server().cluster() != null && call.server().databases() == 1;
+    }
+
+    /** Returns the database in argument {@code i}, or -1 after an error reply. */
+    private static int database(Call call, int i) {
+        if (!call.requireInt(i)) {
+            return -1;
+        }
+        long db = call.integer(i);
+        // Where there is only database 0, the caller says so.
+        int databases = isClusterWithOneDatabase(call)
+                ? call.keyspace().databases()
+                : call.server().databases();
+        if (db < 0 || db >= databases) {
+            call.reply().error(Errors.DB_OUT_OF_RANGE);
+            return -1;
+        }
+        return (int) db;
+    }
+
+    static void copy(Call call) {
+        int target = call.db();
+        boolean replace = false;
+        for (int i = 3; i < call.count(); i++) {
+            if (call.is(i, "replace")) {
+                replace = true;
+            } else if (call.is(i, "db") && i + 1 < call.count()) {
+                target = database(call, ++i);
+                if (target < 0) {
+                    return;
+                }
+            } else {
+                call.reply().error(Errors.SYNTAX);
+                return;
+            }
+        }
+        if (target != 0 && isClusterWithOneDatabase(call)) {
+            call.reply().error(Errors.notInCluster("Copying to another database"));
+            return;
+        }
+        Key from = call.key(1, new Key());
+        Key to = call.key(2, new Key());
+        boolean same = from.length() == to.length() && Memory.equal(from.address(), to.address(), from.length());
+        if (same && target == call.db()) {
+            call.reply().error(KeyErrors.SAME_OBJECT);
+            return;
+        }
+        long record = call.find(from, Access.READ);
+        if (record == 0 || call.partition(to).find(target, to, call.nowMs(), Access.WRITE) != 0 && !replace) {
+            call.reply().integer(0);
+            return;
+        }
+        copyTo(call, from, record, ObjectCommand.encodingOfCopy(record), to, target);
+        call.reply().integer(1);
+    }
+
+    /**
+     * Stores the value under another key. It keeps its use count for eviction, but its last use is now, because it was
+     * looked up.
+     */
+    private static void moveTo(Call call, Key from, long record, Key to, int db) {
+        Partition source = call.partition(from);
+        int used = source.evictor().frequency(source.evictionState(call.db(), from), call.nowMs());
+        Partition target = call.partition(to);
+        if (source.number() == target.number()) {
+            source.move(call.db(), from, record, db, to, call.nowMs());
+        } else {
+            copyTo(call, from, record, Record.encoding(record), to, db);
+            source.delete(call.db(), from);
+        }
+        int state = target.evictionState(db, to);
+        target.evictionState(db, to, target.evictor().withFrequency(state, used, call.nowMs()));
+    }
+
+    /** Copies a value. Both partitions are locked, so the source's record does not move. */
+    private static void copyTo(Call call, Key from, long record, int encoding, Key to, int db) {
+        long layout = Record.layout(record);
+        int type = Record.type(record);
+        long expireAtMs = Record.expireAtMs(record, layout);
+        long extension = Record.extension(record, layout);
+        Partition target = call.partition(to);
+        if (type == Record.STRING) {
+            long value = Record.valueAddress(record, layout);
+            int length = Record.valueLength(layout);
+            target.setExtended(db, to, type, encoding, value, length, expireAtMs, extension, call.nowMs());
+        } else {
+            Collection value = new CollectionView().open(call.partition(from), record);
+            target.setCollection(db, to, type, encoding, value, expireAtMs, extension, call.nowMs());
+        }
+    }
+}

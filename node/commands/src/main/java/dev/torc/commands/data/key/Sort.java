@@ -1,0 +1,357 @@
+package dev.torc.commands.data.key;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.spec.SortOptions;
+import dev.torc.commands.data.collection.Stores;
+import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.text.Numbers;
+import dev.torc.store.CollectionBuffer;
+import dev.torc.store.CollectionView;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Bytes;
+import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SORT and SORT_RO: sort a list, set or sorted set by its elements or by other keys' values, and reply with elements or
+ * other keys' values. Patterns may lead to any key, so all partitions are locked then.
+ */
+final class Sort {
+    /** Most elements of one sort. Each takes some 60 bytes of the heap. */
+    private static final int ELEMENTS_MAX = 4 << 20;
+
+    /** An element with its sort key. */
+    private static final class Element {
+        final long address;
+        final int length;
+        double weight;
+        long text;
+
+        /** Bytes of the text to sort by; -1 if there is none. */
+        int textLength = -1;
+
+        Element(long address, int length) {
+            this.address = address;
+            this.length = length;
+        }
+    }
+
+    private final Call call;
+    private final List<Integer> gets = new ArrayList<>();
+    private boolean descending;
+    private boolean alpha;
+    private long skipped;
+    private long limit = -1;
+    private int by;
+    private int store;
+    private boolean sorts = true;
+
+    /** Text of an element that is stored as a number. */
+    private @Nullable NativeBuffer digits;
+
+    /** The numbers that BY leads to, by position, if they were looked up so that the sorting needs no locks. */
+    private double @Nullable [] weights;
+
+    private Sort(Call call) {
+        this.call = call;
+    }
+
+    static void sort(Call call) {
+        Sort sort = new Sort(call);
+        try {
+            if (sort.readOptions()) {
+                sort.run();
+            }
+        } finally {
+            sort.freeDigits();
+        }
+    }
+
+    private boolean readOptions() {
+        boolean mayStore = call.spec().isWrite();
+        for (int i = SortOptions.FIRST; i < call.count(); i = SortOptions.next(call, i)) {
+            int left = call.count() - i - 1;
+            if (call.is(i, "asc")) {
+                descending = false;
+            } else if (call.is(i, "desc")) {
+                descending = true;
+            } else if (call.is(i, "alpha")) {
+                alpha = true;
+            } else if (call.is(i, "limit") && left >= 2) {
+                if (!call.isInteger(i + 1) || !call.isInteger(i + 2)) {
+                    call.reply().error(Errors.NOT_AN_INTEGER);
+                    return false;
+                }
+                skipped = call.integer(i + 1);
+                limit = call.integer(i + 2);
+            } else if (mayStore && call.is(i, "store") && left >= 1) {
+                store = call.keys().position(1);
+            } else if (call.is(i, "by") && left >= 1) {
+                by = i + 1;
+                sorts = star(by) >= 0;
+                if (sorts && isInCluster()) {
+                    call.reply().error(KeyErrors.SORT_BY_IN_CLUSTER);
+                    return false;
+                }
+            } else if (call.is(i, "get") && left >= 1) {
+                gets.add(i + 1);
+                if (isInCluster()) {
+                    call.reply().error(KeyErrors.SORT_GET_IN_CLUSTER);
+                    return false;
+                }
+            } else {
+                call.reply().error(Errors.SYNTAX);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether the server is in a cluster, where patterns may lead to keys of other nodes. */
+    private boolean isInCluster() {
+        return call.server().cluster() != null;
+    }
+
+    /** Returns where the pattern in argument {@code i} has its star, or -1. */
+    private int star(int i) {
+        return SortOptions.star(call, i);
+    }
+
+    private void run() {
+        long record = call.find(call.key(1), Access.READ);
+        int type = record == 0 ? Record.LIST : Record.plainType(record);
+        if (type == Record.STRING || type == Record.HASH || type == Record.STREAM) {
+            call.reply().error(Errors.WRONG_TYPE);
+            return;
+        }
+        Collection from = call.open(call.key(1), type, record);
+        if (from.count() > ELEMENTS_MAX) {
+            call.reply().error("ERR " + from.count() + " elements to sort (expected: at most " + ELEMENTS_MAX + ")");
+            return;
+        }
+        if (!sorts && (store > 0 || call.inScript()) && from.kind() == Kind.SET) {
+            // A set has no order of its own, and what is stored or a script sees should not depend on the server.
+            sorts = true;
+            alpha = true;
+            by = 0;
+        }
+        Collection[] inputs = {from};
+        boolean getsKeys = gets.stream().anyMatch(get -> star(get) >= 0);
+        boolean isByKeys = sorts && by > 0;
+        if (getsKeys || isByKeys && (alpha || store > 0)) { // other keys must stay locked to the end
+            runLocked(from);
+        } else if (store > 0) {
+            Stores.build(call, store, inputs, from.count(), copies -> list(copies[0]));
+        } else {
+            weights = isByKeys ? lookUpWeights(from) : null;
+            call.finish(inputs, from.count(), copies -> reply(copies[0]));
+        }
+    }
+
+    private void runLocked(Collection from) {
+        if (store == 0) {
+            reply(from);
+            return;
+        }
+        CollectionBuffer list = list(from);
+        if (list != null) {
+            Stores.store(call, store, list);
+        }
+    }
+
+    /** Returns the elements that LIMIT selects, in their order; null after an error reply. */
+    private @Nullable List<Element> sorted(Collection from) {
+        Element[] elements = elements(from);
+        if (sorts) {
+            if (!weigh(elements)) {
+                call.reply().error(KeyErrors.SORT_NOT_A_NUMBER);
+                return null;
+            }
+            Arrays.sort(elements, this::compare);
+        }
+        int size = elements.length;
+        int start = (int) Math.clamp(skipped, 0L, size);
+        int end = limit < 0 ? size : (int) Math.min(size, start + Math.min(limit, size));
+        return Arrays.asList(elements).subList(start, end);
+    }
+
+    private Element[] elements(Collection from) {
+        Element[] elements = new Element[from.count()];
+        int n = 0;
+        long numbers = 0;
+        for (int i = from.next(0); i >= 0; i = from.next(i + 1)) {
+            long entry = from.entry(i);
+            boolean backwards = !sorts && descending && from.kind() != Kind.SET;
+            int length = from.nameLength(entry);
+            long name = from.name(entry);
+            if (from.isNumber(entry)) { // the next number overwrites its digits
+                numbers = numbers == 0 ? numbersFor(elements.length - n) : numbers;
+                Memory.copy(name, numbers, length);
+                name = numbers;
+                numbers += length;
+            }
+            elements[backwards ? elements.length - 1 - n : n] = new Element(name, length);
+            n++;
+        }
+        return elements;
+    }
+
+    private void freeDigits() {
+        if (digits != null) {
+            digits.close();
+        }
+    }
+
+    private long numbersFor(int elements) {
+        freeDigits();
+        digits = NativeBuffer.confined((long) elements * Numbers.MAX_LONG_LENGTH);
+        return digits.address();
+    }
+
+    /** Finds each element's sort key. Returns false if one must be a number and is none. */
+    private boolean weigh(Element[] elements) {
+        boolean good = true;
+        for (int i = 0; i < elements.length; i++) {
+            elements[i].weight = weights == null ? weigh(elements[i]) : weights[i];
+            good &= !Double.isNaN(elements[i].weight);
+        }
+        return good;
+    }
+
+    /** Finds the text that an element is sorted by. Returns it as a number, or 0 if it is missing or ALPHA is given. */
+    private double weigh(Element element) {
+        if (by == 0) {
+            element.text = element.address;
+            element.textLength = element.length;
+        } else if (look(by, element)) {
+            element.text = found;
+            element.textLength = foundLength;
+        }
+        return alpha || element.textLength <= 0 ? 0 : Numbers.parseDouble(element.text, element.textLength);
+    }
+
+    private double[] lookUpWeights(Collection from) {
+        double[] all = new double[from.count()];
+        for (int i = 0; i < all.length; i++) {
+            long entry = from.entry(i);
+            all[i] = weigh(new Element(from.name(entry), from.nameLength(entry)));
+        }
+        return all;
+    }
+
+    private int compare(Element a, Element b) {
+        int order;
+        if (alpha) {
+            order = a.textLength < 0 || b.textLength < 0
+                    ? Boolean.compare(a.textLength >= 0, b.textLength >= 0)
+                    : Bytes.compare(a.text, a.textLength, b.text, b.textLength);
+        } else {
+            order = a.weight < b.weight ? -1 : a.weight > b.weight ? 1 : 0;
+            order = order == 0 ? Bytes.compare(a.address, a.length, b.address, b.length) : order;
+        }
+        return descending ? -order : order;
+    }
+
+    // ---- other keys
+
+    private final CollectionView view = new CollectionView();
+    private long found;
+    private int foundLength;
+
+    /** Finds the value that a pattern leads to for an element. Returns false if there is none. */
+    private boolean look(int pattern, Element element) {
+        long text = call.address(pattern);
+        int length = call.length(pattern);
+        if (length == 1 && Memory.getByte(text) == '#') {
+            found = element.address;
+            foundLength = element.length;
+            return true;
+        }
+        int star = star(pattern);
+        if (star < 0) {
+            return false;
+        }
+        int arrow = star + 1;
+        while (arrow + 2 < length
+                && !(Memory.getByte(text + arrow) == '-' && Memory.getByte(text + arrow + 1) == '>')) {
+            arrow++;
+        }
+        boolean isField = arrow + 2 < length;
+        int keyEnd = isField ? arrow : length;
+        byte[] name = new byte[keyEnd - 1 + element.length];
+        Memory.copy(text, name, 0, star);
+        Memory.copy(element.address, name, star, element.length);
+        Memory.copy(text + star + 1, name, star + element.length, keyEnd - star - 1);
+        return look(name, isField ? text + arrow + 2 : 0, isField ? length - arrow - 2 : 0);
+    }
+
+    private boolean look(byte[] name, long field, int fieldLength) {
+        long record = call.findCopy(name, Access.READ);
+        if (record == 0 || Record.plainType(record) != (field == 0 ? Record.STRING : Record.HASH)) {
+            return false;
+        }
+        long layout = Record.layout(record);
+        found = Record.valueAddress(record, layout);
+        foundLength = Record.valueLength(layout);
+        if (field != 0) {
+            Collection hash = view.open(call.partitionOfCopy(), record);
+            hash.hideExpired(call.nowMs());
+            long entry = hash.find(field, fieldLength);
+            if (entry == 0) {
+                return false;
+            }
+            found = hash.value(entry);
+            foundLength = hash.valueLength(entry);
+        }
+        return true;
+    }
+
+    // ---- the result
+
+    private void reply(Collection from) {
+        List<Element> elements = sorted(from);
+        if (elements == null) {
+            return;
+        }
+        call.reply().array((long) elements.size() * Math.max(1, gets.size()));
+        for (Element element : elements) {
+            if (gets.isEmpty()) {
+                call.reply().bulk(element.address, element.length);
+            }
+            for (int get : gets) {
+                if (look(get, element)) {
+                    call.reply().bulk(found, foundLength);
+                } else {
+                    call.reply().nullValue();
+                }
+            }
+        }
+    }
+
+    /** Returns the list for STORE, or null after an error reply. */
+    private @Nullable CollectionBuffer list(Collection from) {
+        List<Element> elements = sorted(from);
+        if (elements == null) {
+            return null;
+        }
+        CollectionBuffer result = call.newCollection();
+        Collection list = result.begin(Record.LIST);
+        for (Element element : elements) {
+            if (gets.isEmpty()) {
+                list.insert(list.count(), element.address, element.length);
+            }
+            for (int get : gets) {
+                boolean there = look(get, element);
+                list.insert(list.count(), found, there ? foundLength : 0);
+            }
+        }
+        return result;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.torc.commands.data.list;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Options;
+import dev.torc.commands.data.collection.FirstFilled;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Record;
+
+/** LMPOP, BLPOP, BRPOP and BLMPOP: pop elements from the first list that has any; the last three wait for one. */
+final class FirstList {
+    private static final FirstFilled LEFT = one(true);
+    private static final FirstFilled RIGHT = one(false);
+
+    private FirstList() {}
+
+    private static FirstFilled one(boolean left) {
+        return new FirstFilled(Record.LIST, (call, key, list) -> {
+            call.reply().array(2);
+            call.reply().bulk(call.address(key), call.length(key));
+            ListCommands.popOne(call, list, left);
+        });
+    }
+
+    private static FirstFilled several(boolean left, long count) {
+        return new FirstFilled(Record.LIST, (call, key, list) -> {
+            call.reply().array(2);
+            call.reply().bulk(call.address(key), call.length(key));
+            ListCommands.popSeveral(call, list, left, count);
+        });
+    }
+
+    /** BLPOP and BRPOP. */
+    static void popOrWait(Call call, boolean left) {
+        int timeout = call.count() - 1;
+        long timeoutMs = Options.timeoutMs(call, timeout);
+        if (timeoutMs != Options.INVALID) {
+            (left ? LEFT : RIGHT).takeOrWait(call, 1, timeout - 1, timeoutMs);
+        }
+    }
+
+    /**
+     * LMPOP and BLMPOP.
+     *
+     * @param numkeys the argument with the number of keys; BLMPOP's timeout is the one before it
+     */
+    static void popSeveral(Call call, int numkeys) {
+        long keys = Options.atLeast(call, numkeys, 1, Errors.NUMKEYS_NOT_POSITIVE);
+        if (keys == Options.INVALID) {
+            return;
+        }
+        if (keys + numkeys + 1 >= call.count()) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        int where = (int) keys + numkeys + 1;
+        if (!Movements.isEnd(call, where)) {
+            return;
+        }
+        long count = Options.countOption(call, where + 1);
+        if (count == Options.INVALID) {
+            return;
+        }
+        FirstFilled first = several(call.is(where, "left"), count);
+        if (numkeys == 1) {
+            first.take(call, 2, (int) keys);
+            return;
+        }
+        long timeoutMs = Options.timeoutMs(call, 1);
+        if (timeoutMs != Options.INVALID) {
+            first.takeOrWait(call, numkeys + 1, (int) keys, timeoutMs);
+        }
+    }
+}

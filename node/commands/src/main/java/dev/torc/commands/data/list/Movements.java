@@ -1,0 +1,114 @@
+package dev.torc.commands.data.list;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.KeyWaiter;
+import dev.torc.commands.call.Options;
+import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+
+/** LMOVE, RPOPLPUSH, BLMOVE and BRPOPLPUSH: move an element between lists; the last two wait for one. */
+final class Movements {
+    private Movements() {}
+
+    static void move(Call call) {
+        if (isEnd(call, 3) && isEnd(call, 4) && !move(call, call.is(3, "left"), call.is(4, "left"))) {
+            call.reply().nullValue();
+        }
+    }
+
+    static void popAndPush(Call call) {
+        if (!move(call, false, true)) {
+            call.reply().nullValue();
+        }
+    }
+
+    static void moveOrWait(Call call) {
+        if (isEnd(call, 3) && isEnd(call, 4)) {
+            moveOrWait(call, call.is(3, "left"), call.is(4, "left"));
+        }
+    }
+
+    /** Runs a command whose last argument is the timeout. */
+    static void moveOrWait(Call call, boolean fromLeft, boolean toLeft) {
+        long timeoutMs = Options.timeoutMs(call, call.count() - 1);
+        if (timeoutMs == Options.INVALID || move(call, fromLeft, toLeft)) {
+            return;
+        }
+        if (!call.mayWait()) {
+            call.reply().nullValue();
+            return;
+        }
+        call.await(Record.LIST, 1, 1, timeoutMs, new KeyWaiter() {
+            @Override
+            public boolean ready(Call again, int key) {
+                return move(again, fromLeft, toLeft);
+            }
+
+            @Override
+            public void timeOver(Call again) {
+                again.reply().nullArray();
+            }
+        });
+    }
+
+    /** Whether argument {@code i} is LEFT or RIGHT; otherwise replies with an error. */
+    static boolean isEnd(Call call, int i) {
+        if (call.is(i, "left") || call.is(i, "right")) {
+            return true;
+        }
+        call.reply().error(Errors.SYNTAX);
+        return false;
+    }
+
+    /** Moves an element and replies with it. Returns false if there is none. */
+    private static boolean move(Call call, boolean fromLeft, boolean toLeft) {
+        Key key = call.key(1);
+        Collection from = call.open(key, Record.LIST, Access.WRITE);
+        if (from == null) {
+            return true;
+        }
+        if (from.isEmpty()) {
+            return false;
+        }
+        boolean same =
+                call.length(1) == call.length(2) && Memory.equal(call.address(1), call.address(2), call.length(1));
+        Collection to = same ? from : call.open(call.key(2), Record.LIST, Access.WRITE);
+        if (to == null) {
+            return true;
+        }
+        int position = fromLeft ? 0 : from.count() - 1;
+        ListCommands.reply(call, from, position);
+        if (!same) {
+            long entry = from.entry(position);
+            to.insert(toLeft ? 0 : to.count(), from.name(entry), from.nameLength(entry));
+            from.cut(position, 1);
+        } else if (fromLeft != toLeft) {
+            rotate(call, from, position, toLeft);
+        }
+        return true;
+    }
+
+    /** Moves an element within one list. It is copied first, because a list cannot take strings that lie in itself. */
+    private static void rotate(Call call, Collection list, int position, boolean toLeft) {
+        long entry = list.entry(position);
+        int length = list.nameLength(entry);
+        if (length <= Call.SCRATCH_BYTES) {
+            rotate(list, position, toLeft, call.scratch(), length);
+        } else {
+            try (NativeBuffer copy = NativeBuffer.confined(length)) {
+                rotate(list, position, toLeft, copy.address(), length);
+            }
+        }
+    }
+
+    private static void rotate(Collection list, int position, boolean toLeft, long copy, int length) {
+        Memory.copy(list.name(list.entry(position)), copy, length);
+        list.cut(position, 1);
+        list.insert(toLeft ? 0 : list.count(), copy, length);
+    }
+}

@@ -1,0 +1,189 @@
+package dev.torc.commands.data.set;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Options;
+import dev.torc.commands.data.collection.ElementScan;
+import dev.torc.commands.data.collection.EntriesReply;
+import dev.torc.commands.data.collection.RandomElements;
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+import org.jspecify.annotations.Nullable;
+
+/** Attaches the commands on sets, and runs the short ones. */
+public final class SetCommands {
+    private SetCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.onCollections("sadd", SetCommands::add)
+                .onCollections("srem", SetCommands::remove)
+                .onCollections("smove", SetCommands::move)
+                .onCollections("scard", SetCommands::count)
+                .onCollections("sismember", SetCommands::isMember)
+                .onCollections("smismember", SetCommands::areMembers)
+                .onCollections("smembers", SetCommands::members)
+                .onCollections("spop", SetCommands::pop)
+                .onCollections("srandmember", SetCommands::randomMember)
+                .onCollections("sscan", call -> ElementScan.scan(call, Record.SET))
+                .onCollections("sinter", call -> Algebra.reply(call, Algebra.Operation.INTERSECTION))
+                .onCollections("sunion", call -> Algebra.reply(call, Algebra.Operation.UNION))
+                .onCollections("sdiff", call -> Algebra.reply(call, Algebra.Operation.DIFFERENCE))
+                .onCollections("sinterstore", call -> Algebra.store(call, Algebra.Operation.INTERSECTION))
+                .onCollections("sunionstore", call -> Algebra.store(call, Algebra.Operation.UNION))
+                .onCollections("sdiffstore", call -> Algebra.store(call, Algebra.Operation.DIFFERENCE))
+                .onCollections("sintercard", Algebra::count);
+    }
+
+    private static @Nullable Collection read(Call call) {
+        return call.open(call.key(), Record.SET, Access.READ);
+    }
+
+    private static @Nullable Collection write(Call call) {
+        return call.open(call.key(), Record.SET, Access.WRITE);
+    }
+
+    private static void add(Call call) {
+        Collection set = write(call);
+        if (set == null) {
+            return;
+        }
+        int added = 0;
+        for (int i = 2; i < call.count(); i++) {
+            added += set.add(call.address(i), call.length(i)) ? 1 : 0;
+        }
+        call.reply().integer(added);
+    }
+
+    private static void remove(Call call) {
+        Collection set = write(call);
+        if (set == null) {
+            return;
+        }
+        int removed = 0;
+        for (int i = 2; i < call.count() && !set.isEmpty(); i++) {
+            removed += set.remove(call.address(i), call.length(i)) ? 1 : 0;
+        }
+        call.reply().integer(removed);
+    }
+
+    private static void move(Call call) {
+        boolean same =
+                call.length(1) == call.length(2) && Memory.equal(call.address(1), call.address(2), call.length(1));
+        long source = call.find(call.key(1), Access.WRITE);
+        long target = same ? source : call.find(call.key(2), Access.WRITE);
+        if (source == 0) {
+            call.reply().integer(0);
+            return;
+        }
+        if (Record.type(source) != Record.SET || target != 0 && Record.type(target) != Record.SET) {
+            call.reply().error(Errors.WRONG_TYPE);
+            return;
+        }
+        Collection from = call.open(call.key(1), Record.SET, source);
+        if (same) {
+            call.reply().integer(from.contains(call.address(3), call.length(3)) ? 1 : 0);
+            return;
+        }
+        boolean moved = from.remove(call.address(3), call.length(3));
+        if (moved) {
+            call.open(call.key(2), Record.SET, target).add(call.address(3), call.length(3));
+        }
+        call.reply().integer(moved ? 1 : 0);
+    }
+
+    private static void count(Call call) {
+        Collection set = read(call);
+        if (set != null) {
+            call.reply().integer(set.count());
+        }
+    }
+
+    private static void isMember(Call call) {
+        Collection set = read(call);
+        if (set != null) {
+            call.reply().integer(set.contains(call.address(2), call.length(2)) ? 1 : 0);
+        }
+    }
+
+    private static void areMembers(Call call) {
+        Collection set = read(call);
+        if (set == null) {
+            return;
+        }
+        call.reply().array(call.count() - 2);
+        for (int i = 2; i < call.count(); i++) {
+            call.reply().integer(set.contains(call.address(i), call.length(i)) ? 1 : 0);
+        }
+    }
+
+    private static void members(Call call) {
+        Collection set = read(call);
+        if (set != null) {
+            call.reply().set(set.count());
+            EntriesReply.write(call, call.key(), set, SetCommands::reply);
+        }
+    }
+
+    static void reply(Reply to, Collection set, long member) {
+        to.bulk(set.name(member), set.nameLength(member));
+    }
+
+    private static void pop(Call call) {
+        if (call.count() > 3) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        boolean hasCount = call.count() == 3;
+        long count = hasCount ? Options.positive(call, 2) : 1;
+        if (count == Options.INVALID) {
+            return;
+        }
+        Collection set = write(call);
+        if (set == null) {
+            return;
+        }
+        int n = (int) Math.min(count, set.count());
+        if (hasCount) {
+            call.reply().set(n);
+        } else if (n == 0) {
+            call.reply().nullValue();
+        }
+        if (n > 1 && n == set.count()) {
+            EntriesReply.write(call, call.key(), set, SetCommands::reply);
+            call.partition(call.key()).delete(call.db(), call.key());
+            return;
+        }
+        for (int i = 0; i < n; i++) {
+            long entry = set.random(call.server().random());
+            call.reply().bulk(set.name(entry), set.nameLength(entry));
+            set.remove(set.name(entry), set.nameLength(entry));
+        }
+    }
+
+    private static void randomMember(Call call) {
+        if (call.count() > 3) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        if (call.count() == 3 && !RandomElements.isCount(call)) {
+            return;
+        }
+        Collection set = read(call);
+        if (set == null) {
+            return;
+        }
+        Reply reply = call.reply();
+        if (call.count() == 3) {
+            RandomElements.reply(call, set, false, SetCommands::reply);
+        } else if (set.isEmpty()) {
+            reply.nullValue();
+        } else {
+            long entry = set.random(call.server().random());
+            reply.bulk(set.name(entry), set.nameLength(entry));
+        }
+    }
+}

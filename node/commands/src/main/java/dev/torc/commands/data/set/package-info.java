@@ -1,0 +1,5 @@
+/** Commands on sets. */
+@NullMarked
+package dev.torc.commands.data.set;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,276 @@
+package dev.torc.commands.data.sortedset;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Options;
+import dev.torc.commands.data.collection.Difference;
+import dev.torc.commands.data.collection.Stores;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.protocol.text.Numbers;
+import dev.torc.store.CollectionBuffer;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** ZUNION, ZINTER, ZDIFF, their STORE forms and ZINTERCARD. Members of plain sets count with the score 1. */
+final class Combination {
+    enum Operation {
+        UNION,
+        INTERSECTION,
+        DIFFERENCE
+    }
+
+    private enum Aggregate {
+        SUM,
+        MIN,
+        MAX;
+
+        double of(double a, double b) {
+            return switch (this) {
+                case SUM -> orZero(a + b);
+                case MIN -> b < a ? b : a;
+                case MAX -> b > a ? b : a;
+            };
+        }
+    }
+
+    private record Input(Collection set, double weight) {
+        double score(long entry) {
+            return weight * (set.kind() == Kind.SORTED_SET ? set.score(entry) : 1);
+        }
+    }
+
+    private final Call call;
+    private final Operation operation;
+    private final int numkeys;
+    private final boolean onlyCounts;
+    private Input[] inputs = new Input[0];
+    private Aggregate aggregate = Aggregate.SUM;
+    private boolean withScores;
+    private long limit;
+
+    private Combination(Call call, Operation operation, int numkeys, boolean onlyCounts) {
+        this.call = call;
+        this.operation = operation;
+        this.numkeys = numkeys;
+        this.onlyCounts = onlyCounts;
+    }
+
+    static void reply(Call call, Operation operation) {
+        Combination combination = new Combination(call, operation, 1, false);
+        if (combination.read()) {
+            combination.finish(combination::reply);
+        }
+    }
+
+    /** Returns the inputs' collections in the order of the arguments. */
+    private Collection[] sets() {
+        return Arrays.stream(inputs).map(Input::set).toArray(Collection[]::new);
+    }
+
+    /** Returns how many members the operation visits. */
+    private long visited() {
+        LongStream counts = Arrays.stream(inputs).mapToLong(input -> input.set.count());
+        long visited = switch (operation) {
+            case UNION -> counts.sum();
+            case INTERSECTION -> counts.min().orElseThrow();
+            case DIFFERENCE -> Difference.work(sets());
+        };
+        return limit > 0 ? Math.min(limit, visited) : visited;
+    }
+
+    /** Passes on the result, now or after the partitions are unlocked. */
+    private void finish(Consumer<Collection> to) {
+        call.finish(sets(), visited(), sets -> to.accept(result(sets).collection()));
+    }
+
+    private void reply(Collection result) {
+        Reply reply = call.reply();
+        boolean nested = withScores && reply.isResp3();
+        reply.array(withScores && !nested ? 2L * result.count() : result.count());
+        for (int i = 0; i < result.count(); i++) {
+            if (nested) {
+                reply.array(2);
+            }
+            SortedSetCommands.reply(reply, result, result.entry(i), withScores);
+        }
+    }
+
+    static void store(Call call, Operation operation) {
+        Combination combination = new Combination(call, operation, 2, false);
+        if (combination.read()) {
+            Stores.build(call, 1, combination.sets(), combination.visited(), combination::result);
+        }
+    }
+
+    static void count(Call call) {
+        Combination combination = new Combination(call, Operation.INTERSECTION, 1, true);
+        if (combination.read()) {
+            combination.finish(result -> call.reply().integer(result.count()));
+        }
+    }
+
+    // ---- arguments
+
+    private boolean read() {
+        if (!call.isInteger(numkeys)) {
+            call.reply().error(Errors.NOT_AN_INTEGER);
+            return false;
+        }
+        long keys = call.integer(numkeys);
+        if (keys < 1) {
+            call.reply().error(SortedSetErrors.noInputKey(call.spec().fullName()));
+            return false;
+        }
+        if (keys > call.count() - numkeys - 1) {
+            call.reply().error(Errors.SYNTAX);
+            return false;
+        }
+        inputs = new Input[(int) keys];
+        for (int i = 0; i < keys; i++) {
+            Collection set = open(numkeys + 1 + i);
+            if (set == null) {
+                return false;
+            }
+            inputs[i] = new Input(set, 1);
+        }
+        for (int i = numkeys + 1 + (int) keys; i < call.count(); ) {
+            int behind = readOption(i);
+            if (behind == 0) {
+                return false;
+            }
+            i = behind;
+        }
+        return true;
+    }
+
+    private @Nullable Collection open(int i) {
+        long record = call.find(call.key(i), Access.READ);
+        int type = record == 0 ? Record.SORTED_SET : Record.type(record);
+        if (type != Record.SORTED_SET && type != Record.SET) {
+            call.reply().error(Errors.WRONG_TYPE);
+            return null;
+        }
+        return call.open(call.key(i), type, record);
+    }
+
+    /**
+     * Reads the option that starts at argument {@code i}. Returns where the next one starts, or 0 after an error reply.
+     */
+    private int readOption(int i) {
+        int left = call.count() - i;
+        boolean weighs = operation != Operation.DIFFERENCE && !onlyCounts;
+        if (weighs && left > inputs.length && call.is(i, "weights")) {
+            for (int k = 0; k < inputs.length; k++) {
+                double weight = Numbers.parseDouble(call.address(i + 1 + k), call.length(i + 1 + k));
+                if (Double.isNaN(weight)) {
+                    call.reply().error(SortedSetErrors.WEIGHT_NOT_A_FLOAT);
+                    return 0;
+                }
+                inputs[k] = new Input(inputs[k].set, weight);
+            }
+            return i + 1 + inputs.length;
+        }
+        if (weighs && left >= 2 && call.is(i, "aggregate")) {
+            for (Aggregate each : Aggregate.values()) {
+                if (call.is(i + 1, each.name().toLowerCase(Locale.ROOT))) {
+                    aggregate = each;
+                    return i + 2;
+                }
+            }
+        } else if (numkeys == 1 && !onlyCounts && call.is(i, "withscores")) {
+            withScores = true;
+            return i + 1;
+        } else if (onlyCounts && left >= 2 && call.is(i, "limit")) {
+            limit = Options.atLeast(call, i + 1, 0, Errors.LIMIT_NEGATIVE);
+            return limit == Options.INVALID ? 0 : i + 2;
+        }
+        call.reply().error(Errors.SYNTAX);
+        return 0;
+    }
+
+    // ---- the result
+
+    /** @param sets {@link #sets}, or copies of them */
+    private CollectionBuffer result(Collection[] sets) {
+        Arrays.setAll(inputs, i -> new Input(sets[i], inputs[i].weight));
+        if (operation != Operation.DIFFERENCE) {
+            // As Redis does: sums of fractions depend on their order.
+            Arrays.sort(inputs, Comparator.comparingInt(input -> input.set.count()));
+        }
+        CollectionBuffer buffer = call.newCollection();
+        Collection to = buffer.begin(Record.SORTED_SET);
+        collect(to);
+        if (numkeys == 2) {
+            storeNoNegativeZeros(to);
+        }
+        return buffer;
+    }
+
+    /** Turns scores of -0, which weights may cause, into 0. Replies show -0, but keys never store it. */
+    private static void storeNoNegativeZeros(Collection to) {
+        for (int i = to.countBelow(0, false); i < to.count() && to.score(to.entry(i)) == 0; i++) {
+            to.clearSign(i);
+        }
+    }
+
+    private void collect(Collection to) {
+        switch (operation) {
+            case UNION -> {
+                for (Input input : inputs) {
+                    Collection set = input.set;
+                    for (int i = set.next(0); i >= 0; i = set.next(i + 1)) {
+                        long entry = set.entry(i);
+                        double score = orZero(input.score(entry));
+                        long found = to.find(set.name(entry), set.nameLength(entry));
+                        to.putFound(
+                                found,
+                                set.name(entry),
+                                set.nameLength(entry),
+                                found == 0 ? score : aggregate.of(to.score(found), score));
+                    }
+                }
+            }
+            case INTERSECTION -> intersect(to);
+            case DIFFERENCE -> {
+                Collection set = inputs[0].set;
+                Difference.collect(
+                        sets(), to, entry -> to.put(set.name(entry), set.nameLength(entry), inputs[0].score(entry)));
+            }
+        }
+    }
+
+    private void intersect(Collection to) {
+        Collection least = inputs[0].set;
+        for (int i = least.next(0); i >= 0; i = least.next(i + 1)) {
+            long entry = least.entry(i);
+            double score = orZero(inputs[0].score(entry));
+            boolean common = true;
+            for (int k = 1; k < inputs.length && common; k++) {
+                long found = inputs[k].set.find(least.name(entry), least.nameLength(entry));
+                common = found != 0;
+                if (common) {
+                    score = aggregate.of(score, inputs[k].score(found));
+                }
+            }
+            if (common) {
+                to.put(least.name(entry), least.nameLength(entry), score);
+                if (limit > 0 && to.count() >= limit) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Returns 0 for NaN: infinity times 0, and infinities of both signs added, count as 0. */
+    private static double orZero(double score) {
+        return Double.isNaN(score) ? 0 : score;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.torc.commands.data.sortedset;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.data.sortedset.RangeCommand.By;
+import dev.torc.values.Collection;
+
+/** Commands that count or remove a range: ZCOUNT, ZLEXCOUNT, ZREMRANGEBYRANK and so on. */
+final class Parts {
+    private Parts() {}
+
+    static void count(Call call, By by) {
+        Range range = Range.parse(call, by, 2, 3);
+        Collection set = range == null ? null : SortedSetCommands.read(call);
+        if (range != null && set != null) {
+            call.reply().integer(range.in(set).size());
+        }
+    }
+
+    static void remove(Call call, By by) {
+        Range range = Range.parse(call, by, 2, 3);
+        Collection set = range == null ? null : SortedSetCommands.write(call);
+        if (range != null && set != null) {
+            int size = range.in(set).size();
+            set.cut(range.first(), size);
+            call.reply().integer(size);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.torc.commands.data.sortedset;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Options;
+import dev.torc.commands.data.collection.EntriesReply;
+import dev.torc.commands.data.collection.Stores;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.store.CollectionBuffer;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+import org.jspecify.annotations.Nullable;
+
+/** ZRANGE with all its options, ZRANGESTORE, and the older commands that are short forms of ZRANGE. */
+final class RangeCommand {
+    /** What the ends of a range are. */
+    enum By {
+        RANK,
+        SCORE,
+        LEX
+    }
+
+    private final Call call;
+    private final int key;
+    private final boolean stores;
+    private @Nullable By by;
+    private boolean reverse;
+    private boolean withScores;
+    private long skipped;
+    private long limit = -1;
+
+    private RangeCommand(Call call, int key, @Nullable By by, boolean reverse) {
+        this.call = call;
+        this.key = key;
+        this.stores = key == 2;
+        this.by = by;
+        this.reverse = reverse;
+    }
+
+    /** @param by null if options give the kind and the direction of the range */
+    static void range(Call call, @Nullable By by, boolean reverse) {
+        new RangeCommand(call, 1, by, reverse).run();
+    }
+
+    static void store(Call call) {
+        new RangeCommand(call, 2, null, false).run();
+    }
+
+    private boolean readOptions() {
+        boolean isFree = by == null;
+        for (int i = key + 3; i < call.count(); i++) {
+            if (!stores && call.is(i, "withscores")) {
+                withScores = true;
+            } else if (call.is(i, "limit") && i + 2 < call.count()) {
+                if (!Options.areIntegers(call, i + 1)) {
+                    return false;
+                }
+                skipped = call.integer(i + 1);
+                limit = call.integer(i + 2);
+                i += 2;
+            } else if (isFree && !reverse && call.is(i, "rev")) {
+                reverse = true;
+            } else if (isFree && by == null && call.is(i, "bylex")) {
+                by = By.LEX;
+            } else if (isFree && by == null && call.is(i, "byscore")) {
+                by = By.SCORE;
+            } else {
+                call.reply().error(Errors.SYNTAX);
+                return false;
+            }
+        }
+        by = by == null ? By.RANK : by;
+        if (limit != -1 && by == By.RANK) {
+            call.reply().error(SortedSetErrors.LIMIT_BY_RANK);
+            return false;
+        }
+        if (by == By.RANK) {
+            skipped = 0; // LIMIT with -1 has no limit
+        }
+        if (withScores && by == By.LEX) {
+            call.reply().error(SortedSetErrors.WITHSCORES_BY_LEX);
+            return false;
+        }
+        return true;
+    }
+
+    private void run() {
+        if (!readOptions() || by == null) {
+            return;
+        }
+        // Backwards by score or name the greater end comes first.
+        boolean swapped = reverse && by != By.RANK;
+        Range range = Range.parse(call, by, key + (swapped ? 2 : 1), key + (swapped ? 1 : 2));
+        if (range == null) {
+            return;
+        }
+        Collection set = call.open(call.key(key), Record.SORTED_SET, Access.READ);
+        if (set == null) {
+            return;
+        }
+        range.in(set, reverse);
+        int from = range.first();
+        int size = range.size();
+        if (by == By.RANK && reverse) {
+            from = set.count() - from - size;
+        }
+        int skip = skipped < 0 ? size : (int) Math.min(skipped, size);
+        int n = limit < 0 ? size - skip : (int) Math.min(limit, size - skip);
+        int start = reverse ? from + size - 1 - skip : from + skip;
+        if (stores) {
+            Stores.build(call, 1, new Collection[] {set}, n, inputs -> result(inputs[0], start, n));
+        } else {
+            reply(set, start, n);
+        }
+    }
+
+    private void reply(Collection set, int start, int n) {
+        Reply reply = call.reply();
+        boolean nested = withScores && reply.isResp3();
+        reply.array(withScores && !nested ? 2L * n : n);
+        int from = reverse ? start - n + 1 : start;
+        EntriesReply.write(
+                call,
+                call.key(key),
+                set,
+                from,
+                from + n,
+                reverse,
+                withScores ? RangeCommand::replyWithScore : RangeCommand::reply);
+    }
+
+    private static void reply(Reply to, Collection set, long entry) {
+        SortedSetCommands.reply(to, set, entry, false);
+    }
+
+    /** Writes a member with its score, in RESP3 as an array of two. */
+    static void replyWithScore(Reply to, Collection set, long entry) {
+        if (to.isResp3()) {
+            to.array(2);
+        }
+        SortedSetCommands.reply(to, set, entry, true);
+    }
+
+    private CollectionBuffer result(Collection set, int start, int n) {
+        CollectionBuffer result = call.newCollection();
+        Collection to = result.begin(Record.SORTED_SET);
+        for (int i = 0; i < n; i++) {
+            long entry = set.entry(reverse ? start - i : start + i);
+            to.put(set.name(entry), set.nameLength(entry), set.score(entry));
+        }
+        return result;
+    }
+}

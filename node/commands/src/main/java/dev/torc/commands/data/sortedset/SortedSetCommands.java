@@ -1,0 +1,151 @@
+package dev.torc.commands.data.sortedset;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.data.collection.ElementScan;
+import dev.torc.commands.data.collection.RandomElements;
+import dev.torc.commands.data.sortedset.Combination.Operation;
+import dev.torc.commands.data.sortedset.RangeCommand.By;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+import org.jspecify.annotations.Nullable;
+
+/** Attaches the commands on sorted sets, and runs the short ones. */
+public final class SortedSetCommands {
+    private SortedSetCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.onCollections("zadd", Scores::add)
+                .onCollections("zincrby", Scores::incrBy)
+                .onCollections("zrem", SortedSetCommands::remove)
+                .onCollections("zcard", SortedSetCommands::count)
+                .onCollections("zscore", SortedSetCommands::score)
+                .onCollections("zmscore", SortedSetCommands::scores)
+                .onCollections("zrank", call -> rank(call, false))
+                .onCollections("zrevrank", call -> rank(call, true))
+                .onCollections("zrange", call -> RangeCommand.range(call, null, false))
+                .onCollections("zrangestore", RangeCommand::store)
+                .onCollections("zrevrange", call -> RangeCommand.range(call, By.RANK, true))
+                .onCollections("zrangebyscore", call -> RangeCommand.range(call, By.SCORE, false))
+                .onCollections("zrevrangebyscore", call -> RangeCommand.range(call, By.SCORE, true))
+                .onCollections("zrangebylex", call -> RangeCommand.range(call, By.LEX, false))
+                .onCollections("zrevrangebylex", call -> RangeCommand.range(call, By.LEX, true))
+                .onCollections("zcount", call -> Parts.count(call, By.SCORE))
+                .onCollections("zlexcount", call -> Parts.count(call, By.LEX))
+                .onCollections("zremrangebyrank", call -> Parts.remove(call, By.RANK))
+                .onCollections("zremrangebyscore", call -> Parts.remove(call, By.SCORE))
+                .onCollections("zremrangebylex", call -> Parts.remove(call, By.LEX))
+                .onCollections("zpopmin", call -> Pops.pop(call, false))
+                .onCollections("zpopmax", call -> Pops.pop(call, true))
+                .onCollections("zmpop", call -> Pops.popSeveral(call, 1))
+                .onCollections("bzpopmin", call -> Pops.popOrWait(call, false))
+                .onCollections("bzpopmax", call -> Pops.popOrWait(call, true))
+                .onCollections("bzmpop", call -> Pops.popSeveral(call, 2))
+                .onCollections("zrandmember", SortedSetCommands::randomMember)
+                .onCollections("zscan", call -> ElementScan.scan(call, Record.SORTED_SET))
+                .onCollections("zunion", call -> Combination.reply(call, Operation.UNION))
+                .onCollections("zinter", call -> Combination.reply(call, Operation.INTERSECTION))
+                .onCollections("zdiff", call -> Combination.reply(call, Operation.DIFFERENCE))
+                .onCollections("zunionstore", call -> Combination.store(call, Operation.UNION))
+                .onCollections("zinterstore", call -> Combination.store(call, Operation.INTERSECTION))
+                .onCollections("zdiffstore", call -> Combination.store(call, Operation.DIFFERENCE))
+                .onCollections("zintercard", Combination::count);
+    }
+
+    static @Nullable Collection read(Call call) {
+        return call.open(call.key(), Record.SORTED_SET, Access.READ);
+    }
+
+    static @Nullable Collection write(Call call) {
+        return call.open(call.key(), Record.SORTED_SET, Access.WRITE);
+    }
+
+    /** Writes a member, with its score behind it if asked for. */
+    static void reply(Reply reply, Collection set, long entry, boolean withScore) {
+        reply.bulk(set.name(entry), set.nameLength(entry));
+        if (withScore) {
+            reply.doubleValue(set.score(entry));
+        }
+    }
+
+    private static void remove(Call call) {
+        Collection set = write(call);
+        if (set == null) {
+            return;
+        }
+        int removed = 0;
+        for (int i = 2; i < call.count() && !set.isEmpty(); i++) {
+            removed += set.remove(call.address(i), call.length(i)) ? 1 : 0;
+        }
+        call.reply().integer(removed);
+    }
+
+    private static void count(Call call) {
+        Collection set = read(call);
+        if (set != null) {
+            call.reply().integer(set.count());
+        }
+    }
+
+    private static void score(Call call) {
+        Collection set = read(call);
+        if (set != null) {
+            replyScore(call, set, 2);
+        }
+    }
+
+    private static void scores(Call call) {
+        Collection set = read(call);
+        if (set == null) {
+            return;
+        }
+        call.reply().array(call.count() - 2);
+        for (int i = 2; i < call.count(); i++) {
+            replyScore(call, set, i);
+        }
+    }
+
+    private static void replyScore(Call call, Collection set, int i) {
+        long entry = set.find(call.address(i), call.length(i));
+        if (entry == 0) {
+            call.reply().nullValue();
+        } else {
+            call.reply().doubleValue(set.score(entry));
+        }
+    }
+
+    private static void rank(Call call, boolean fromEnd) {
+        Collection set = read(call);
+        if (set == null) {
+            return;
+        }
+        long entry = set.find(call.address(2), call.length(2));
+        if (entry == 0) {
+            call.reply().nullValue();
+        } else {
+            int position = set.position(entry);
+            call.reply().integer(fromEnd ? set.count() - 1 - position : position);
+        }
+    }
+
+    private static void randomMember(Call call) {
+        if (!RandomElements.hasGoodArguments(call, "withscores")) {
+            return;
+        }
+        Collection set = read(call);
+        if (set == null) {
+            return;
+        }
+        Reply reply = call.reply();
+        if (call.count() > 2) {
+            boolean withScores = call.count() == 4;
+            RandomElements.reply(call, set, withScores, (to, from, entry) -> reply(to, from, entry, withScores));
+        } else if (set.isEmpty()) {
+            reply.nullValue();
+        } else {
+            reply(reply, set, set.random(call.server().random()), false);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Commands on sorted sets. */
+@NullMarked
+package dev.torc.commands.data.sortedset;
+
+import org.jspecify.annotations.NullMarked;

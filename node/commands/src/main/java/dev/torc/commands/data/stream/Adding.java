@@ -1,0 +1,96 @@
+package dev.torc.commands.data.stream;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.spec.Rejection;
+import dev.torc.memory.Memory;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
+import org.jspecify.annotations.Nullable;
+
+/** XADD. Its id is {@code *}, {@code ms-*}, or given. */
+final class Adding {
+    private Adding() {}
+
+    static void add(Call call) {
+        Trimming trimming = new Trimming();
+        if (!trimming.read(call, true)) {
+            return;
+        }
+        int id = trimming.behind();
+        boolean choosesAll = id < call.count() && call.is(id, "*");
+        boolean choosesSeq = id < call.count() && choosesSeq(call, id);
+        StreamId given = null;
+        if (!choosesAll) {
+            given = choosesSeq ? milliseconds(call, id) : id < call.count() ? Ids.one(call, id) : StreamId.MIN;
+            if (given == null) {
+                return;
+            }
+        }
+        if (!trimming.check(call, true)) {
+            return;
+        }
+        int fields = call.count() - id - 1;
+        if (fields < 2 || fields % 2 == 1) {
+            call.reply().error(Rejection.wrongArity(call.spec()));
+            return;
+        }
+        if (StreamId.MIN.equals(given) && !choosesSeq) {
+            call.reply().error(StreamErrors.STREAM_ID_ZERO);
+            return;
+        }
+        Stream stream = StreamCommands.write(call);
+        if (stream == null) {
+            return;
+        }
+        if (!stream.exists() && trimming.onlyIfThere()) {
+            call.reply().nullValue();
+            return;
+        }
+        StreamId last = stream.lastId();
+        if (last.equals(StreamId.MAX)) {
+            call.reply().error(StreamErrors.STREAM_EXHAUSTED);
+            return;
+        }
+        StreamId next = given == null ? next(last, call.nowMs()) : choosesSeq ? next(last, given) : given;
+        if (next.compareTo(last) <= 0) {
+            call.reply().error(StreamErrors.STREAM_ID_TOO_SMALL);
+            return;
+        }
+        stream.begin(fields / 2);
+        for (int i = id + 1; i < call.count(); i += 2) {
+            stream.field(call.address(i), call.length(i), call.address(i + 1), call.length(i + 1));
+        }
+        stream.add(next);
+        StreamEvents.tell(call, "xadd", call.key());
+        if (trimming.apply(call, stream) > 0) {
+            StreamEvents.tell(call, "xtrim", call.key());
+        }
+        EntryReplies.id(call.reply(), next);
+    }
+
+    private static boolean choosesSeq(Call call, int id) {
+        int length = call.length(id);
+        return length > 2
+                && Memory.getByte(call.address(id) + length - 2) == '-'
+                && Memory.getByte(call.address(id) + length - 1) == '*';
+    }
+
+    private static @Nullable StreamId milliseconds(Call call, int id) {
+        int length = call.length(id) - 2;
+        if (!Ids.isNumber(call.address(id), length)) {
+            call.reply().error(StreamErrors.BAD_STREAM_ID);
+            return null;
+        }
+        return new StreamId(Ids.number(call.address(id), length), 0);
+    }
+
+    /** Returns an id for now. It is above {@code last} even if the clock has gone back. */
+    private static StreamId next(StreamId last, long nowMs) {
+        return Long.compareUnsigned(nowMs, last.ms()) > 0 ? new StreamId(nowMs, 0) : last.next();
+    }
+
+    /** Returns the next id within a millisecond, or {@link StreamId#MIN} if it has none left. */
+    private static StreamId next(StreamId last, StreamId ms) {
+        return ms.ms() != last.ms() ? ms : last.seq() == -1 ? StreamId.MIN : last.next();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.torc.commands.data.stream;
+
+import dev.torc.commands.call.Call;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.values.stream.Group;
+import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** XAUTOCLAIM: works like XCLAIM, but the server searches for the entries from an id on. */
+final class AutomaticClaims {
+    private static final int GROUP = 2;
+    private static final int CONSUMER = 3;
+    private static final int MIN_IDLE = 4;
+    private static final int START = 5;
+
+    private static final long COUNT = 100;
+
+    /** Maximum number of examined pending entries, as a multiple of COUNT. */
+    private static final int ATTEMPTS = 10;
+
+    private static final long COUNT_MAX = Long.MAX_VALUE / 16;
+
+    private AutomaticClaims() {}
+
+    static void claim(Call call) {
+        if (!call.isInteger(MIN_IDLE)) {
+            call.reply().error("ERR Invalid min-idle-time argument for XAUTOCLAIM");
+            return;
+        }
+        StreamId start = Ids.start(call, START);
+        if (start == null) {
+            return;
+        }
+        long count = COUNT;
+        boolean onlyIds = false;
+        for (int i = START + 1; i < call.count(); i++) {
+            if (call.is(i, "count") && i + 1 < call.count()) {
+                i++;
+                count = call.isInteger(i) ? call.integer(i) : 0;
+                if (count < 1 || count > COUNT_MAX) {
+                    call.reply().error(StreamErrors.XAUTOCLAIM_COUNT);
+                    return;
+                }
+            } else if (call.is(i, "justid")) {
+                onlyIds = true;
+            } else {
+                call.reply().error(Errors.SYNTAX);
+                return;
+            }
+        }
+        Stream stream = StreamCommands.write(call);
+        if (stream == null) {
+            return;
+        }
+        if (!stream.exists() || !stream.group().open(call.address(GROUP), call.length(GROUP))) {
+            PendingEntries.noKeyOrGroup(call);
+            return;
+        }
+        run(call, stream, start, count, onlyIds);
+    }
+
+    private static void run(Call call, Stream stream, StreamId start, long count, boolean onlyIds) {
+        Group group = stream.group();
+        long consumer = Group.NOBODY;
+        long minIdleMs = Math.max(0, call.integer(MIN_IDLE));
+        List<StreamId> claimed = new ArrayList<>();
+        List<StreamId> deleted = new ArrayList<>();
+        long attempts = ATTEMPTS * count;
+        int at = group.firstPending(start);
+        while (attempts > 0 && claimed.size() + deleted.size() < count && at < group.endOfPending()) {
+            attempts--;
+            Pending pending = group.pending(at);
+            if (!stream.contains(pending.id())) {
+                group.remove(pending);
+                deleted.add(pending.id());
+                continue;
+            }
+            if (Claims.isIdle(call, pending, minIdleMs)) {
+                if (consumer == Group.NOBODY) {
+                    int end = stream.end();
+                    consumer = Consumers.asking(call, 1, group, CONSUMER);
+                    at += stream.end() - end; // rows of a new consumer move the pending entries
+                }
+                long deliveries = pending.deliveries() + (onlyIds ? 0 : 1);
+                group.put(new Pending(pending.id(), consumer, call.nowMs(), deliveries), pending);
+                claimed.add(pending.id());
+            }
+            at++;
+        }
+        call.reply().array(3);
+        EntryReplies.id(
+                call.reply(), at < group.endOfPending() ? group.pending(at).id() : StreamId.MIN);
+        call.reply().array(claimed.size());
+        claimed.forEach(id -> Claims.show(call, stream, id, onlyIds));
+        call.reply().array(deleted.size());
+        deleted.forEach(id -> EntryReplies.id(call.reply(), id));
+    }
+}

@@ -1,0 +1,152 @@
+package dev.torc.commands.data.stream;
+
+import dev.torc.commands.call.Call;
+import dev.torc.values.stream.Group;
+import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** XCLAIM: a consumer takes over entries that are pending for others. */
+final class Claims {
+    private static final int GROUP = 2;
+    private static final int CONSUMER = 3;
+    private static final int MIN_IDLE = 4;
+
+    private static final long NOT_GIVEN = -1;
+
+    private final List<StreamId> ids = new ArrayList<>();
+    private long minIdleMs;
+    private long deliveredMs = NOT_GIVEN;
+    private long deliveries = NOT_GIVEN;
+    private boolean creates;
+    private boolean onlyIds;
+    private StreamId lastId = StreamId.MIN;
+
+    private Claims() {}
+
+    static void claim(Call call) {
+        Stream stream = StreamCommands.write(call);
+        if (stream == null) {
+            return;
+        }
+        if (!stream.exists() || !stream.group().open(call.address(GROUP), call.length(GROUP))) {
+            PendingEntries.noKeyOrGroup(call);
+            return;
+        }
+        Claims claims = new Claims();
+        if (claims.read(call)) {
+            claims.run(call, stream);
+        }
+    }
+
+    private boolean read(Call call) {
+        if (!call.isInteger(MIN_IDLE)) {
+            call.reply().error("ERR Invalid min-idle-time argument for XCLAIM");
+            return false;
+        }
+        minIdleMs = Math.max(0, call.integer(MIN_IDLE));
+        int i = MIN_IDLE + 1;
+        StreamId id = i < call.count() ? Ids.find(call, i) : null;
+        while (id != null) {
+            ids.add(id);
+            i++;
+            id = i < call.count() ? Ids.find(call, i) : null;
+        }
+        while (i < call.count()) {
+            int next = option(call, i);
+            if (next == 0) {
+                return false;
+            }
+            i = next;
+        }
+        if (deliveredMs < 0 || deliveredMs > call.nowMs()) {
+            deliveredMs = call.nowMs();
+        }
+        return true;
+    }
+
+    /** Reads an option. Returns the argument after it, or 0 after an error reply. */
+    private int option(Call call, int i) {
+        boolean hasOperand = i + 1 < call.count();
+        if (call.is(i, "force")) {
+            creates = true;
+            return i + 1;
+        }
+        if (call.is(i, "justid")) {
+            onlyIds = true;
+            return i + 1;
+        }
+        if (call.is(i, "lastid") && hasOperand) {
+            StreamId id = Ids.one(call, i + 1);
+            lastId = id == null ? lastId : id;
+            return id == null ? 0 : i + 2;
+        }
+        boolean idle = call.is(i, "idle");
+        boolean time = call.is(i, "time");
+        if (!hasOperand || !idle && !time && !call.is(i, "retrycount")) {
+            call.reply().error("ERR Unrecognized XCLAIM option '" + call.textToZero(i) + "'");
+            return 0;
+        }
+        if (!call.isInteger(i + 1)) {
+            String name = idle ? "IDLE" : time ? "TIME" : "RETRYCOUNT";
+            call.reply().error("ERR Invalid " + name + " option argument for XCLAIM");
+            return 0;
+        }
+        long value = call.integer(i + 1);
+        if (idle) {
+            deliveredMs = call.nowMs() - value;
+        } else if (time) {
+            deliveredMs = value;
+        } else {
+            deliveries = value;
+        }
+        return i + 2;
+    }
+
+    private void run(Call call, Stream stream) {
+        Group group = stream.group();
+        if (lastId.compareTo(group.lastDelivered()) > 0) {
+            group.set(call.address(GROUP), call.length(GROUP), lastId, group.entriesRead());
+        }
+        long consumer = Group.NOBODY;
+        long begin = call.reply().beginDeferred();
+        int claimed = 0;
+        for (StreamId id : ids) {
+            Pending before = group.pending(id);
+            if (!stream.contains(id)) {
+                if (before != null) {
+                    group.remove(before);
+                }
+            } else if (before == null ? creates : isIdle(call, before, minIdleMs)) {
+                consumer = consumer == Group.NOBODY ? Consumers.asking(call, 1, group, CONSUMER) : consumer;
+                group.put(new Pending(id, consumer, deliveredMs, deliveriesAfter(before)), before);
+                show(call, stream, id, onlyIds);
+                claimed++;
+            }
+        }
+        call.reply().endArray(begin, claimed);
+    }
+
+    private long deliveriesAfter(@Nullable Pending before) {
+        if (deliveries >= 0) {
+            return deliveries;
+        }
+        return (before == null ? 1 : before.deliveries()) + (onlyIds ? 0 : 1);
+    }
+
+    /** Returns whether the entry's last delivery is at least so long ago. */
+    static boolean isIdle(Call call, Pending pending, long minIdleMs) {
+        return minIdleMs == 0 || call.nowMs() - pending.deliveredMs() >= minIdleMs;
+    }
+
+    static void show(Call call, Stream stream, StreamId id, boolean onlyIds) {
+        if (onlyIds) {
+            EntryReplies.id(call.reply(), id);
+        } else {
+            EntryReplies.entry(call.reply(), stream, id);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package dev.torc.commands.data.stream;
+
+import dev.torc.commands.call.Call;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.values.stream.Group;
+import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** XINFO GROUPS and XINFO CONSUMERS, and the groups in XINFO STREAM FULL. */
+final class GroupInfo {
+    private GroupInfo() {}
+
+    private static @Nullable Stream open(Call call) {
+        Stream stream = StreamCommands.read(call);
+        if (stream != null && !stream.exists()) {
+            call.reply().error(Errors.NO_SUCH_KEY);
+            return null;
+        }
+        return stream;
+    }
+
+    private static void name(Reply reply, Group group, int position) {
+        reply.bulk("name");
+        reply.bulk(group.nameAt(position), group.nameLengthAt(position));
+    }
+
+    private static void progress(Reply reply, Stream stream, Group group) {
+        reply.bulk("entries-read");
+        if (group.entriesRead() == Group.UNKNOWN) {
+            reply.nullValue();
+        } else {
+            reply.integer(group.entriesRead());
+        }
+        reply.bulk("lag");
+        OptionalLong lag = Progress.lag(stream, group);
+        if (lag.isPresent()) {
+            reply.integer(lag.getAsLong());
+        } else {
+            reply.nullValue();
+        }
+    }
+
+    private static int pending(Group group) {
+        return group.endOfPending() - group.firstPending(StreamId.MIN);
+    }
+
+    private static int pendingOf(Group group, long consumer) {
+        return group.endOfPendingOf(consumer) - group.firstPendingOf(consumer, StreamId.MIN);
+    }
+
+    static void groups(Call call) {
+        Stream stream = open(call);
+        if (stream == null) {
+            return;
+        }
+        Reply reply = call.reply();
+        int first = Group.first(stream);
+        int end = Group.end(stream);
+        reply.array(end - first);
+        for (int i = first; i < end; i++) {
+            Group group = stream.group().open(i);
+            reply.map(6);
+            name(reply, group, i);
+            reply.bulk("consumers");
+            reply.integer(group.endOfConsumers() - group.firstConsumer());
+            reply.bulk("pending");
+            reply.integer(pending(group));
+            reply.bulk("last-delivered-id");
+            EntryReplies.id(reply, group.lastDelivered());
+            progress(reply, stream, group);
+        }
+    }
+
+    static void consumers(Call call) {
+        Stream stream = open(call);
+        if (stream == null) {
+            return;
+        }
+        Group group = stream.group();
+        if (!group.open(call.address(3), call.length(3))) {
+            Groups.noGroup(call, 2, 3);
+            return;
+        }
+        Reply reply = call.reply();
+        int first = group.firstConsumer();
+        int end = group.endOfConsumers();
+        reply.array(end - first);
+        for (int i = first; i < end; i++) {
+            reply.map(3);
+            name(reply, group, i);
+            reply.bulk("pending");
+            reply.integer(pendingOf(group, group.consumer(i)));
+            reply.bulk("idle");
+            reply.integer(Math.max(0, call.nowMs() - group.seenMs(i)));
+        }
+    }
+
+    /** @param count maximum number of pending entries to show for each group and consumer */
+    static void full(Reply reply, Stream stream, long count) {
+        int first = Group.first(stream);
+        int end = Group.end(stream);
+        reply.bulk("groups");
+        reply.array(end - first);
+        for (int i = first; i < end; i++) {
+            Group group = stream.group().open(i);
+            reply.map(7);
+            name(reply, group, i);
+            reply.bulk("last-delivered-id");
+            EntryReplies.id(reply, group.lastDelivered());
+            progress(reply, stream, group);
+            reply.bulk("pel-count");
+            reply.integer(pending(group));
+            pendingOfGroup(reply, group, count);
+            reply.bulk("consumers");
+            int firstConsumer = group.firstConsumer();
+            int endOfConsumers = group.endOfConsumers();
+            reply.array(endOfConsumers - firstConsumer);
+            for (int consumer = firstConsumer; consumer < endOfConsumers; consumer++) {
+                consumer(reply, group, consumer, count);
+            }
+        }
+    }
+
+    private static void pendingOfGroup(Reply reply, Group group, long count) {
+        int first = group.firstPending(StreamId.MIN);
+        int n = (int) Math.min(pending(group), count);
+        reply.bulk("pending");
+        reply.array(n);
+        for (int i = first; i < first + n; i++) {
+            Pending pending = group.pending(i);
+            long row = group.nameOf(pending.consumer());
+            reply.array(4);
+            EntryReplies.id(reply, pending.id());
+            reply.bulk(group.name(row), group.nameLength(row));
+            reply.integer(pending.deliveredMs());
+            reply.integer(pending.deliveries());
+        }
+    }
+
+    private static void consumer(Reply reply, Group group, int position, long count) {
+        long consumer = group.consumer(position);
+        reply.map(4);
+        name(reply, group, position);
+        reply.bulk("seen-time");
+        reply.integer(group.seenMs(position));
+        reply.bulk("pel-count");
+        reply.integer(pendingOf(group, consumer));
+        int first = group.firstPendingOf(consumer, StreamId.MIN);
+        int n = (int) Math.min(pendingOf(group, consumer), count);
+        reply.bulk("pending");
+        reply.array(n);
+        for (int i = first; i < first + n; i++) {
+            Pending pending = group.pending(group.idOfPendingOf(i));
+            if (pending != null) {
+                reply.array(3);
+                EntryReplies.id(reply, pending.id());
+                reply.integer(pending.deliveredMs());
+                reply.integer(pending.deliveries());
+            }
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.torc.commands.data.stream;
+
+import dev.torc.commands.call.Call;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
+
+/** XRANGE and XREVRANGE. */
+final class Ranges {
+    private Ranges() {}
+
+    /** @param backwards for XREVRANGE: the range's end is the first argument, and the last entry comes first */
+    static void range(Call call, boolean backwards) {
+        StreamId start = Ids.start(call, backwards ? 3 : 2);
+        StreamId end = start == null ? null : Ids.end(call, backwards ? 2 : 3);
+        if (start == null || end == null) {
+            return;
+        }
+        long count = Long.MAX_VALUE;
+        for (int i = 4; i < call.count(); i += 2) {
+            if (!call.is(i, "count") || i + 1 == call.count()) {
+                call.reply().error(Errors.SYNTAX);
+                return;
+            }
+            if (!call.isInteger(i + 1)) {
+                call.reply().error(Errors.NOT_AN_INTEGER);
+                return;
+            }
+            count = Math.max(0, call.integer(i + 1));
+        }
+        Stream stream = StreamCommands.read(call);
+        if (stream == null) {
+            return;
+        }
+        if (!stream.exists()) {
+            call.reply().array(0);
+        } else if (count == 0) {
+            call.reply().nullArray();
+        } else {
+            int from = stream.from(start);
+            int behind = stream.behind(end);
+            int n = (int) Math.clamp((long) behind - from, 0, count);
+            call.reply().array(n);
+            if (backwards) {
+                StreamReply.write(call, stream, behind - n, behind, true);
+            } else {
+                StreamReply.write(call, stream, from, from + n, false);
+            }
+        }
+    }
+}

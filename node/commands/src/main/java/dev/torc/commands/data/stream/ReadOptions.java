@@ -1,0 +1,137 @@
+package dev.torc.commands.data.stream;
+
+import dev.torc.commands.call.Call;
+import dev.torc.protocol.reply.ErrorReply;
+import dev.torc.protocol.reply.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** The options and keys of XREAD and XREADGROUP, and the outer form of their replies. */
+final class ReadOptions {
+    /** Timeout of a command without the option BLOCK. */
+    static final long NO_WAIT = -1;
+
+    /** Maximum number of entries for a client that has waited and gave no COUNT. */
+    private static final long WAITING_COUNT = 1000;
+
+    long timeoutMs = NO_WAIT;
+
+    /** Greatest number of entries from each stream. */
+    long count = Long.MAX_VALUE;
+
+    /** Argument with the name of the group, which is followed by the consumer's. 0 without the option GROUP. */
+    int group;
+
+    /** Whether delivered entries need no XACK. */
+    boolean noAck;
+
+    int firstKey;
+    int keys;
+
+    private ReadOptions() {}
+
+    /** Returns the command's options, or null after an error reply. */
+    static @Nullable ReadOptions read(Call call, boolean forGroup) {
+        ReadOptions options = new ReadOptions();
+        ErrorReply error = options.parse(call, forGroup);
+        if (error != null) {
+            call.reply().error(error);
+            return null;
+        }
+        if ((call.count() - options.firstKey) % 2 != 0) {
+            call.reply().error(StreamErrors.UNBALANCED_STREAMS);
+            return null;
+        }
+        options.keys = (call.count() - options.firstKey) / 2;
+        if (forGroup && options.group == 0) {
+            call.reply().error(StreamErrors.GROUP_MISSING);
+            return null;
+        }
+        return options;
+    }
+
+    private @Nullable ErrorReply parse(Call call, boolean forGroup) {
+        int i = 1;
+        while (i < call.count()) {
+            int operands = call.count() - i - 1;
+            if (call.is(i, "block") && operands > 0) {
+                if (call.inScript()) {
+                    return ErrorReply.of(
+                            "ERR " + call.textToZero(0) + " command is not allowed with BLOCK option from scripts");
+                }
+                if (!call.isInteger(i + 1)) {
+                    return Errors.TIMEOUT_NOT_AN_INTEGER;
+                }
+                timeoutMs = call.integer(i + 1);
+                if (timeoutMs < 0) {
+                    return Errors.TIMEOUT_NEGATIVE;
+                }
+                i += 2;
+            } else if (call.is(i, "count") && operands > 0) {
+                if (!call.isInteger(i + 1)) {
+                    return Errors.NOT_AN_INTEGER;
+                }
+                count = call.integer(i + 1) <= 0 ? Long.MAX_VALUE : call.integer(i + 1);
+                i += 2;
+            } else if (call.is(i, "streams") && operands > 0) {
+                firstKey = i + 1;
+                return null;
+            } else if (call.is(i, "group") && operands > 1) {
+                if (!forGroup) {
+                    return StreamErrors.GROUP_OF_XREAD;
+                }
+                group = i + 1;
+                i += 3;
+            } else if (call.is(i, "noack")) {
+                if (!forGroup) {
+                    return StreamErrors.NOACK_OF_XREAD;
+                }
+                noAck = true;
+                i++;
+            } else {
+                return Errors.SYNTAX;
+            }
+        }
+        return Errors.SYNTAX;
+    }
+
+    /** Returns the argument with the id for the first key. */
+    int firstId() {
+        return firstKey + keys;
+    }
+
+    /** Returns the maximum number of entries for a client that has waited. */
+    long countAfterWaiting() {
+        return count == Long.MAX_VALUE ? WAITING_COUNT : count;
+    }
+
+    // ---- replies: a map from keys to entries; in RESP2 an array of pairs
+
+    /** Begins a reply with the entries of one stream. */
+    static void one(Call call) {
+        if (call.reply().isResp3()) {
+            call.reply().map(1);
+        } else {
+            call.reply().array(1);
+        }
+    }
+
+    /** Writes everything that comes before a stream's entries. */
+    static void header(Call call, int key) {
+        if (!call.reply().isResp3()) {
+            call.reply().array(2);
+        }
+        call.reply().bulk(call.address(key), call.length(key));
+    }
+
+    /** Ends a deferred reply. If there is no stream, removes the reply and returns false. */
+    static boolean end(Call call, long begin, int streams) {
+        if (streams == 0) {
+            call.reply().truncate(begin);
+        } else if (call.reply().isResp3()) {
+            call.reply().endMap(begin, streams);
+        } else {
+            call.reply().endArray(begin, streams);
+        }
+        return streams > 0;
+    }
+}

@@ -1,0 +1,173 @@
+package dev.torc.commands.data.stream;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.protocol.reply.ErrorReply;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.settings.DataTypeSettings;
+import dev.torc.store.Partition.Access;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Attaches the handlers of the stream family, and contains the short ones. */
+public final class StreamCommands {
+    private StreamCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.onCollections("xadd", Adding::add)
+                .onCollections("xtrim", StreamCommands::trim)
+                .onCollections("xdel", StreamCommands::delete)
+                .onCollections("xlen", StreamCommands::length)
+                .onCollections("xrange", call -> Ranges.range(call, false))
+                .onCollections("xrevrange", call -> Ranges.range(call, true))
+                .onCollections("xsetid", StreamCommands::setId)
+                .onCollections("xread", Reading::read)
+                .onCollections("xreadgroup", GroupReading::read)
+                .onCollections("xack", PendingEntries::acknowledge)
+                .onCollections("xpending", PendingEntries::show)
+                .onCollections("xclaim", Claims::claim)
+                .onCollections("xautoclaim", AutomaticClaims::claim)
+                .onCollections("xgroup|create", Groups::create)
+                .onCollections("xgroup|setid", Groups::setId)
+                .onCollections("xgroup|destroy", Groups::destroy)
+                .onCollections("xgroup|createconsumer", Groups::createConsumer)
+                .onCollections("xgroup|delconsumer", Groups::removeConsumer)
+                .onCollections("xinfo|stream", StreamInfo::show)
+                .onCollections("xinfo|groups", GroupInfo::groups)
+                .onCollections("xinfo|consumers", GroupInfo::consumers);
+    }
+
+    static @Nullable Stream read(Call call) {
+        return call.openStream(call.key(), Access.READ);
+    }
+
+    static @Nullable Stream write(Call call) {
+        return call.openStream(call.key(), Access.WRITE);
+    }
+
+    /**
+     * Returns the number of entries in a block. Trimming with {@code ~} removes whole blocks. The average size of
+     * entries is used, so the size of blocks is only approximately the configured one.
+     */
+    static long blockEntries(Call call, Stream stream) {
+        DataTypeSettings settings = call.server().settings().dataTypes;
+        long entries =
+                settings.streamBlockEntries.value() == 0 ? Integer.MAX_VALUE : settings.streamBlockEntries.value();
+        long bytes = settings.streamBlockBytes.longValue();
+        if (bytes == 0 || !stream.exists()) {
+            return entries;
+        }
+        long average = Math.max(1, stream.rows().packedLength() / stream.rows().count());
+        long fitting = Math.max(1, bytes / average);
+        return Math.min(entries, fitting);
+    }
+
+    private static void length(Call call) {
+        Stream stream = read(call);
+        if (stream != null) {
+            call.reply().integer(stream.length());
+        }
+    }
+
+    private static void trim(Call call) {
+        Trimming trimming = new Trimming();
+        if (!trimming.read(call, false) || !trimming.check(call, false)) {
+            return;
+        }
+        Stream stream = write(call);
+        if (stream == null) {
+            return;
+        }
+        int trimmed = trimming.apply(call, stream);
+        if (trimmed > 0) {
+            StreamEvents.tell(call, "xtrim", call.key());
+        }
+        call.reply().integer(trimmed);
+    }
+
+    private static void delete(Call call) {
+        Stream stream = write(call);
+        if (stream == null) {
+            return;
+        }
+        if (!stream.exists()) {
+            call.reply().integer(0);
+            return;
+        }
+        List<StreamId> ids = Ids.all(call, 2);
+        if (ids == null) {
+            return;
+        }
+        int deleted = stream.remove(ids);
+        if (deleted > 0) {
+            StreamEvents.tell(call, "xdel", call.key());
+        }
+        call.reply().integer(deleted);
+    }
+
+    private static void setId(Call call) {
+        StreamId last = Ids.one(call, 2);
+        if (last == null) {
+            return;
+        }
+        long added = -1;
+        StreamId deleted = null;
+        for (int i = 3; i < call.count(); i += 2) {
+            boolean hasOperand = i + 1 < call.count();
+            if (call.is(i, "entriesadded") && hasOperand) {
+                if (!call.isInteger(i + 1)) {
+                    call.reply().error(Errors.NOT_AN_INTEGER);
+                    return;
+                }
+                added = call.integer(i + 1);
+                if (added < 0) {
+                    call.reply().error(StreamErrors.BAD_ENTRIES_ADDED);
+                    return;
+                }
+            } else if (call.is(i, "maxdeletedid") && hasOperand) {
+                deleted = Ids.one(call, i + 1);
+                if (deleted == null) {
+                    return;
+                }
+                if (last.compareTo(deleted) < 0) {
+                    call.reply().error(StreamErrors.LAST_ID_BELOW_GIVEN);
+                    return;
+                }
+            } else {
+                call.reply().error(Errors.SYNTAX);
+                return;
+            }
+        }
+        Stream stream = write(call);
+        if (stream == null) {
+            return;
+        }
+        ErrorReply refusal = refusal(stream, last, added);
+        if (refusal != null) {
+            call.reply().error(refusal);
+            return;
+        }
+        stream.lastId(last);
+        if (added >= 0) {
+            stream.entriesAdded(added);
+        }
+        if (deleted != null && !deleted.equals(StreamId.MIN)) {
+            stream.maxDeletedId(deleted);
+        }
+        StreamEvents.tell(call, "xsetid", call.key());
+        call.reply().ok();
+    }
+
+    private static @Nullable ErrorReply refusal(Stream stream, StreamId last, long added) {
+        if (!stream.exists()) {
+            return Errors.NO_SUCH_KEY;
+        }
+        int length = stream.length();
+        if (length > 0 && last.compareTo(stream.topId()) < 0) {
+            return StreamErrors.LAST_ID_BELOW_TOP;
+        }
+        return length > 0 && added >= 0 && added < length ? StreamErrors.ENTRIES_ADDED_BELOW_LENGTH : null;
+    }
+}

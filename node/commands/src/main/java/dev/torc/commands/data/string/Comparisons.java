@@ -1,0 +1,110 @@
+package dev.torc.commands.data.string;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.feature.caching.Xxh3;
+import dev.torc.memory.Memory;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+
+/**
+ * Compare and set: the conditions IFEQ, IFNE, IFDEQ and IFDNE of SET and DELEX, and DIGEST. Names, replies and errors
+ * are those of Redis 8.4.
+ */
+final class Comparisons {
+    /** Hexadecimal digits of a digest. */
+    private static final int DIGITS = 16;
+
+    /** The result of {@link #check}. */
+    enum Outcome {
+        HOLDS,
+        FAILS,
+        /** The comparison failed with an error reply. */
+        ERROR
+    }
+
+    private Comparisons() {}
+
+    /**
+     * Checks whether a string meets a condition.
+     *
+     * @param condition one of {@link Options#COMPARISONS}
+     * @param at the argument to compare it with
+     */
+    static Outcome check(Call call, long record, int condition, int at) {
+        long layout = Record.layout(record);
+        long value = Record.valueAddress(record, layout);
+        int length = Record.valueLength(layout);
+        boolean same;
+        if ((condition & (Options.IFEQ | Options.IFNE)) != 0) {
+            same = length == call.length(at) && Memory.equal(value, call.address(at), length);
+        } else if (call.length(at) == DIGITS) {
+            same = isDigest(call.address(at), Xxh3.hash(value, length));
+        } else {
+            call.reply().error(StringErrors.BAD_DIGEST);
+            return Outcome.ERROR;
+        }
+        boolean wantsSame = (condition & (Options.IFEQ | Options.IFDEQ)) != 0;
+        return same == wantsSame ? Outcome.HOLDS : Outcome.FAILS;
+    }
+
+    private static boolean isDigest(long digits, long hash) {
+        for (int i = 0; i < DIGITS; i++) {
+            if (Character.digit(Memory.getByte(digits + i), 16) != (hash >>> 60 - 4 * i & 15)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static void digest(Call call) {
+        long record = call.find(call.key());
+        if (record == 0) {
+            call.reply().nullValue();
+        } else if (StringCommands.isString(call, record)) {
+            long layout = Record.layout(record);
+            long hash = Xxh3.hash(Record.valueAddress(record, layout), Record.valueLength(layout));
+            long text = call.scratch();
+            for (int i = 0; i < DIGITS; i++) {
+                Memory.putByte(text + i, Character.forDigit((int) (hash >>> 60 - 4 * i) & 15, 16));
+            }
+            call.reply().bulk(text, DIGITS);
+        }
+    }
+
+    /** DELEX. Without a condition it deletes a value of any type. */
+    static void delEx(Call call) {
+        if (call.count() != 2 && call.count() != 4) {
+            call.reply().error(Rejection.wrongArity(call.spec()));
+            return;
+        }
+        Key key = call.key();
+        long record = call.count() == 2 ? call.findKey(key, Access.PEEK) : call.find(key, Access.PEEK);
+        if (record == 0) {
+            call.partition(key).outdate(call.db(), key);
+            call.reply().integer(0);
+            return;
+        }
+        Outcome outcome = call.count() == 2 ? Outcome.HOLDS : checkToDelete(call, record);
+        if (outcome == Outcome.HOLDS) {
+            call.partition(key).delete(call.db(), key);
+        }
+        if (outcome != Outcome.ERROR) {
+            call.reply().integer(outcome == Outcome.HOLDS ? 1 : 0);
+        }
+    }
+
+    private static Outcome checkToDelete(Call call, long record) {
+        int condition = Options.comparison(call, 2);
+        if (Record.type(record) != Record.STRING) {
+            call.reply().error(StringErrors.COMPARES_STRINGS);
+            return Outcome.ERROR;
+        }
+        if (condition == 0) {
+            call.reply().error(StringErrors.BAD_COMPARISON);
+            return Outcome.ERROR;
+        }
+        return check(call, record, condition, 3);
+    }
+}

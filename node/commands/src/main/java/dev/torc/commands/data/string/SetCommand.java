@@ -1,0 +1,153 @@
+package dev.torc.commands.data.string;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.data.string.Comparisons.Outcome;
+import dev.torc.commands.feature.caching.Tags;
+import dev.torc.commands.feature.interest.Leases;
+import dev.torc.store.Extension;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+
+/** SET with its options, and the commands that it replaces: SETNX, SETEX, PSETEX and GETSET. */
+final class SetCommand {
+    private SetCommand() {}
+
+    static void set(Call call) {
+        if (call.count() == 3) {
+            StringCommands.store(call, call.key(), 2, Record.NEVER);
+            call.reply().ok();
+            return;
+        }
+        long options = Options.parse(call, 3, Options.OF_SET);
+        if (options == Options.INVALID) {
+            return;
+        }
+        long expireAtMs = Options.expireAtMs(call, options);
+        long freshUntilMs = expireAtMs == Options.INVALID ? Options.INVALID : Options.freshUntilMs(call, options);
+        if (freshUntilMs != Options.INVALID) {
+            set(call, options, expireAtMs, freshUntilMs);
+        }
+    }
+
+    private static void set(Call call, long options, long expireAtMs, long freshUntilMs) {
+        Key key = call.key();
+        boolean get = Options.has(options, Options.GET);
+        boolean keep = Options.has(options, Options.KEEP_TTL);
+        boolean keepsFlags = Options.has(options, Options.KEEP_FLAGS);
+        long record = 0;
+        if (get || keep || keepsFlags || Options.has(options, Options.CONDITIONS)) {
+            // Storing counts as a use by itself: a look-up is one only where nothing may be stored.
+            boolean onlyNew = Options.has(options, Options.NX);
+            Access access = get ? Access.READ : onlyNew ? Access.WRITE : Access.PEEK;
+            boolean needsValue = get || Options.has(options, Options.COMPARISONS);
+            record = needsValue ? call.find(key, access) : call.findKey(key, access);
+        }
+        Outcome outcome = check(call, options, record);
+        if (outcome == Outcome.ERROR || get && !StringCommands.replyValue(call, record)) {
+            return;
+        }
+        if (outcome == Outcome.FAILS) {
+            if (!get) {
+                call.reply().nullValue();
+            }
+            return;
+        }
+        long until = keep && record != 0 ? Record.expireAtMs(record, Record.layout(record)) : expireAtMs;
+        long kept = (keep || keepsFlags) && record != 0 ? Record.extension(record, Record.layout(record)) : 0;
+        if (Options.has(options, Options.LEASE)) {
+            call.partition(key).load(() -> storeExtended(call, options, kept, freshUntilMs, until));
+        } else if (kept != 0 || Options.has(options, Options.EXTENSIONS)) {
+            storeExtended(call, options, kept, freshUntilMs, until);
+        } else {
+            StringCommands.store(call, key, 2, until);
+        }
+        if (!get) {
+            call.reply().ok();
+        }
+    }
+
+    /** @param kept the old extension, of which parts stay that the options do not replace; 0 if there is none */
+    private static void storeExtended(Call call, long options, long kept, long freshUntilMs, long expireAtMs) {
+        Extension extension = new Extension().read(kept).unique(0);
+        int flags = Options.has(options, Options.KEEP_FLAGS) ? extension.flags() : 0;
+        if (!Options.has(options, Options.KEEP_TTL)) {
+            extension.clear();
+        }
+        extension.flags(flags);
+        if (Options.has(options, Options.FRESH)) {
+            extension.freshUntilMs(freshUntilMs);
+        }
+        if (Options.has(options, Options.TAGS)) {
+            Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), extension);
+        }
+        Key key = call.key();
+        call.partition(key)
+                .setExtended(
+                        call.db(),
+                        key,
+                        Record.STRING,
+                        0,
+                        call.address(2),
+                        call.length(2),
+                        expireAtMs,
+                        extension.write(call.scratch()),
+                        call.nowMs());
+    }
+
+    /** Checks whether the options allow to replace the key's value. */
+    private static Outcome check(Call call, long options, long record) {
+        int condition = (int) options & Options.CONDITIONS;
+        if (condition == 0) {
+            return Outcome.HOLDS;
+        }
+        if (condition == Options.LEASE) {
+            Extension tags = new Extension();
+            if (Options.has(options, Options.TAGS)) {
+                Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), tags);
+            }
+            int token = Options.argumentOf(call, 3, Options.LEASE);
+            return Leases.of(call.server()).redeem(call, call.key(), token, tags) ? Outcome.HOLDS : Outcome.FAILS;
+        }
+        if (record == 0 || (condition & Options.COMPARISONS) == 0) {
+            int missing = Options.NX | Options.IFNE | Options.IFDNE;
+            return (record == 0) == ((condition & missing) != 0) ? Outcome.HOLDS : Outcome.FAILS;
+        }
+        return StringCommands.isString(call, record)
+                ? Comparisons.check(call, record, condition, Options.argumentOf(call, 3, condition))
+                : Outcome.ERROR;
+    }
+
+    static void setNx(Call call) {
+        Key key = call.key();
+        if (call.findKey(key, Access.WRITE) != 0) {
+            call.reply().integer(0);
+            return;
+        }
+        StringCommands.store(call, key, 2, Record.NEVER);
+        call.reply().integer(1);
+    }
+
+    static void setEx(Call call) {
+        setFor(call, ExpiryOption.EX);
+    }
+
+    static void pSetEx(Call call) {
+        setFor(call, ExpiryOption.PX);
+    }
+
+    private static void setFor(Call call, ExpiryOption unit) {
+        long expireAtMs = unit.expireAtMs(call, 2);
+        if (expireAtMs != ExpiryOption.INVALID) {
+            StringCommands.store(call, call.key(), 3, expireAtMs);
+            call.reply().ok();
+        }
+    }
+
+    static void getSet(Call call) {
+        Key key = call.key();
+        if (StringCommands.replyValue(call, call.find(key))) {
+            StringCommands.store(call, key, 2, Record.NEVER);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.torc.commands.data.string;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.spec.Rejection;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+
+/** MGET, MSET, MSETNX and MSETEX. Each is atomic, because the partitions of all its keys are locked. */
+final class SeveralKeys {
+    private SeveralKeys() {}
+
+    /** Runs MGET. Replies null for missing keys and for values that are no strings. */
+    static void mGet(Call call) {
+        call.reply().array(call.count() - 1);
+        for (int i = 1; i < call.count(); i++) {
+            long record = call.find(call.key(i));
+            if (record != 0 && Record.type(record) == Record.STRING) {
+                StringCommands.replyValue(call, record);
+            } else {
+                call.reply().nullValue();
+            }
+        }
+    }
+
+    static void mSet(Call call) {
+        if (hasPairs(call)) {
+            storePairs(call);
+            call.reply().ok();
+        }
+    }
+
+    /** Runs MSETNX, which sets all keys or none. */
+    static void mSetNx(Call call) {
+        if (!hasPairs(call)) {
+            return;
+        }
+        for (int i = 1; i < call.count(); i += 2) {
+            if (call.findKey(call.key(i), Access.WRITE) != 0) {
+                call.reply().integer(0);
+                return;
+            }
+        }
+        storePairs(call);
+        call.reply().integer(1);
+    }
+
+    /** Runs MSETEX, which sets all keys or none, and gives them one expiry. */
+    static void mSetEx(Call call) {
+        if (!call.isInt(1) || call.integer(1) < 1) {
+            call.reply().error("ERR invalid numkeys value");
+            return;
+        }
+        long end = 2 + 2 * call.integer(1);
+        if (end > call.count()) {
+            call.reply().error("ERR wrong number of key-value pairs");
+            return;
+        }
+        long options = Options.parse(call, (int) end, Options.OF_MSETEX);
+        long expireAtMs = options == Options.INVALID ? Options.INVALID : Options.expireAtMs(call, options);
+        if (expireAtMs == Options.INVALID) {
+            return;
+        }
+        boolean mayStore = true;
+        for (int i = 2; i < end && mayStore && Options.has(options, Options.CONDITIONS); i += 2) {
+            mayStore = call.findKey(call.key(i), Access.WRITE) == 0 == Options.has(options, Options.NX);
+        }
+        for (int i = 2; i < end && mayStore; i += 2) {
+            Key key = call.key(i);
+            long old = Options.has(options, Options.KEEP_TTL) ? call.findKey(key, Access.PEEK) : 0;
+            StringCommands.store(call, key, i + 1, old == 0 ? expireAtMs : Record.expireAtMs(old, Record.layout(old)));
+        }
+        call.reply().integer(mayStore ? 1 : 0);
+    }
+
+    private static boolean hasPairs(Call call) {
+        if (call.count() % 2 == 0) {
+            call.reply().error(Rejection.wrongArity(call.spec()));
+            return false;
+        }
+        return true;
+    }
+
+    private static void storePairs(Call call) {
+        for (int i = 1; i < call.count(); i += 2) {
+            Key key = call.key(i);
+            StringCommands.store(call, key, i + 1, Record.NEVER);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.torc.commands.data.string;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Key;
+import dev.torc.store.Record;
+
+/** Attaches the commands on strings, and has what their handlers share. */
+public final class StringCommands {
+    private StringCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("get", Reading::get)
+                .on("getdel", Reading::getDel)
+                .on("getex", Reading::getEx)
+                .on("strlen", Reading::strlen)
+                .on("set", SetCommand::set)
+                .on("setnx", SetCommand::setNx)
+                .on("setex", SetCommand::setEx)
+                .on("psetex", SetCommand::pSetEx)
+                .on("getset", SetCommand::getSet)
+                .on("delex", Comparisons::delEx)
+                .on("digest", Comparisons::digest)
+                .on("mget", SeveralKeys::mGet)
+                .on("mset", SeveralKeys::mSet)
+                .on("msetnx", SeveralKeys::mSetNx)
+                .on("msetex", SeveralKeys::mSetEx)
+                .on("increx", BoundedCounter::increment)
+                .on("incr", Counters::incr)
+                .on("decr", Counters::decr)
+                .on("incrby", Counters::incrBy)
+                .on("decrby", Counters::decrBy)
+                .on("incrbyfloat", Counters::incrByFloat)
+                .on("append", Ranges::appendNeed, Ranges::append)
+                .on("setrange", Ranges::setRangeNeed, Ranges::setRange)
+                .on("getrange", Ranges::getRange)
+                .on("substr", Ranges::getRange)
+                .on("lcs", Lcs::lcs);
+    }
+
+    /** Replies with a string, or null for a missing key. Returns false after a WRONGTYPE error. */
+    static boolean replyValue(Call call, long record) {
+        if (record == 0) {
+            call.reply().nullValue();
+            return true;
+        }
+        if (!isString(call, record)) {
+            return false;
+        }
+        long layout = Record.layout(record);
+        call.reply().bulk(Record.valueAddress(record, layout), Record.valueLength(layout));
+        return true;
+    }
+
+    /** Whether an existing record is a string; otherwise replies with an error. */
+    static boolean isString(Call call, long record) {
+        if (Record.type(record) != Record.STRING) {
+            call.reply().error(Errors.WRONG_TYPE);
+            return false;
+        }
+        return true;
+    }
+
+    /** Stores argument {@code i} as the key's value, in place of any old one. */
+    static void store(Call call, Key key, int i, long expireAtMs) {
+        call.partition(key)
+                .set(call.db(), key, Record.STRING, 0, call.address(i), call.length(i), expireAtMs, call.nowMs());
+    }
+
+    /**
+     * Whether a string may have {@code size + more} bytes; otherwise replies with an error. Both numbers are at least
+     * 0.
+     */
+    static boolean isAllowedLength(Call call, long size, long more) {
+        if (size > maxLength(call) - more) {
+            call.reply().error(StringErrors.STRING_TOO_LONG);
+            return false;
+        }
+        return true;
+    }
+
+    /** Returns the longest string that Redis's setting and the store's record header allow. */
+    static long maxLength(Call call) {
+        return Math.min(call.server().settings().network.maxBulkLength.longValue(), Record.VALUE_MAX);
+    }
+}

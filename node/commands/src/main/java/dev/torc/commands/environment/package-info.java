@@ -1,5 +1,0 @@
-/** What commands need of disk, replicas, cluster and process. Other modules implement these interfaces. */
-@NullMarked
-package dev.torc.commands.environment;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,0 @@
-package dev.torc.commands.events;
-
-public record ChangedKey(int db, byte[] name) {}

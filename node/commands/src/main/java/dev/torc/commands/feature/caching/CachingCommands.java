@@ -1,0 +1,19 @@
+package dev.torc.commands.feature.caching;
+
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+
+public final class CachingCommands {
+    private CachingCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("tag", Tags::tag)
+                .on("torc|tags", Tags::count)
+                .on("fetch", Fetch::fetch)
+                .on("release", Fetch::release)
+                .onAllShards("invalidate|tag", Locking.ALL, Invalidate::tag)
+                .onAllShards("invalidate|match", Locking.ALL, Invalidate::match)
+                .onAllShards("invalidate|all", Locking.ALL, Invalidate::all)
+                .on("invalidate|status", Invalidate::status);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.torc.commands.feature.caching;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.stats.RegionWait;
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.store.Invalidations;
+import java.util.List;
+
+/** INVALIDATE: makes keys miss by a tag or by a pattern of their names. */
+final class Invalidate {
+    private static final int TAGS_AT_ONCE = Call.SCRATCH_BYTES / Integer.BYTES;
+
+    private Invalidate() {}
+
+    /** INVALIDATE TAG. Takes effect at once, however many keys have the tag. All partitions are locked. */
+    static void tag(Call call) {
+        if (!RegionWait.isUnderWay(call.client())) {
+            invalidate(call);
+        }
+        if (call.client().forOneShard() || !RegionWait.isAskedFor(call)) {
+            call.reply().ok();
+            return;
+        }
+        String error = RegionWait.go(call);
+        if (error != null && error.isEmpty()) {
+            call.reply().ok();
+        } else if (error != null) {
+            call.reply().error(error);
+        }
+    }
+
+    private static void invalidate(Call call) {
+        Invalidations invalidations = call.keyspace().invalidations();
+        long number = invalidations.next(call.nowMs());
+        int count = 0;
+        for (int i = 2; i < call.count(); i++) {
+            Memory.putInt(call.scratch() + (long) count * Integer.BYTES, Tags.hash(call, i));
+            if (++count == TAGS_AT_ONCE || i == call.count() - 1) {
+                call.keyspace().invalidate(call.scratch(), count, number);
+                count = 0;
+            }
+        }
+    }
+
+    /** INVALIDATE MATCH. Deletes keys in the background. All partitions are locked. */
+    static void match(Call call) {
+        if (call.length(2) > PatternInvalidations.PATTERN_MAX) {
+            call.reply().error(CachingErrors.PATTERN_TOO_LONG);
+        } else if (PatternInvalidations.of(call.server())
+                .add(call.keyspace(), call.db(), call.bytes(2), call.nowMs())) {
+            call.reply().ok();
+        } else {
+            call.reply().error(CachingErrors.TOO_MANY_PATTERNS);
+        }
+    }
+
+    /** INVALIDATE ALL: FLUSHALL on all shards of a cluster. */
+    static void all(Call call) {
+        for (int db = 0; db < call.keyspace().databases(); db++) {
+            call.keyspace().flush(db);
+        }
+        call.server().persistence().flushed();
+        call.reply().ok();
+    }
+
+    static void status(Call call) {
+        List<PatternInvalidations.Progress> patterns =
+                PatternInvalidations.of(call.server()).progress(call.keyspace());
+        Reply reply = call.reply();
+        reply.map(2);
+        reply.bulk("tags");
+        reply.integer(call.keyspace().invalidations().tags());
+        reply.bulk("patterns");
+        reply.array(patterns.size());
+        for (PatternInvalidations.Progress each : patterns) {
+            reply.map(4);
+            reply.bulk("pattern");
+            reply.bulk(each.pattern());
+            reply.bulk("db");
+            reply.integer(each.db());
+            reply.bulk("percent");
+            reply.integer(each.percent());
+            reply.bulk("deleted");
+            reply.integer(each.deleted());
+        }
+    }
+}

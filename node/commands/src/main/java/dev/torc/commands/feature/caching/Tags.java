@@ -1,0 +1,88 @@
+package dev.torc.commands.feature.caching;
+
+import dev.torc.commands.call.Call;
+import dev.torc.store.Extension;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+
+/**
+ * Tags as arguments; TAG. Entries keep 32 bits of each tag's hash. Two tags with the same bits are invalidated
+ * together, which costs a miss.
+ */
+public final class Tags {
+    private Tags() {}
+
+    /** Returns the hash that entries keep of the tag in argument {@code i}. */
+    static int hash(Call call, int i) {
+        return (int) Xxh3.hash(call.address(i), call.length(i));
+    }
+
+    /** Whether argument {@code i} is a number of tags that follow it; otherwise replies with an error. */
+    public static boolean isCount(Call call, int i) {
+        if (i < call.count() && call.isInteger(i)) {
+            long count = call.integer(i);
+            if (count >= 1 && count <= Extension.TAGS_MAX && i + count < call.count()) {
+                return true;
+            }
+        }
+        call.reply().error(CachingErrors.BAD_TAG_COUNT);
+        return false;
+    }
+
+    /**
+     * Replaces an extension's tags by those in the arguments.
+     *
+     * @param i the argument with the number of tags, which follow it
+     */
+    public static void read(Call call, int i, Extension into) {
+        into.beginTags(call.keyspace().invalidations().last());
+        for (int tag = i + 1; tag <= i + call.integer(i); tag++) {
+            add(call, tag, into);
+        }
+    }
+
+    private static boolean add(Call call, int i, Extension to) {
+        int hash = hash(call, i);
+        if (to.hasTag(hash)) {
+            return true;
+        }
+        if (to.tagCount() == Extension.TAGS_MAX) {
+            return false;
+        }
+        to.addTag(hash);
+        return true;
+    }
+
+    /** TAG key tag [tag …]: adds tags to a key of any type. */
+    static void tag(Call call) {
+        Key key = call.key();
+        long record = call.findKey(key, Access.PEEK);
+        if (record == 0) {
+            call.reply().integer(0);
+            return;
+        }
+        Extension extension = new Extension().read(Record.extension(record, Record.layout(record)));
+        extension.retag(call.keyspace().invalidations().last());
+        for (int i = 2; i < call.count(); i++) {
+            if (!add(call, i, extension)) {
+                call.reply().error(CachingErrors.TOO_MANY_TAGS);
+                return;
+            }
+        }
+        call.partition(key).extensions().set(call.db(), key, record, extension.write(call.scratch()));
+        call.reply().integer(1);
+    }
+
+    /** TORC TAGS key [tag …]. The names of a key's tags are not known, only hashes. */
+    static void count(Call call) {
+        long record = call.findKey(call.key(), Access.PEEK);
+        Extension extension =
+                record == 0 ? new Extension() : new Extension().read(Record.extension(record, Record.layout(record)));
+        int found = call.count() == 3 ? extension.tagCount() : 0;
+        for (int i = 3; i < call.count(); i++) {
+            found += extension.hasTag(hash(call, i)) ? 1 : 0;
+        }
+        call.reply().integer(found);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.torc.commands.feature.cluster;
+
+import dev.torc.protocol.reply.ErrorReply;
+
+/** Texts of errors that the CLUSTER commands send. Those of Redis have its words. */
+final class ClusterErrors {
+    private ClusterErrors() {}
+
+    static final ErrorReply BAD_SLOT = ErrorReply.of("ERR Invalid slot");
+
+    static final ErrorReply BAD_SLOT_OR_COUNT = ErrorReply.of("ERR Invalid slot or number of keys");
+
+    static final ErrorReply NO_PRIMARY = ErrorReply.of("ERR The specified node is not a master");
+
+    static final ErrorReply FAILOVER_ON_PRIMARY = ErrorReply.of("ERR You should send CLUSTER FAILOVER to a replica");
+
+    /** Torc's own. */
+    static final ErrorReply NODES_JOIN = ErrorReply.of(
+            "ERR nodes join by themselves when they are started with --cluster-managers. torc cluster nodes lists them");
+
+    /** Torc's own. */
+    static final ErrorReply MANAGERS_PLACE_SLOTS =
+            ErrorReply.of("ERR the cluster's managers place the slots. torc cluster rebalance and weight change that");
+
+    /** Torc's own. */
+    static final ErrorReply MANAGERS_ASSIGN_NODES =
+            ErrorReply.of("ERR the cluster's managers place the nodes. torc cluster replace and remove change that");
+
+    /** Torc's own. */
+    static final ErrorReply MANAGERS_COUNT_EPOCHS =
+            ErrorReply.of("ERR the cluster's managers issue the epochs. torc cluster status shows them");
+
+    /** Torc's own. */
+    static final ErrorReply NO_TAKEOVER = ErrorReply.of(
+            "ERR only the cluster's managers can replace a primary without its consent, and do so when it has failed. See torc cluster "
+                    + "failover");
+
+    static String unknownNode(String id) {
+        return "ERR Unknown node " + id;
+    }
+}

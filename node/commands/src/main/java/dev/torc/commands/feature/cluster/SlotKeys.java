@@ -1,0 +1,59 @@
+package dev.torc.commands.feature.cluster;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.KeyspaceWalks.Visitor;
+import dev.torc.store.Record;
+import dev.torc.store.Slots;
+import java.util.ArrayList;
+import java.util.List;
+
+/** CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT: this node's keys of one slot, in the client's database. */
+final class SlotKeys {
+    private SlotKeys() {}
+
+    static void count(Call call, ClusterView view) {
+        if (!call.isInteger(2)) {
+            call.reply().error(Errors.NOT_AN_INTEGER);
+        } else if (!isSlot(call.integer(2))) {
+            call.reply().error(ClusterErrors.BAD_SLOT);
+        } else {
+            long[] keys = new long[1];
+            call.keyspace().walks().forEachInSlot(call.db(), (int) call.integer(2), call.nowMs(), record -> keys[0]++);
+            call.reply().integer(keys[0]);
+        }
+    }
+
+    static void list(Call call, ClusterView view) {
+        if (!call.isInteger(2) || !call.isInteger(3)) {
+            call.reply().error(Errors.NOT_AN_INTEGER);
+            return;
+        }
+        long most = call.integer(3);
+        if (!isSlot(call.integer(2)) || most < 0) {
+            call.reply().error(ClusterErrors.BAD_SLOT_OR_COUNT);
+            return;
+        }
+        List<byte[]> keys = new ArrayList<>();
+        call.keyspace().walks().forEachInSlot(call.db(), (int) call.integer(2), call.nowMs(), new Visitor() {
+            @Override
+            public void visit(long record) {
+                if (!hasEnough()) {
+                    keys.add(Record.keyToArray(record));
+                }
+            }
+
+            @Override
+            public boolean hasEnough() {
+                return keys.size() >= most;
+            }
+        });
+        call.reply().array(keys.size());
+        keys.forEach(call.reply()::bulk);
+    }
+
+    private static boolean isSlot(long slot) {
+        return slot >= 0 && slot < Slots.COUNT;
+    }
+}

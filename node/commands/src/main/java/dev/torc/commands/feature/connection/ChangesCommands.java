@@ -1,0 +1,90 @@
+package dev.torc.commands.feature.connection;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.environment.ChangesSince;
+import dev.torc.commands.feature.tracking.ClientTracking;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import java.util.List;
+
+/** CLIENT POSITION and MISSED: let a client with a near cache recover from a broken link. */
+final class ChangesCommands {
+    private ChangesCommands() {}
+
+    static void register(CommandRegistry.Builder commands) {
+        commands.on("client|position", Locking.NONE, ChangesCommands::position)
+                .on("client|missed", Locking.NONE, ChangesCommands::missed);
+    }
+
+    /** CLIENT POSITION. Messages about changes before the position must come before the reply. */
+    private static void position(Call call) {
+        if (!isKnownHere(call)) {
+            return;
+        }
+        String position = call.server().replication().changesSince().position(call.client());
+        if (position != null) {
+            awaitTellers(call.keyspace());
+            call.client().connection().mailbox().deliverAll();
+            call.reply().bulk(position);
+        }
+    }
+
+    /**
+     * Waits until changes made so far have been announced. Whoever makes a change announces it before unlocking the
+     * key's partition.
+     */
+    private static void awaitTellers(Keyspace keyspace) {
+        for (int i = 0; i < keyspace.partitions(); i++) {
+            Partition partition = keyspace.partition(i);
+            partition.lock();
+            partition.unlock();
+        }
+    }
+
+    private static void missed(Call call) {
+        if (!isKnownHere(call)) {
+            return;
+        }
+        ChangesSince.Missed missed;
+        try {
+            missed = call.server().replication().changesSince().missed(call.client(), call.text(2));
+        } catch (NumberFormatException e) {
+            call.reply().error(Errors.BAD_POSITION);
+            return;
+        }
+        if (missed == null) {
+            return;
+        }
+        Reply reply = call.reply();
+        reply.array(2);
+        reply.bulk(missed.position());
+        List<byte[]> keys = missed.keys();
+        if (keys == null || missed.tags() && !looksForItsKeys(call)) {
+            reply.nullArray();
+        } else {
+            reply.array(keys.size());
+            keys.forEach(reply::bulk);
+        }
+    }
+
+    /**
+     * Whether the client checks its cached keys one by one with EXISTS, by which it also finds out which were
+     * invalidated by tags.
+     */
+    private static boolean looksForItsKeys(Call call) {
+        ClientTracking tracking = ClientTracking.of(call.client());
+        return tracking != null && !tracking.broadcast();
+    }
+
+    private static boolean isKnownHere(Call call) {
+        boolean known = call.server().replication().changesSince().isKnownHere(call.nowMs());
+        if (!known) {
+            call.reply().error(ConnectionErrors.NO_CHANGES_HERE);
+        }
+        return known;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.torc.commands.feature.connection;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.users.Users;
+import dev.torc.protocol.reply.Errors;
+
+/** Attaches the commands about connections, and runs the short ones. */
+public final class ConnectionCommands {
+    private ConnectionCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("ping", ConnectionCommands::ping)
+                .on("echo", call -> call.reply().bulk(call.address(1), call.length(1)))
+                .on("select", ConnectionCommands::select)
+                .on("quit", ConnectionCommands::quit)
+                .on("reset", ConnectionCommands::reset)
+                .on("auth", Handshake::auth)
+                .on("hello", Handshake::hello);
+        ClientCommand.register(commands);
+        TrackingCommands.register(commands);
+        ChangesCommands.register(commands);
+    }
+
+    private static void ping(Call call) {
+        if (call.count() > 2) {
+            call.reply().error(Rejection.wrongArity(call.spec()));
+        } else if (call.client().subscribed() && call.client().protocol() == 2) {
+            call.reply().array(2); // in the form of a message
+            call.reply().bulk("pong");
+            call.reply().bulk(call.address(call.count() - 1), call.count() == 2 ? call.length(1) : 0);
+        } else if (call.count() == 2) {
+            call.reply().bulk(call.address(1), call.length(1));
+        } else {
+            call.reply().simple("PONG");
+        }
+    }
+
+    private static void select(Call call) {
+        int db = database(call, 1);
+        if (db >= 0) {
+            call.client().db(db);
+            call.reply().ok();
+        }
+    }
+
+    private static int database(Call call, int i) {
+        if (!call.requireInt(i)) {
+            return -1;
+        }
+        long db = call.integer(i);
+        if (db != 0 && call.server().databases() == 1 && call.server().cluster() != null) {
+            call.reply().error(Errors.notInCluster("SELECT"));
+            return -1;
+        }
+        if (db < 0 || db >= call.server().databases()) {
+            call.reply().error(Errors.DB_OUT_OF_RANGE);
+            return -1;
+        }
+        return (int) db;
+    }
+
+    private static void quit(Call call) {
+        call.reply().ok();
+        call.client().closeAfterReply(true);
+    }
+
+    private static void reset(Call call) {
+        WatchedKeys.forget(call.client());
+        call.server().forget(call.client());
+        call.client().reset(Users.of(call.server()).gate().admitsEverybody());
+        call.reply().output().resume();
+        call.reply().protocol(2);
+        call.reply().simple("RESET");
+    }
+}

@@ -1,0 +1,3 @@
+package dev.torc.commands.feature.events;
+
+public record ChangedKey(int db, byte[] name) {}

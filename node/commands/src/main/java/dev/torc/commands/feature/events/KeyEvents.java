@@ -1,0 +1,94 @@
+package dev.torc.commands.feature.events;
+
+import dev.torc.commands.feature.pubsub.Message;
+import dev.torc.commands.feature.pubsub.PubSub;
+import dev.torc.memory.Memory;
+import dev.torc.settings.KeyspaceEventsSetting;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+
+/** Publishes key-space events of the classes in {@code notify-keyspace-events}. Any thread. */
+public final class KeyEvents {
+    private static final int CHANNELS = KeyspaceEventsSetting.KEYSPACE | KeyspaceEventsSetting.KEYEVENT;
+
+    private final PubSub pubSub;
+    private volatile int wanted;
+
+    public KeyEvents(PubSub pubSub) {
+        this.pubSub = pubSub;
+    }
+
+    /**
+     * Sets which classes are published.
+     *
+     * @param classes bits of {@link KeyspaceEventsSetting}
+     */
+    public void want(int classes) {
+        boolean any = (classes & CHANNELS) != 0 && (classes & ~CHANNELS) != 0;
+        wanted = any ? classes : 0;
+    }
+
+    public boolean areOn() {
+        return wanted != 0;
+    }
+
+    /** Publishes the events of a command that has just run. Its keys are still locked. */
+    public void tell(CommandRun run) {
+        EventNames.Rule rule = EventNames.of(run.command());
+        if (rule != null) {
+            rule.tell(new CommandEvents(this, run));
+        }
+    }
+
+    public void expired(int db, byte[] key) {
+        publish(KeyspaceEventsSetting.EXPIRED, "expired", db, key);
+    }
+
+    /** Publishes that fields of a hash have expired, and perhaps that it is gone with them. */
+    public void fieldsExpired(int db, byte[] key, boolean isGone) {
+        publish(KeyspaceEventsSetting.HASH, "hexpired", db, key);
+        if (isGone) {
+            publish(KeyspaceEventsSetting.GENERIC, "del", db, key);
+        }
+    }
+
+    public void evicted(int db, byte[] key) {
+        publish(KeyspaceEventsSetting.EVICTED, "evicted", db, key);
+    }
+
+    /** Publishes that a key was created. */
+    public void added(int db, long key, int length) {
+        if ((wanted & KeyspaceEventsSetting.NEW) != 0) {
+            publish(KeyspaceEventsSetting.NEW, "new", db, Memory.toArray(key, length));
+        }
+    }
+
+    /** Publishes that a command has looked for a missing key. */
+    public void missed(int db, long key, int length) {
+        if ((wanted & KeyspaceEventsSetting.KEY_MISS) != 0) {
+            publish(KeyspaceEventsSetting.KEY_MISS, "keymiss", db, Memory.toArray(key, length));
+        }
+    }
+
+    /** Publishes an event on the key's channel, then on the event's. */
+    void publish(int ofClass, String event, int db, byte[] key) {
+        int classes = wanted;
+        if ((classes & ofClass) == 0 || !pubSub.hasSubscribers()) {
+            return;
+        }
+        byte[] name = event.getBytes(StandardCharsets.US_ASCII);
+        if ((classes & KeyspaceEventsSetting.KEYSPACE) != 0) {
+            pubSub.publish(Message.of(channel("__keyspace@", db, key), name));
+        }
+        if ((classes & KeyspaceEventsSetting.KEYEVENT) != 0) {
+            pubSub.publish(Message.of(channel("__keyevent@", db, name), key));
+        }
+    }
+
+    private static byte[] channel(String prefix, int db, byte[] end) {
+        ByteArrayOutputStream channel = new ByteArrayOutputStream(prefix.length() + 8 + end.length);
+        channel.writeBytes((prefix + db + "__:").getBytes(StandardCharsets.US_ASCII));
+        channel.writeBytes(end);
+        return channel.toByteArray();
+    }
+}

@@ -1,0 +1,123 @@
+package dev.torc.commands.feature.events;
+
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.tracking.TrackedKeys;
+import dev.torc.commands.feature.tracking.Tracking;
+import dev.torc.memory.Memory;
+import dev.torc.store.Change.Cause;
+import dev.torc.store.Extension;
+import dev.torc.store.Key;
+import dev.torc.store.KeyListener;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import dev.torc.store.Record;
+import dev.torc.store.SlotSet;
+
+/** Observes all keys of one partition while {@link KeyWatch} is on. Guarded by the partition's lock. */
+final class PartitionWatch implements KeyListener {
+    private final boolean first;
+    private final Tracking tracking;
+    private final KeyEvents events;
+    private final TrackedKeys tracked;
+    private final Partition partition;
+    private final Key read = new Key();
+    private final Extension extension = new Extension();
+
+    PartitionWatch(int number, Keyspace keyspace, Tracking tracking, KeyEvents events) {
+        this.first = number == 0;
+        this.tracking = tracking;
+        this.events = events;
+        this.tracked = new TrackedKeys(keyspace.pages());
+        this.partition = keyspace.partition(number);
+    }
+
+    void remember(Client client, long hash, long key, int length) {
+        long record = partition.findDeadOrAlive(client.db(), read.set(key, length, hash));
+        extension.read(record == 0 ? 0 : Record.extension(record, Record.layout(record)));
+        tracking.remember(tracked, client, hash, key, length, extension);
+    }
+
+    void forget(SlotSet slots) {
+        tracking.forget(tracked, slots);
+    }
+
+    void keepLimit() {
+        tracking.keepLimit(tracked);
+    }
+
+    void end() {
+        tracking.clear(tracked);
+    }
+
+    @Override
+    public void changed(int db, long hash, long key, int keyLength, Cause cause) {
+        ChangedKeys changed = ChangedKeys.ofThread();
+        Client by = cause == Cause.COMMAND ? changed.client() : null;
+        tracking.forget(tracked, hash, key, keyLength, by);
+        if (tracking.isBroadcasting()) {
+            changed.addToBroadcast(key, keyLength, by);
+            if (changed.client() == null) {
+                changed.broadcast(tracking);
+            }
+        }
+        if (events.areOn()) {
+            switch (cause) {
+                case COMMAND, REGION -> {
+                    if (by != null) {
+                        changed.add(db, key, keyLength);
+                    }
+                }
+                case EXPIRED -> events.expired(db, Memory.toArray(key, keyLength));
+                case FIELDS_EXPIRED -> events.fieldsExpired(db, Memory.toArray(key, keyLength), false);
+                case ALL_FIELDS_EXPIRED -> events.fieldsExpired(db, Memory.toArray(key, keyLength), true);
+                case EVICTED -> events.evicted(db, Memory.toArray(key, keyLength));
+            }
+        }
+    }
+
+    @Override
+    public void added(int db, long key, int keyLength) {
+        events.added(db, key, keyLength);
+    }
+
+    @Override
+    public void missed(int db, long key, int keyLength) {
+        CommandSpec command = ChangedKeys.ofThread().command();
+        boolean asksAboutTheKey = command != null && command.fullName().startsWith("object|");
+        if (!asksAboutTheKey) {
+            events.missed(db, key, keyLength);
+        }
+    }
+
+    @Override
+    public void invalidated(long tags, int count) {
+        Client by = ChangedKeys.ofThread().client();
+        for (int i = 0; i < count; i++) {
+            tracking.forget(tracked, Memory.getInt(tags + 4L * i), by);
+        }
+        if (first) {
+            tracking.invalidateAllBroadcast();
+        }
+    }
+
+    /**
+     * Announces that databases are emptied or swapped. All partitions are locked, and the first one announces it for
+     * all.
+     */
+    @Override
+    public void replacing(int db, int by) {
+        tracking.clear(tracked);
+        if (first) {
+            ChangedKeys changed = ChangedKeys.ofThread();
+            if (changed.client() == null) {
+                tracking.invalidateAll();
+            } else {
+                changed.flushed(); // announced once for all databases
+            }
+        }
+    }
+
+    @Override
+    public void replaced(int db, int by) {}
+}

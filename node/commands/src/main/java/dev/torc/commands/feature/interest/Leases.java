@@ -1,0 +1,257 @@
+package dev.torc.commands.feature.interest;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.state.StateKey;
+import dev.torc.memory.Memory;
+import dev.torc.protocol.text.Glob;
+import dev.torc.store.Change.Cause;
+import dev.torc.store.Extension;
+import dev.torc.store.Hasher;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import dev.torc.store.SlotSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leases for loading the values of missing and ageing keys. Of many clients that want a value, one gets a lease with a
+ * token, loads the value and stores it with the token. The token becomes invalid when another client changes or deletes
+ * the key, when one of its tags is invalidated, and when its time is over. So the origin is asked once, and a slow
+ * loader never replaces a new value by an old one. If the client disconnects, the next one that asks gets the lease.
+ *
+ * <p>Leases are in memory only: after a restart or a failover no token is valid. Callers hold the lock of the key's
+ * partition.
+ */
+public final class Leases {
+    /** One client's right to load a key's value. */
+    private final class Lease implements KeyObserver {
+        private final KeyInterest key;
+        private final long client;
+        private final long token;
+        private final long endMs;
+        private final long invalidation;
+
+        /**
+         * @param client id of the client that has the lease
+         * @param token identifies the lease when the client stores the value
+         * @param endMs Unix milliseconds
+         * @param invalidation number of the last invalidation when loading began
+         */
+        Lease(KeyInterest key, long client, long token, long endMs, long invalidation) {
+            this.key = key;
+            this.client = client;
+            this.token = token;
+            this.endMs = endMs;
+            this.invalidation = invalidation;
+        }
+
+        @Override
+        public void changed(Cause cause) {
+            if (cause == Cause.COMMAND) {
+                end(this);
+            }
+        }
+
+        @Override
+        public void outdated() {
+            end(this);
+            letNextLoad(key);
+        }
+    }
+
+    private static final StateKey<ServerState, Leases> KEY = new StateKey<>(
+            server -> new Leases(server.random(), server.keyspace().partitions()));
+
+    private final LongSupplier random;
+
+    /** Limits the memory of leases. Beyond it, clients get tokens that are never valid, and load for themselves. */
+    private final HeapShare share = new HeapShare();
+
+    /** The leases of each partition, in the order in which they were granted. */
+    private final List<LinkedHashSet<Lease>> byPartition;
+
+    private final AtomicInteger count = new AtomicInteger();
+
+    public static Leases of(ServerState server) {
+        return server.states().get(KEY);
+    }
+
+    private Leases(LongSupplier random, int partitions) {
+        this.random = random;
+        this.byPartition =
+                Stream.generate(LinkedHashSet<Lease>::new).limit(partitions).toList();
+    }
+
+    /**
+     * Grants the caller a lease.
+     *
+     * @return a token above 0; 0 if another client has the lease
+     */
+    public long grant(Call call, Key key, long ms) {
+        Lease held = of(call, key);
+        // A disconnected client may still return with its token, but nobody waits for it.
+        if (held != null
+                && held.endMs >= call.nowMs()
+                && call.server().clients().get(held.client) != null) {
+            return 0;
+        }
+        long token = random.getAsLong() >>> 1 | 1;
+        if (share.take(HeapShare.bytesOf(key.length()))) {
+            byte[] name = Memory.toArray(key.address(), key.length());
+            if (held != null) {
+                end(held);
+            }
+            KeyInterest interest = KeyInterests.open(call.partition(key), call.db(), key.hash(), name);
+            long invalidation = call.keyspace().invalidations().last();
+            Lease lease = new Lease(interest, call.client().id(), token, call.nowMs() + ms, invalidation);
+            interest.add(Leases.class, lease);
+            leasesOf(interest.partition).add(lease);
+            count.incrementAndGet();
+        }
+        return token;
+    }
+
+    /** Returns when the key's lease ends, Unix milliseconds; -1 if it has none. */
+    public long endMs(Call call, Key key) {
+        Lease lease = of(call, key);
+        return lease == null ? -1 : lease.endMs;
+    }
+
+    /**
+     * Ends the caller's lease. Returns whether it may store what it has loaded.
+     *
+     * @param argument the argument with its token
+     * @param tags the tags that the value will have
+     */
+    public boolean redeem(Call call, Key key, int argument, Extension tags) {
+        Lease lease = take(call, key, argument);
+        if (lease == null) {
+            return false;
+        }
+        boolean stale = call.keyspace().invalidations().isStale(tags, lease.invalidation);
+        if (stale) {
+            letNextLoad(lease.key);
+        }
+        return !stale;
+    }
+
+    /**
+     * Ends the caller's lease without a value, so that the next waiting client may load it. Returns false if the caller
+     * does not have the lease.
+     */
+    public boolean release(Call call, Key key, int argument) {
+        Lease lease = take(call, key, argument);
+        if (lease != null) {
+            letNextLoad(lease.key);
+        }
+        return lease != null;
+    }
+
+    private @Nullable Lease take(Call call, Key key, int argument) {
+        Lease lease = of(call, key);
+        if (lease == null
+                || lease.endMs < call.nowMs()
+                || !call.isInteger(argument)
+                || call.integer(argument) != lease.token) {
+            return null;
+        }
+        end(lease);
+        return lease;
+    }
+
+    private static @Nullable Lease of(Call call, Key key) {
+        KeyInterest interest =
+                KeyInterests.find(call.partition(key), call.db(), key.hash(), key.address(), key.length());
+        return interest == null ? null : (Lease) interest.observer(Leases.class);
+    }
+
+    private Set<Lease> leasesOf(Partition partition) {
+        return byPartition.get(partition.number());
+    }
+
+    private void end(Lease lease) {
+        lease.key.remove(Leases.class);
+        leasesOf(lease.key.partition).remove(lease);
+        count.decrementAndGet();
+        share.give(HeapShare.bytesOf(lease.key.name.length));
+        KeyInterests.tidy(lease.key);
+    }
+
+    /**
+     * Lets the first waiting client that can load a key's value do so, because the key's last lease ended without a
+     * value.
+     */
+    private static void letNextLoad(KeyInterest key) {
+        WaitQueue queue = WaitQueue.of(key);
+        BlockedCommand at = queue == null ? null : queue.after(0);
+        while (queue != null && at != null) {
+            if (at.waiter instanceof ValueLoader loader) {
+                loader.mayLoad();
+                if (at.leave()) {
+                    at.tell(Outcome.Plain.TIME_OVER);
+                }
+                return;
+            }
+            at = queue.after(at.number);
+        }
+    }
+
+    /** Ends leases whose time is over, in a locked partition. */
+    public void tidy(Partition partition, long nowMs) {
+        if (count.get() == 0) {
+            return;
+        }
+        Set<Lease> leases = leasesOf(partition);
+        while (!leases.isEmpty()) {
+            Lease first = leases.iterator().next();
+            if (first.endMs >= nowMs) {
+                return;
+            }
+            end(first);
+        }
+    }
+
+    /**
+     * Ends the leases of keys whose names match a pattern, because the values that clients are loading for them are out
+     * of date. The partition is locked.
+     */
+    public void outdate(Partition partition, int db, byte[] pattern) {
+        for (Lease lease : List.copyOf(leasesOf(partition))) {
+            if (lease.key.db == db && Glob.matches(pattern, lease.key.name, false)) {
+                lease.outdated();
+            }
+        }
+    }
+
+    /**
+     * Ends the leases of keys whose slots have moved to another node, because this node does not hear of changes there.
+     * Locks as it goes.
+     */
+    public void forget(Keyspace keyspace, SlotSet slots) {
+        for (int i = 0; count.get() != 0 && i < keyspace.partitions(); i++) {
+            Partition partition = keyspace.partition(i);
+            partition.lock();
+            try {
+                for (Lease lease : List.copyOf(leasesOf(partition))) {
+                    if (slots.contains(Hasher.slot(lease.key.hash))) {
+                        end(lease);
+                    }
+                }
+            } finally {
+                partition.unlock();
+            }
+        }
+    }
+
+    /** Returns how many leases there are, including some that have just ended. */
+    public int count() {
+        return count.get();
+    }
+}

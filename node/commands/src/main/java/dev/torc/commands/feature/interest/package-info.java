@@ -1,0 +1,5 @@
+/** Interest of clients in single keys: keys that they watch (WATCH), wait for (BLPOP) or load (leases). */
+@NullMarked
+package dev.torc.commands.feature.interest;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,293 @@
+package dev.torc.commands.feature.memcached;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.memcached.MemcachedState.Counter;
+import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.memcached.MemcachedRequest;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Extension;
+import dev.torc.store.Key;
+import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+
+/**
+ * One running request with its entry and its reply. There is one object per event loop, reused for each request, so
+ * that a request allocates nothing.
+ *
+ * <p>Flags and numbers for "cas" are in the entry's {@link Extension}. A value gets a number when a client asks for it,
+ * and loses it when any client changes the value. So "cas" never succeeds after a change, and entries whose number
+ * nobody needs spend no byte on it.
+ */
+final class Exchange {
+    /** How long a client may take to load a value. */
+    private static final long LEASE_MS = 30_000;
+
+    /** A reply that is not sent. */
+    static final byte[] NOTHING = {};
+
+    private static final StateKey<Call, Exchange> KEY = new StateKey<>(Exchange::new);
+
+    final MemcachedRequest request = new MemcachedRequest();
+    final Answer answer;
+    private final Extension extension = new Extension();
+    private final NativeBuffer extensionBytes = NativeBuffer.permanent(Extension.BYTES_MAX);
+    private final Call call;
+    private final MemcachedState state;
+    private final Leases leases;
+
+    /** The entry's record, or 0. */
+    long record;
+
+    private Exchange(Call call) {
+        this.call = call;
+        this.state = MemcachedState.of(call.server());
+        this.leases = Leases.of(call.server());
+        this.answer = new Answer(call.reply());
+    }
+
+    /** Returns the event loop's object for a command whose arguments are a key, a request's line, and perhaps data. */
+    static Exchange of(Call call) {
+        Exchange exchange = call.states().get(KEY);
+        exchange.record = 0;
+        exchange.answer.begin(call.reply());
+        exchange.request.read(call.address(2), call.length(2));
+        return exchange;
+    }
+
+    Call call() {
+        return call;
+    }
+
+    Key key() {
+        return call().key();
+    }
+
+    Partition partition() {
+        return call().partition(key());
+    }
+
+    long nowMs() {
+        return call().nowMs();
+    }
+
+    MemcachedState state() {
+        return state;
+    }
+
+    void count(Counter counter) {
+        state().count(counter);
+    }
+
+    // ---- the entry
+
+    /** Finds the entry. Returns false after an error reply if memcached has no such type. */
+    boolean find(Access access) {
+        record = call().find(key(), access);
+        if (record == 0 || Record.type(record) == Record.STRING) {
+            return true;
+        }
+        call().reply().error(Errors.WRONG_TYPE);
+        return false;
+    }
+
+    long value() {
+        return Record.valueAddress(record, Record.layout(record));
+    }
+
+    int valueLength() {
+        return Record.valueLength(Record.layout(record));
+    }
+
+    int clientFlags() {
+        return Extension.flagsOf(extension());
+    }
+
+    private long extension() {
+        return Record.extension(record, Record.layout(record));
+    }
+
+    /** Returns the value's number, and gives it one if it has none. The entry may have moved afterwards. */
+    long unique() {
+        if (record == 0) {
+            return state().nextUnique(nowMs()); // the value expired as soon as it was stored
+        }
+        long unique = knownUnique();
+        if (unique == 0) {
+            unique = state().nextUnique(nowMs());
+            number(unique);
+        }
+        return unique;
+    }
+
+    /** Gives the value a number. The entry exists, and may have moved afterwards. */
+    void number(long unique) {
+        extension.read(extension()).unique(unique);
+        record = partition().extensions().number(call().db(), key(), record, extension.write(extensionBytes.address()));
+    }
+
+    /** Returns the value's number, or 0 if it has none. */
+    long knownUnique() {
+        return Extension.uniqueOf(extension());
+    }
+
+    /** Whether the entry's value still is the one that was read with this number. */
+    boolean has(long unique) {
+        return unique != 0 && unique == knownUnique();
+    }
+
+    /** Whether the value has changed since it was read with this number. A value without a number has. */
+    boolean isNewerThan(long unique) {
+        long own = knownUnique();
+        return own == 0 ? state().wasGivenOut(unique, nowMs()) : Long.compareUnsigned(unique, own) < 0;
+    }
+
+    boolean isVacant() {
+        return Extension.freshUntil(extension()) == Extension.VACANT;
+    }
+
+    /** Whether a client has marked the value as old, or its time to be fresh is over. */
+    boolean isStale() {
+        return nowMs() > Extension.freshUntil(extension()) && !isVacant();
+    }
+
+    /** Returns when the entry expires: Unix milliseconds or {@link Record#NEVER}. */
+    long expireAtMs() {
+        return Record.expireAtMs(record, Record.layout(record));
+    }
+
+    /** Returns the seconds until the entry expires, rounded up; -1 if it never does. */
+    long secondsLeft() {
+        long at = expireAtMs();
+        return at == Record.NEVER ? -1 : Math.max(0, (at - nowMs() + 999) / 1000);
+    }
+
+    /** Whether {@link #askedFor} was called since the value was stored. */
+    boolean wasAskedFor() {
+        return Extension.isMarked(extension());
+    }
+
+    /** Marks the entry as read, in this server's memory only. */
+    void askedFor() {
+        extension.read(extension()).mark();
+        record = partition().extensions().mark(call().db(), key(), record, extension.write(extensionBytes.address()));
+    }
+
+    // ---- who loads the value anew
+
+    /** Gives the client the lease to load the value. Returns false if another client has it. */
+    boolean lease() {
+        return leases.grant(call(), key(), LEASE_MS) != 0;
+    }
+
+    /** Whether a client is loading the value. */
+    boolean isLeased() {
+        return leases.endMs(call(), key()) >= nowMs();
+    }
+
+    // ---- changes
+
+    /**
+     * Returns when an entry with this time to live expires, Unix milliseconds. A time that is not in the future expires
+     * at once.
+     */
+    long expireAtMs(long exptime) {
+        if (exptime == 0) {
+            return Record.NEVER;
+        }
+        return exptime < 0 ? 0 : MemcachedState.timeMs(exptime, nowMs());
+    }
+
+    /** Stores a value in place of any old one. */
+    void store(long value, int length, int clientFlags, long exptime) {
+        store(value, length, clientFlags, exptime, Extension.ALWAYS);
+    }
+
+    void store(long value, int length, int clientFlags, long exptime, long freshUntilMs) {
+        storeUntil(value, length, clientFlags, expireAtMs(exptime), freshUntilMs);
+    }
+
+    /** @param expireAtMs Unix milliseconds, or {@link Record#NEVER} */
+    void storeUntil(long value, int length, int clientFlags, long expireAtMs, long freshUntilMs) {
+        if (expireAtMs != Record.NEVER && expireAtMs <= nowMs()) {
+            delete();
+            return;
+        }
+        extension.clear().flags(clientFlags).freshUntilMs(freshUntilMs);
+        partition()
+                .setExtended(
+                        call().db(),
+                        key(),
+                        Record.STRING,
+                        0,
+                        value,
+                        length,
+                        expireAtMs,
+                        extension.write(extensionBytes.address()),
+                        nowMs());
+    }
+
+    /** Sets another time to live. The entry exists. */
+    void touch(long exptime) {
+        long expireAtMs = expireAtMs(exptime);
+        if (expireAtMs != Record.NEVER && expireAtMs <= nowMs()) {
+            delete();
+        } else if (expireAtMs != expireAtMs()) {
+            record = partition().setExpiry(call().db(), key(), record, expireAtMs);
+        }
+    }
+
+    /** Deletes the key. Returns false if it did not exist. */
+    boolean delete() {
+        boolean deleted = partition().delete(call().db(), key());
+        if (!deleted) {
+            partition().outdate(call().db(), key());
+        }
+        record = 0;
+        return deleted;
+    }
+
+    /** Marks the value as old, so that the next client that reads it loads it anew. It gets another number. */
+    void markStale() {
+        extension.read(extension()).freshUntilMs(nowMs() - 1).unique(0);
+        partition().extensions().set(call().db(), key(), record, extension.write(extensionBytes.address()));
+        record = call().find(key(), Access.PEEK);
+    }
+
+    /**
+     * Puts the request's data before or behind the value, and keeps flags and time to live. Returns false if the value
+     * would be too long.
+     */
+    boolean extend(boolean before) {
+        Call c = call();
+        int length = valueLength();
+        int more = c.length(3);
+        if ((long) length + more
+                > c.server().settings().network.memcachedItemSize.longValue()) {
+            return false;
+        }
+        if (isStale() || isVacant()) {
+            extension.read(extension()).freshUntilMs(Extension.ALWAYS);
+            record = partition().extensions().number(c.db(), key(), record, extension.write(extensionBytes.address()));
+        }
+        if (!before) {
+            record = partition().strings().setRange(c.db(), key(), record, length, c.address(3), more, c.nowMs());
+            return true;
+        }
+        try (NativeBuffer buffer = NativeBuffer.confined((long) length + more)) {
+            long joined = buffer.address();
+            Memory.copy(c.address(3), joined, more);
+            Memory.copy(value(), joined + more, length);
+            replaceValue(joined, length + more);
+        }
+        return true;
+    }
+
+    /** Replaces the value of an existing entry, and keeps all else. */
+    void replaceValue(long value, int length) {
+        record = partition().strings().setValue(call().db(), key(), record, 0, value, length);
+    }
+}

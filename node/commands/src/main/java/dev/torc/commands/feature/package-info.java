@@ -1,0 +1,11 @@
+/**
+ * Features that have state, one package each with the state and its commands. A feature finds its state by a
+ * {@link dev.torc.commands.call.state.StateKey}, so a new one changes no other.
+ *
+ * <p>The packages {@code server}, {@code connection}, {@code cluster} and {@code memcached} show and steer the other
+ * features. No other feature and no family of data uses them.
+ */
+@NullMarked
+package dev.torc.commands.feature;
+
+import org.jspecify.annotations.NullMarked;

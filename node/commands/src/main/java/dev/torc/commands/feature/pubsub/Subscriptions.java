@@ -1,0 +1,100 @@
+package dev.torc.commands.feature.pubsub;
+
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.ClientState;
+import dev.torc.commands.call.state.StateKey;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The subscriptions of one client. Belongs to the client's event loop; other threads may read the numbers. */
+public final class Subscriptions implements ClientState {
+    /** Shared by all clients that have never subscribed. */
+    private static final Subscriptions NONE = new Subscriptions();
+
+    private static final StateKey<Client, Subscriptions> KEY = new StateKey<>(client -> new Subscriptions());
+
+    /** About how many bytes of the heap a subscription takes beside its name. */
+    private static final int SUBSCRIPTION_BYTES = 250;
+
+    private final Set<Name> channels = new LinkedHashSet<>();
+    private final Set<Name> patterns = new LinkedHashSet<>();
+    private final Set<Name> shardChannels = new LinkedHashSet<>();
+    private final Set<Name> relayed = new LinkedHashSet<>();
+    private volatile long bytes;
+    private volatile boolean any;
+
+    private Subscriptions() {}
+
+    public static Subscriptions of(Client client) {
+        Subscriptions own = client.states().find(KEY);
+        return own == null ? NONE : own;
+    }
+
+    /** Returns the subscriptions of a client that is about to subscribe. */
+    static Subscriptions open(Client client) {
+        return client.states().get(KEY);
+    }
+
+    static long bytesOf(Name name) {
+        return SUBSCRIPTION_BYTES + (long) name.bytes().length;
+    }
+
+    Set<Name> of(Kind kind) {
+        return switch (kind) {
+            case CHANNEL -> channels;
+            case PATTERN -> patterns;
+            case SHARD_CHANNEL -> shardChannels;
+            case RELAY -> relayed;
+        };
+    }
+
+    /** Returns the number that a client is told after each change. Shard channels are counted by themselves. */
+    public int count(Kind kind) {
+        return kind == Kind.SHARD_CHANNEL ? shardChannels.size() : channels.size() + patterns.size();
+    }
+
+    public int channels() {
+        return channels.size();
+    }
+
+    public int patterns() {
+        return patterns.size();
+    }
+
+    public int shardChannels() {
+        return shardChannels.size();
+    }
+
+    boolean isAny() {
+        return any;
+    }
+
+    /** Returns a copy of the names of one kind. */
+    public List<byte[]> names(Kind kind) {
+        return of(kind).stream().map(Name::bytes).toList();
+    }
+
+    @Override
+    public long bytes() {
+        return bytes;
+    }
+
+    boolean add(Kind kind, Name name) {
+        boolean added = of(kind).add(name);
+        changed(added ? bytesOf(name) : 0);
+        return added;
+    }
+
+    boolean remove(Kind kind, Name name) {
+        boolean removed = of(kind).remove(name);
+        changed(removed ? -bytesOf(name) : 0);
+        return removed;
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only the client's loop writes
+    private void changed(long moreBytes) {
+        bytes += moreBytes;
+        any = !(channels.isEmpty() && patterns.isEmpty() && shardChannels.isEmpty() && relayed.isEmpty());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.store.Key;
+import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/**
+ * Keys whose values stay in their region: an event only says which value is current. One per event loop.
+ *
+ * <pre>
+ * 0  1  1 the key has a value, 2 it has none
+ * 1  8  the value's {@link ValueDigest}, if it has one
+ * </pre>
+ */
+final class InvalidateMode {
+    static final int VALUE = 1;
+    static final int NO_VALUE = 2;
+    private static final int VALUE_BYTES = 9;
+
+    private final ValueDigest digests = new ValueDigest();
+
+    /** Returns the event of a key, whose partition is locked. */
+    byte[] event(Partition partition, Key key, long nowMs) {
+        long record = partition.find(RegionCommands.DB, key, nowMs, Access.OBSERVE);
+        if (record == 0) {
+            return new byte[] {NO_VALUE};
+        }
+        byte[] event = new byte[VALUE_BYTES];
+        event[0] = VALUE;
+        long digest = digests.of(partition, record);
+        for (int i = 1; i < VALUE_BYTES; i++) {
+            event[i] = (byte) digest;
+            digest >>>= Byte.SIZE;
+        }
+        return event;
+    }
+
+    static boolean isEvent(byte[] event) {
+        int length = event.length;
+        int kind = length == 0 ? 0 : event[0];
+        return kind == VALUE && length == VALUE_BYTES || kind == NO_VALUE && length == 1;
+    }
+
+    /** Forgets a value that is not the current one. Returns whether there was one. The key's partition is locked. */
+    boolean merge(Partition partition, Key key, byte[] event, long nowMs) {
+        long record = partition.find(RegionCommands.DB, key, nowMs, Access.OBSERVE);
+        if (record == 0) {
+            partition.outdate(RegionCommands.DB, key); // a client may be loading the old value
+            return false;
+        }
+        if (event[0] == VALUE
+                && ByteBuffer.wrap(event).order(ByteOrder.LITTLE_ENDIAN).getLong(1) == digests.of(partition, record)) {
+            return false;
+        }
+        return partition.forget(RegionCommands.DB, key);
+    }
+}

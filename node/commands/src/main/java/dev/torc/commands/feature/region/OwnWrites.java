@@ -1,0 +1,78 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.store.Change;
+import dev.torc.store.ChangeSink;
+import dev.torc.store.CollectionEditor;
+import dev.torc.store.Record;
+import dev.torc.values.Operations;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Notes what commands do to keys in replicate mode. It follows the store's changes, and keeps them apart by thread.
+ * {@link WriteStamps} gives them stamps after the command, under the same locks.
+ */
+final class OwnWrites implements ChangeSink {
+    /** The writes of the command that a thread runs. */
+    static final class OfThread {
+        boolean isOpen;
+        private Map<String, Write> writes = new LinkedHashMap<>();
+
+        private Write of(Change change) {
+            byte[] key = change.keyToArray();
+            return writes.computeIfAbsent(NativeText.latin1(key), _ -> new Write(key));
+        }
+
+        /** Removes the writes and returns them, in the order in which their keys were first written. */
+        Iterable<Write> take() {
+            if (writes.isEmpty()) {
+                return List.of();
+            }
+            Iterable<Write> taken = writes.values();
+            writes = new LinkedHashMap<>(); // clearing would cost each later command the size of the largest table
+            return taken;
+        }
+    }
+
+    private final ThreadLocal<OfThread> threads = ThreadLocal.withInitial(OfThread::new);
+    private final Regions regions;
+
+    OwnWrites(Regions regions) {
+        this.regions = regions;
+    }
+
+    OfThread ofThread() {
+        return threads.get();
+    }
+
+    @Override
+    public void changed(Change change) {
+        OfThread thread = threads.get();
+        if (!thread.isOpen
+                || change.cause() != Change.Cause.COMMAND
+                || change.db() != RegionCommands.DB
+                || !regions.config().isReplicated(change.key(), change.keyLength())) {
+            return;
+        }
+        change.countLoad(); // other regions get this value too
+        switch (change.effect()) {
+            case SET, SET_RANGE, DELETE -> thread.of(change).isWhole = true;
+            case EXPIRE_AT -> thread.of(change).isExpiry = true;
+            case EXTEND -> thread.of(change).isExtension = true;
+            case EDIT -> edited(thread.of(change), change);
+            case FLUSH, SWAP, INVALIDATE, NOTE -> {}
+        }
+    }
+
+    private static void edited(Write write, Change change) {
+        int type = change.type() == Record.EXPIRING_HASH ? Record.HASH : change.type();
+        write.type = type;
+        write.isWhole |= !StampRecords.hasElements(type)
+                || !Operations.forEachName(
+                        CollectionEditor.kind(change.type()),
+                        change.value(),
+                        change.valueLength(),
+                        name -> write.addElement(NativeText.latin1(name)));
+    }
+}

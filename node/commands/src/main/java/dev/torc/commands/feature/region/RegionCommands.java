@@ -1,0 +1,157 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.region.state.Stamp;
+import dev.torc.commands.feature.region.state.StateFormat;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.snapshot.rdb.RdbFormatException;
+import dev.torc.store.Key;
+import org.jspecify.annotations.Nullable;
+
+/** REGION: events for other regions, and those of others. One object per event loop. */
+public final class RegionCommands {
+    /** The database that regions keep in step. */
+    static final int DB = 0;
+
+    private static final StateKey<Call, RegionCommands> KEY = new StateKey<>(RegionCommands::new);
+
+    private final Regions regions;
+    private final InvalidateMode invalidated = new InvalidateMode();
+    private final ReplicateMode replicated;
+    private final SlotStates slots;
+
+    private RegionCommands(Call call) {
+        this.regions = Regions.of(call.server());
+        this.replicated = new ReplicateMode(regions, call.keyspace());
+        this.slots = new SlotStates(regions, replicated);
+    }
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("region|changed", call -> of(call).changed(call))
+                .on("region|merge", call -> of(call).merge(call))
+                .onAllShards("region|forget", Locking.ALL, Forgetting::forget)
+                .on("region|digest", Locking.NONE, call -> of(call).slots.digest(call))
+                .on("region|events", Locking.NONE, call -> of(call).slots.events(call))
+                .on("region|info", Locking.NONE, call -> of(call).info(call));
+    }
+
+    private static RegionCommands of(Call call) {
+        return call.states().get(KEY);
+    }
+
+    private void changed(Call call) {
+        if (!regions.config().isOn()) {
+            call.reply().error(RegionErrors.NO_REGION);
+            return;
+        }
+        call.reply().array(call.count() - 2);
+        for (int i = 2; i < call.count(); i++) {
+            Key key = call.key(i);
+            if (regions.config().isReplicated(key.address(), key.length())) {
+                replyState(call, key);
+            } else {
+                call.reply().bulk(invalidated.event(call.partition(key), key, call.nowMs()));
+            }
+        }
+    }
+
+    /** Replies with a key's state, if this region has contributed to it. */
+    private void replyState(Call call, Key key) {
+        Told told = replicated.toTell(call.partition(key), key, call.nowMs(), ReplicateMode.WHOLE_BYTES);
+        if (told == null || !told.state().isPartlyOf(regions.config().number())) {
+            call.reply().nullValue();
+        } else {
+            call.reply().bulk(told.toEvent());
+        }
+    }
+
+    private void merge(Call call) {
+        if (!regions.config().isOn()) {
+            call.reply().error(RegionErrors.NO_REGION);
+            return;
+        }
+        if (call.count() % 2 != 0) {
+            call.reply().error(RegionErrors.BAD_PAIRS);
+            return;
+        }
+        call.reply().array((call.count() - 2) / 2);
+        for (int i = 2; i < call.count(); i += 2) {
+            merge(call, i);
+        }
+    }
+
+    private void merge(Call call, int i) {
+        Key key = call.key(i);
+        boolean isReplicated = regions.config().isReplicated(key.address(), key.length());
+        byte[] event = call.bytes(i + 1);
+        String refusal = isReplicated ? mergeState(call, key, event) : mergeDigest(call, key, event);
+        if (refusal != null) {
+            regions.figures().refused.increment();
+            call.reply().error(refusal);
+        }
+    }
+
+    private @Nullable String mergeDigest(Call call, Key key, byte[] bytes) {
+        if (!InvalidateMode.isEvent(bytes)) {
+            return isState(bytes) ? RegionErrors.OTHER_MODE : RegionErrors.BAD_EVENT;
+        }
+        reply(call, invalidated.merge(call.partition(key), key, bytes, call.nowMs()));
+        return null;
+    }
+
+    private static boolean isState(byte[] event) {
+        return event.length > 0 && event[0] == StateFormat.KIND;
+    }
+
+    private @Nullable String mergeState(Call call, Key key, byte[] bytes) {
+        Told event = isState(bytes) ? Told.read(bytes) : null;
+        if (event == null) {
+            return InvalidateMode.isEvent(bytes) ? RegionErrors.OTHER_MODE : RegionErrors.BAD_EVENT;
+        }
+        long newest = event.state().newest();
+        if (RegionClock.isTooFarAhead(newest, call.nowMs())) {
+            return "ERR stamp that is " + (Stamp.ms(newest) - call.nowMs())
+                    + " ms in the future (expected: at most " + RegionClock.MOST_AHEAD_MS
+                    + "; check the clocks of both regions)";
+        }
+        regions.clock.saw(newest);
+        try {
+            reply(call, replicated.merge(call.partition(key), key, event, call.nowMs()));
+        } catch (RdbFormatException e) {
+            return RegionErrors.BAD_EVENT;
+        }
+        return null;
+    }
+
+    private void reply(Call call, boolean isNews) {
+        (isNews ? regions.figures().applied : regions.figures().known).increment();
+        call.reply().integer(isNews ? 1 : 0);
+    }
+
+    private void info(Call call) {
+        RegionConfig config = regions.config();
+        Reply reply = call.reply();
+        RegionFigures figures = regions.figures();
+        reply.map(9);
+        reply.bulk("region");
+        reply.bulk(config.name());
+        reply.bulk("number");
+        reply.integer(config.number());
+        reply.bulk("last-stamp");
+        reply.integer(regions.clock.last());
+        field(reply, "events-applied", figures.applied());
+        field(reply, "events-known", figures.known());
+        field(reply, "events-refused", figures.refused());
+        field(reply, "values-too-large", figures.tooLarge());
+        field(reply, "missing-keys-bytes", figures.missingBytes());
+        field(reply, "missing-keys-forgotten", figures.forgotten());
+    }
+
+    private static void field(Reply reply, String name, long value) {
+        reply.bulk(name);
+        reply.integer(value);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.protocol.reply.ErrorReply;
+
+/** Texts of errors that commands about regions send. */
+final class RegionErrors {
+    static final ErrorReply NO_REGION = ErrorReply.of(
+            "ERR this server has no region (expected: the settings regions and region, like eu=1 us=2 and eu)");
+    static final String BAD_EVENT = "ERR this is no event that this version knows (expected: what REGION CHANGED"
+            + " returned in another region, unchanged)";
+    static final String OTHER_MODE =
+            "ERR one region replicates this key and the other does not (expected: the same region-replicate in both)";
+    static final ErrorReply BAD_PAIRS =
+            ErrorReply.of("ERR a key without its event (expected: key event, and as many more such pairs as you like)");
+    static final ErrorReply BAD_FORGET = ErrorReply.of(
+            "ERR what to forget (expected: TAG and hashes of tags, or SLOTS and the first and last slot)");
+    static final ErrorReply BAD_TAG = ErrorReply.of("ERR hash of a tag (expected: a number of 32 bits)");
+    static final ErrorReply BAD_SLOTS =
+            ErrorReply.of("ERR hash slots (expected: the first and the last of at most 256 slots, 0 to 16383)");
+
+    static final ErrorReply BAD_SLOT = ErrorReply.of("ERR hash slot (expected: 0 to 16383)");
+    static final ErrorReply BAD_CURSOR =
+            ErrorReply.of("ERR cursor (expected: 0, or the one that the last REGION EVENTS of this slot returned)");
+
+    private RegionErrors() {}
+}

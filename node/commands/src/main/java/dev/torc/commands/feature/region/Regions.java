@@ -1,0 +1,93 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.settings.RegionSettings;
+import dev.torc.settings.Setting;
+import dev.torc.store.Keyspace;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a server knows of the regions: the settings, and what came of the events of others. Any thread. */
+public final class Regions {
+    private static final StateKey<ServerState, Regions> KEY = new StateKey<>(Regions::new);
+
+    private final RegionSettings settings;
+    private final Keyspace keyspace;
+
+    /** What commands write to keys in replicate mode. */
+    final OwnWrites writes = new OwnWrites(this);
+
+    private volatile RegionConfig config = RegionConfig.OFF;
+    private volatile boolean needsWrites;
+
+    /** Gives the writes of this server their stamps. */
+    final RegionClock clock = new RegionClock();
+
+    private final RegionFigures figures = new RegionFigures();
+    private final StampTidying tidying;
+
+    private Regions(ServerState server) {
+        this.settings = server.settings().regions;
+        this.keyspace = server.keyspace();
+        this.tidying = new StampTidying(this, keyspace);
+        PatternInvalidations.of(server).deletion(tidying::delete);
+        use(RegionConfig.of(settings));
+        Setting.Listener listener = this::settingsChanged;
+        List.of(settings.region, settings.regions, settings.replicated, settings.homes)
+                .forEach(setting -> setting.onChange(listener));
+    }
+
+    public static Regions of(ServerState server) {
+        return server.states().get(KEY);
+    }
+
+    private @Nullable String settingsChanged() {
+        RegionConfig next = RegionConfig.of(settings);
+        String fault = next.fault();
+        if (fault == null) {
+            use(next);
+        }
+        return fault;
+    }
+
+    private void use(RegionConfig next) {
+        config = next;
+        needsWrites = !next.replicated().isEmpty() || !next.homes().isEmpty();
+        keyspace.follower(next.replicated().isEmpty() ? null : writes);
+    }
+
+    /** Whether {@link WriteStamps} runs the commands that write. */
+    public boolean needsWrites() {
+        return needsWrites;
+    }
+
+    /** Returns what is wrong with the settings that the server starts with, or null. */
+    public @Nullable String fault() {
+        return config.fault();
+    }
+
+    RegionConfig config() {
+        return config;
+    }
+
+    public RegionFigures figures() {
+        return figures;
+    }
+
+    /** Returns the background work on stamps. */
+    public StampTidying tidying() {
+        return tidying;
+    }
+
+    /** Returns how much memory the stamps of missing keys may take. */
+    long deletesBytesMax() {
+        return settings.deletesMemory.longValue();
+    }
+
+    /** Returns for how long the stamps of a deleted or expired key are kept. */
+    long keptMs() {
+        return settings.deletesSeconds.longValue() * 1_000;
+    }
+}

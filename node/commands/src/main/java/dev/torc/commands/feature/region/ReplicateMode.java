@@ -1,0 +1,251 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.feature.region.state.Element;
+import dev.torc.commands.feature.region.state.Expiry;
+import dev.torc.commands.feature.region.state.KeyState;
+import dev.torc.commands.feature.region.state.Merge;
+import dev.torc.commands.feature.region.state.Stamp;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import dev.torc.store.Record;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keys whose values are the same in all regions. Reads and writes their {@link KeyState}, which is the value in
+ * database 0 and its {@link StampRecords stamps}. One per event loop; the key's partition is locked.
+ */
+final class ReplicateMode {
+    /** Collections up to this size are told as a whole whenever they change. */
+    static final int WHOLE_BYTES = 1 << 20;
+
+    /** Larger values stay in their region: relays could not send them. */
+    static final int VALUE_BYTES_MAX = 12 << 20;
+
+    private final Regions regions;
+    private final StampRecords stamps;
+    private final Values values;
+
+    ReplicateMode(Regions regions, Keyspace keyspace) {
+        this.regions = regions;
+        this.stamps = new StampRecords(keyspace);
+        this.values = new Values(keyspace);
+    }
+
+    StampRecords stamps() {
+        return stamps;
+    }
+
+    Values values() {
+        return values;
+    }
+
+    // ---- reading
+
+    /**
+     * Returns what this region knows of a key.
+     *
+     * @param only names of the elements to read; null for all
+     */
+    KeyState read(Partition partition, Key key, long nowMs, @Nullable Set<String> only) {
+        KeyState known = stamps.read(partition, key, nowMs, only);
+        long record = values.find(partition, key, nowMs);
+        if (record == 0) {
+            return known == null ? KeyState.UNKNOWN : withoutValue(known);
+        }
+        int type = Record.plainType(record);
+        String extension = values.extension(record);
+        long expireAtMs = Record.expireAtMs(record, Record.layout(record));
+        if (known == null || known.type() != type) {
+            long base = known == null ? Stamp.NONE : known.base();
+            known = KeyState.stored(base, type, null, "", expireAtMs);
+        }
+        if (StampRecords.hasElements(type)) {
+            Map<String, Element> elements = withStamps(values.elements(partition, record, only), known.elements());
+            return new KeyState(known.base(), type, null, extension, known.expiry(), Map.of(), elements);
+        }
+        String value = known.parts().isEmpty() ? values.text(partition, record) : known.value();
+        return new KeyState(known.base(), type, value, extension, known.expiry(), known.parts(), Map.of());
+    }
+
+    /** Leaves out elements that were evicted with the value. */
+    private static KeyState withoutValue(KeyState known) {
+        Map<String, Element> removed = new HashMap<>(known.elements());
+        removed.values().removeIf(Element::isThere);
+        return new KeyState(
+                known.base(), known.type(), known.value(), "", known.expiry(), known.parts(), Map.copyOf(removed));
+    }
+
+    private static Map<String, Element> withStamps(Map<String, Element> there, Map<String, Element> stamped) {
+        Map<String, Element> elements = new HashMap<>(there);
+        stamped.forEach((name, stamp) -> {
+            Element value = there.get(name);
+            if (value != null) {
+                elements.put(name, new Element(stamp.stamp(), true, value.score(), value.value()));
+            } else if (!stamp.isThere()) {
+                elements.put(name, stamp);
+            }
+        });
+        return Map.copyOf(elements);
+    }
+
+    // ---- merging
+
+    /** Applies another region's state. Returns whether it was news. */
+    boolean merge(Partition partition, Key key, Told told, long nowMs) {
+        KeyState event = told.state().since(Stamp.of(nowMs - regions.keptMs(), 0));
+        if (told.isPart()) {
+            KeyState head = read(partition, key, nowMs, Set.of());
+            int order = Merge.compareBases(head, event);
+            if (order > 0 || order == 0 && values.find(partition, key, nowMs) == 0) {
+                return false;
+            }
+            // Without the other elements, this region can only forget what it has.
+            event = order == 0 ? event : event.withoutElements();
+        }
+        return merge(partition, key, event, nowMs);
+    }
+
+    private boolean merge(Partition partition, Key key, KeyState event, long nowMs) {
+        KeyState known = read(partition, key, nowMs, event.elements().keySet());
+        KeyState merged = Merge.of(known, event);
+        if (merged.equals(known) || isGoneHere(known, event)) {
+            return false;
+        }
+        partition.follow(() -> write(partition, key, known, merged, nowMs));
+        return true;
+    }
+
+    /**
+     * Whether an event only brings back a value that this region has had, and has evicted, flushed or invalidated by a
+     * tag since then.
+     */
+    private static boolean isGoneHere(KeyState known, KeyState event) {
+        return known.base() != Stamp.NONE
+                && Merge.compareBases(known, event) == 0
+                && !StampRecords.hasElements(known.type())
+                && known.value() == null
+                && event.parts().isEmpty()
+                && event.expiry().compareTo(known.expiry()) <= 0;
+    }
+
+    private void write(Partition partition, Key key, KeyState known, KeyState merged, long nowMs) {
+        boolean isSameLife = Merge.compareBases(known, merged) == 0;
+        boolean hasElements = StampRecords.hasElements(merged.type());
+        boolean isOver = merged.type() == KeyState.DELETED || merged.expiry().isOver(nowMs);
+        boolean isHere = !isOver
+                && (isSameLife && hasElements
+                        ? changeElements(partition, key, known, merged, nowMs)
+                        : hasElements
+                                ? values.storeElements(partition, key, merged, nowMs)
+                                : storeText(partition, key, isSameLife ? known : null, merged, nowMs));
+        if (!isHere) {
+            partition.delete(RegionCommands.DB, key);
+            partition.outdate(RegionCommands.DB, key);
+        }
+        long forgetAtMs = forgetAtMs(partition, key, merged, nowMs);
+        if (isSameLife && hasElements) {
+            stamps.change(partition, key, merged, forgetAtMs, nowMs);
+        } else {
+            stamps.write(partition, key, merged, forgetAtMs, nowMs);
+        }
+    }
+
+    /**
+     * Stores a value without elements.
+     *
+     * @param known what this region has of the same value; null if that is another one
+     * @return false if the other region does not have it any more either
+     */
+    private boolean storeText(Partition partition, Key key, @Nullable KeyState known, KeyState merged, long nowMs) {
+        String text = merged.text();
+        if (text == null) {
+            return false;
+        }
+        boolean isSame = known != null
+                && values.find(partition, key, nowMs) != 0
+                && text.equals(known.text())
+                && merged.extension().equals(known.extension());
+        if (isSame) {
+            expire(partition, key, merged.expiry().atMs(), nowMs);
+        } else if (merged.type() == Record.STRING) {
+            values.storeText(
+                    partition, key, text, merged.extension(), merged.expiry().atMs(), nowMs);
+        } else {
+            values.storePayload(
+                    partition, key, text, merged.extension(), merged.expiry().atMs(), nowMs);
+        }
+        return true;
+    }
+
+    /** Changes the elements that differ. Both states have only those that the other region has told. */
+    private boolean changeElements(Partition partition, Key key, KeyState known, KeyState merged, long nowMs) {
+        Map<String, Element> changes = new HashMap<>(merged.elements());
+        changes.entrySet()
+                .removeIf(change -> change.getValue().equals(known.elements().get(change.getKey())));
+        long record = values.find(partition, key, nowMs);
+        if (!values.changeElements(partition, key, record, merged.type(), changes, nowMs)) {
+            Map<String, Element> all =
+                    new HashMap<>(read(partition, key, nowMs, null).elements());
+            all.putAll(changes);
+            return values.storeElements(partition, key, merged.changed(merged.type(), all), nowMs);
+        }
+        expire(partition, key, merged.expiry().atMs(), nowMs);
+        return values.find(partition, key, nowMs) != 0;
+    }
+
+    private void expire(Partition partition, Key key, long expireAtMs, long nowMs) {
+        long record = values.find(partition, key, nowMs);
+        if (record != 0 && Record.expireAtMs(record, Record.layout(record)) != expireAtMs) {
+            partition.setExpiry(RegionCommands.DB, key, record, expireAtMs);
+        }
+    }
+
+    /** Returns when a key's stamps may be forgotten: some time after the key is gone. */
+    long forgetAtMs(Partition partition, Key key, KeyState state, long nowMs) {
+        boolean isHere = values.find(partition, key, nowMs) != 0;
+        if (isHere && state.expiry().atMs() == Expiry.NEVER) {
+            return Record.NEVER;
+        }
+        return (isHere ? state.expiry().atMs() : nowMs) + regions.keptMs();
+    }
+
+    /**
+     * Returns what others should get, or null if there is nothing to tell.
+     *
+     * @param wholeMax bytes of a collection up to which all elements are told; of a larger one, only those that have
+     *     changed lately
+     */
+    @Nullable Told toTell(Partition partition, Key key, long nowMs, int wholeMax) {
+        long record = values.find(partition, key, nowMs);
+        long bytes = record == 0 ? 0 : partition.memory().chunkBytes(record);
+        boolean hasElements = record != 0 && StampRecords.hasElements(Record.plainType(record));
+        if (hasElements && bytes > wholeMax) {
+            return partToTell(partition, key, record, nowMs);
+        }
+        if (bytes > VALUE_BYTES_MAX) {
+            // Others forget what they have, since it is older.
+            KeyState known = stamps.read(partition, key, nowMs, Set.of());
+            regions.figures().tooLarge.increment();
+            return known == null ? null : new Told(known, false);
+        }
+        KeyState state = read(partition, key, nowMs, null);
+        boolean isHere = !state.exists(nowMs)
+                || state.value() != null
+                || StampRecords.hasElements(state.type()) && !state.elements().isEmpty();
+        return isHere ? new Told(state, false) : null;
+    }
+
+    private @Nullable Told partToTell(Partition partition, Key key, long record, long nowMs) {
+        KeyState stamped = stamps.read(partition, key, nowMs, null);
+        if (stamped == null) {
+            return null;
+        }
+        KeyState state = read(partition, key, nowMs, stamped.elements().keySet());
+        long there = state.elements().values().stream().filter(Element::isThere).count();
+        return new Told(state, there < values.count(partition, record));
+    }
+}

@@ -1,0 +1,141 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.caching.Xxh3;
+import dev.torc.commands.feature.region.state.KeyState;
+import dev.torc.commands.feature.region.state.Stamp;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import dev.torc.store.RangeWalk;
+import dev.torc.store.Record;
+import dev.torc.store.SlotSet;
+import dev.torc.store.Slots;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * REGION DIGEST and EVENTS: all replicated keys of a hash slot, for regions that have missed something of each other.
+ * Locks as it goes.
+ */
+final class SlotStates {
+    private static final int MOST_SLOTS = 256;
+
+    /** Bytes of records that one reply of REGION EVENTS has, more or less. */
+    private static final int SLICE_BYTES = 256 << 10;
+
+    private final Regions regions;
+    private final ReplicateMode mode;
+    private final ValueDigest digests = new ValueDigest();
+    private final NativeText names = new NativeText();
+    private final Key key = new Key();
+
+    SlotStates(Regions regions, ReplicateMode mode) {
+        this.regions = regions;
+        this.mode = mode;
+    }
+
+    void digest(Call call) {
+        if (!Forgetting.isRange(call, 2, MOST_SLOTS)) {
+            call.reply().error(RegionErrors.BAD_SLOTS);
+            return;
+        }
+        int first = (int) call.integer(2);
+        int last = (int) call.integer(3);
+        call.reply().array(last - first + 1);
+        for (int slot = first; slot <= last; slot++) {
+            long digest = 0;
+            long next = SlotSet.firstHash(slot);
+            do {
+                Slice slice = new Slice(call, slot, next);
+                digest += slice.digest;
+                next = slice.next;
+            } while (next != 0);
+            call.reply().bulk(String.format("%016x", digest));
+        }
+    }
+
+    void events(Call call) {
+        if (!call.isInteger(2) || call.integer(2) < 0 || call.integer(2) >= Slots.COUNT) {
+            call.reply().error(RegionErrors.BAD_SLOT);
+            return;
+        }
+        int slot = (int) call.integer(2);
+        long first = SlotSet.firstHash(slot);
+        long behind = call.isInteger(3) ? call.integer(3) : -1;
+        if (behind < 0 || behind > SlotSet.lastHash(slot) - first) {
+            call.reply().error(RegionErrors.BAD_CURSOR);
+            return;
+        }
+        Slice slice = new Slice(call, slot, first + behind);
+        call.reply().array(2);
+        call.reply().bulk(Long.toString(slice.next == 0 ? 0 : slice.next - first));
+        call.reply().array(slice.events.size());
+        slice.events.forEach(call.reply()::bulk);
+    }
+
+    /** The replicated keys of a slot from a hash on, as many as fit under one lock. */
+    private final class Slice {
+        /** Names and events by turns. */
+        final List<byte[]> events = new ArrayList<>();
+
+        long digest;
+
+        /** The hash at which the next slice begins, or 0 at the slot's end. */
+        long next;
+
+        Slice(Call call, int slot, long from) {
+            Keyspace keyspace = call.keyspace();
+            Partition partition = keyspace.partitionOf(from);
+            boolean wantsEvents = call.spec().fullName().equals("region|events");
+            partition.lock();
+            try {
+                Set<String> found = new LinkedHashSet<>();
+                long end = SlotSet.lastHash(slot);
+                long done = new RangeWalk(keyspace).slice(from, end, SLICE_BYTES, SLICE_BYTES, (db, _, record) -> {
+                    long layout = Record.layout(record);
+                    long name = Record.keyAddress(record, layout);
+                    int length = Record.keyLength(layout);
+                    boolean isWanted = db == RegionCommands.DB || db == Keyspace.HIDDEN && wantsEvents;
+                    if (isWanted && regions.config().isReplicated(name, length)) {
+                        found.add(NativeText.latin1(Record.keyToArray(record)));
+                    }
+                });
+                next = done == end ? 0 : done + 1;
+                for (String name : found) {
+                    key.set(names.of(name), name.length(), keyspace.hasher());
+                    if (wantsEvents) {
+                        addEvent(partition, name, call.nowMs());
+                    } else {
+                        addDigest(partition, call.nowMs());
+                    }
+                }
+            } finally {
+                partition.unlock();
+            }
+        }
+
+        private void addEvent(Partition partition, String name, long nowMs) {
+            Told told = mode.toTell(partition, key, nowMs, ReplicateMode.VALUE_BYTES_MAX);
+            if (told != null && !told.state().equals(KeyState.UNKNOWN)) {
+                events.add(name.getBytes(StandardCharsets.ISO_8859_1));
+                events.add(told.toEvent());
+            }
+        }
+
+        private void addDigest(Partition partition, long nowMs) {
+            long record = mode.values().find(partition, key, nowMs);
+            if (record == 0) {
+                return;
+            }
+            KeyState stamps = mode.stamps().read(partition, key, nowMs, Set.of());
+            long digestOfKey = Xxh3.hash(key.address(), key.length());
+            digestOfKey = ValueDigest.mix(digestOfKey, stamps == null ? Stamp.NONE : stamps.base());
+            digestOfKey = ValueDigest.mix(digestOfKey, Record.expireAtMs(record, Record.layout(record)));
+            digest += ValueDigest.mix(digestOfKey, digests.of(partition, record));
+        }
+    }
+}

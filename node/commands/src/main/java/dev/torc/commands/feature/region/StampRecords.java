@@ -1,0 +1,234 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.feature.region.state.Element;
+import dev.torc.commands.feature.region.state.Expiry;
+import dev.torc.commands.feature.region.state.KeyState;
+import dev.torc.commands.feature.region.state.Part;
+import dev.torc.store.CollectionEditor;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stamps of keys in replicate mode. They lie in the hidden database, under the key's name, so that they outlive the
+ * value. One thread uses an object, with the key's partition locked.
+ *
+ * <p>A collection's stamps are a hash: the field "" has the head, and "=" with an element's name has its stamp (8) and
+ * 1 if the element is there. All others are a string with the head alone. Numbers are big-endian.
+ *
+ * <pre>
+ * 0  1  type of the value, 0 for a deleted key
+ * 1  1  bit 0: an expiry time follows, bit 1: parts of a counter follow
+ * 2  8  base
+ *    8  stamp of the expiry time, and 8 of Unix milliseconds or -1; otherwise the base, and never
+ *    8  the counter's value without the parts, 1 number of parts; for each: region (1), stamp (8), sum (8)
+ * </pre>
+ */
+final class StampRecords {
+    private static final int HAS_EXPIRY = 1;
+    private static final int HAS_PARTS = 2;
+    private static final int PART_BYTES = 1 + 8 + 8;
+    private static final int ELEMENTS_AT_ONCE = 200;
+    private static final String HEAD = "";
+    private static final String ELEMENT = "=";
+
+    private final int db;
+    private final CollectionEditor editor;
+    private final NativeText names = new NativeText();
+    private final NativeText values = new NativeText();
+
+    StampRecords(Keyspace keyspace) {
+        this.db = keyspace.hidden();
+        this.editor = new CollectionEditor(keyspace);
+    }
+
+    /** Whether values of a type have elements with stamps of their own. */
+    static boolean hasElements(int type) {
+        return type == Record.SET || type == Record.SORTED_SET || type == Record.HASH;
+    }
+
+    // ---- reading
+
+    /**
+     * Returns what is known of a key without its value, or null if there are no stamps of it.
+     *
+     * @param only names of the elements to read; null for all
+     */
+    @Nullable KeyState read(Partition partition, Key key, long nowMs, @Nullable Set<String> only) {
+        long record = partition.find(db, key, nowMs, Access.OBSERVE);
+        if (record == 0) {
+            return null;
+        }
+        if (Record.type(record) == Record.STRING) {
+            return head(Record.valueToArray(record));
+        }
+        Collection stamps = editor.open(db, key, Record.HASH, record, nowMs);
+        try {
+            long entry = find(stamps, HEAD);
+            KeyState head = head(stamps.valueToArray(entry));
+            return head.changed(head.type(), only == null ? all(stamps) : some(stamps, only));
+        } finally {
+            editor.close();
+        }
+    }
+
+    private long find(Collection in, String name) {
+        return in.find(names.of(name), names.length());
+    }
+
+    private static Map<String, Element> all(Collection stamps) {
+        Map<String, Element> elements = new HashMap<>();
+        for (int i = stamps.next(0); i >= 0; i = stamps.next(i + 1)) {
+            long entry = stamps.entry(i);
+            String name = NativeText.latin1(stamps.nameToArray(entry));
+            if (!name.equals(HEAD)) {
+                elements.put(name.substring(1), element(stamps, entry));
+            }
+        }
+        return elements;
+    }
+
+    private Map<String, Element> some(Collection stamps, Set<String> wanted) {
+        Map<String, Element> elements = new HashMap<>();
+        for (String name : wanted) {
+            long entry = find(stamps, ELEMENT + name);
+            if (entry != 0) {
+                elements.put(name, element(stamps, entry));
+            }
+        }
+        return elements;
+    }
+
+    private static Element element(Collection stamps, long entry) {
+        ByteBuffer value = ByteBuffer.wrap(stamps.valueToArray(entry));
+        return new Element(value.getLong(), value.get() != 0, 0, "");
+    }
+
+    private static KeyState head(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        int type = in.get();
+        int has = in.get();
+        long base = in.getLong();
+        Expiry expiry =
+                (has & HAS_EXPIRY) == 0 ? new Expiry(base, Expiry.NEVER) : new Expiry(in.getLong(), in.getLong());
+        String value = null;
+        Map<Integer, Part> parts = Map.of();
+        if ((has & HAS_PARTS) != 0) {
+            value = Long.toString(in.getLong());
+            parts = new HashMap<>();
+            for (int left = in.get(); left > 0; left--) {
+                parts.put(Byte.toUnsignedInt(in.get()), new Part(in.getLong(), in.getLong()));
+            }
+        }
+        return new KeyState(base, type, value, "", expiry, Collections.unmodifiableMap(parts), Map.of());
+    }
+
+    // ---- writing
+
+    /**
+     * Replaces a key's stamps.
+     *
+     * @param state of its elements, only the stamps are kept, and those without one are left out
+     * @param forgetAtMs when the stamps may be forgotten, or {@link Record#NEVER}
+     */
+    void write(Partition partition, Key key, KeyState state, long forgetAtMs, long nowMs) {
+        byte[] head = head(state);
+        if (!hasElements(state.type())) {
+            partition.set(db, key, Record.STRING, 0, values.of(head), head.length, forgetAtMs, nowMs);
+            return;
+        }
+        partition.delete(db, key);
+        change(partition, key, state, forgetAtMs, nowMs);
+    }
+
+    /** Changes the head, and the stamps of those elements that the state has. The type must be the same. */
+    void change(Partition partition, Key key, KeyState state, long forgetAtMs, long nowMs) {
+        long record = partition.find(db, key, nowMs, Access.OBSERVE);
+        Collection stamps = editor.open(db, key, Record.HASH, record, nowMs);
+        try {
+            put(stamps, HEAD, head(state));
+            state.elements().forEach((name, element) -> {
+                if (element.stamp() != 0) {
+                    put(stamps, ELEMENT + name, stamp(element));
+                }
+            });
+        } finally {
+            editor.close();
+        }
+        record = partition.find(db, key, nowMs, Access.OBSERVE);
+        if (record != 0 && Record.expireAtMs(record, Record.layout(record)) != forgetAtMs) {
+            partition.setExpiry(db, key, record, forgetAtMs);
+        }
+    }
+
+    /**
+     * Forgets some of the elements' stamps that are lower than a stamp.
+     *
+     * @param cursor 0, or the result of the last call for this key
+     * @return cursor for the next call; 0 if all were visited
+     */
+    long forget(Partition partition, Key key, long before, long cursor, long nowMs) {
+        long record = partition.find(db, key, nowMs, Access.OBSERVE);
+        if (record == 0 || Record.type(record) != Record.HASH) {
+            return 0;
+        }
+        Collection stamps = editor.open(db, key, Record.HASH, record, nowMs);
+        try {
+            List<String> old = new ArrayList<>();
+            long next = stamps.cursorAfter(cursor, ELEMENTS_AT_ONCE);
+            stamps.scan(cursor, ELEMENTS_AT_ONCE, entry -> {
+                String name = NativeText.latin1(stamps.nameToArray(entry));
+                if (!name.equals(HEAD) && element(stamps, entry).stamp() < before) {
+                    old.add(name);
+                }
+            });
+            old.forEach(name -> stamps.remove(names.of(name), names.length()));
+            return next;
+        } finally {
+            editor.close();
+        }
+    }
+
+    private void put(Collection stamps, String name, byte[] value) {
+        stamps.put(names.of(name), names.length(), values.of(value), value.length);
+    }
+
+    private static byte[] stamp(Element element) {
+        return ByteBuffer.allocate(Long.BYTES + 1)
+                .putLong(element.stamp())
+                .put((byte) (element.isThere() ? 1 : 0))
+                .array();
+    }
+
+    private static byte[] head(KeyState state) {
+        boolean hasExpiry =
+                state.expiry().stamp() != state.base() || state.expiry().atMs() != Expiry.NEVER;
+        String value = state.value();
+        Map<Integer, Part> parts = value == null ? Map.of() : state.parts();
+        int length = 10 + (hasExpiry ? 16 : 0) + (parts.isEmpty() ? 0 : 9 + PART_BYTES * parts.size());
+        ByteBuffer out = ByteBuffer.allocate(length)
+                .put((byte) state.type())
+                .put((byte) ((hasExpiry ? HAS_EXPIRY : 0) | (parts.isEmpty() ? 0 : HAS_PARTS)))
+                .putLong(state.base());
+        if (hasExpiry) {
+            out.putLong(state.expiry().stamp()).putLong(state.expiry().atMs());
+        }
+        if (!parts.isEmpty() && value != null) {
+            out.putLong(Long.parseLong(value)).put((byte) parts.size());
+            parts.forEach((region, part) ->
+                    out.put(region.byteValue()).putLong(part.stamp()).putLong(part.sum()));
+        }
+        return out.array();
+    }
+}

@@ -1,0 +1,22 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.feature.region.state.KeyState;
+import dev.torc.commands.feature.region.state.StateFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one region tells another of a key.
+ *
+ * @param isPart whether a large collection has more elements than these, which have changed lately
+ */
+record Told(KeyState state, boolean isPart) {
+    byte[] toEvent() {
+        return StateFormat.write(state, isPart);
+    }
+
+    /** Reads an event. Returns null if the bytes are none. */
+    static @Nullable Told read(byte[] event) {
+        KeyState state = StateFormat.read(event);
+        return state == null ? null : new Told(state, StateFormat.isPart(event));
+    }
+}

@@ -1,0 +1,210 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.feature.region.state.Element;
+import dev.torc.commands.feature.region.state.KeyState;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.snapshot.rdb.CollectionReader;
+import dev.torc.snapshot.rdb.DumpPayload;
+import dev.torc.snapshot.rdb.RdbFormatException;
+import dev.torc.snapshot.rdb.RdbReader;
+import dev.torc.store.CollectionBuffer;
+import dev.torc.store.CollectionEditor;
+import dev.torc.store.CollectionView;
+import dev.torc.store.Extension;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.PackedValue;
+import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.store.SsdTier;
+import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the values of database 0 to the texts and elements of a {@link KeyState}, and back. One thread uses an
+ * object, with the key's partition locked.
+ */
+final class Values {
+    private static final int DB = RegionCommands.DB;
+
+    private final Keyspace keyspace;
+    private final CollectionView view = new CollectionView();
+    private final CollectionEditor editor;
+    private final NativeText names = new NativeText();
+    private final NativeText texts = new NativeText();
+    private final NativeText extensions = new NativeText();
+    private final Extension extension = new Extension();
+
+    Values(Keyspace keyspace) {
+        this.keyspace = keyspace;
+        this.editor = new CollectionEditor(keyspace);
+    }
+
+    /** Returns a live key's record with its value in memory, or 0. */
+    long find(Partition partition, Key key, long nowMs) {
+        long record = partition.find(DB, key, nowMs, Access.OBSERVE);
+        SsdTier tier = keyspace.ssd();
+        return record != 0 && Record.isAway(record) && tier != null
+                ? tier.fetchNow(partition, DB, key, record)
+                : record;
+    }
+
+    // ---- reading
+
+    /** Returns a string's bytes, or a list or stream as DUMP has it. */
+    String text(Partition partition, long record) {
+        if (Record.type(record) == Record.STRING) {
+            return NativeText.latin1(Record.valueToArray(record));
+        }
+        try (PackedValue value = new PackedValue(keyspace.pages());
+                NativeBuffer payload =
+                        DumpPayload.of(Record.type(record), Record.encoding(record), value.of(partition, record), 0)) {
+            return NativeText.latin1(payload.toArray());
+        }
+    }
+
+    /** Returns an entry's extension without memcached's number, which differs between regions. */
+    String extension(long record) {
+        long own = Record.extension(record, Record.layout(record));
+        if (own == 0) {
+            return "";
+        }
+        return NativeText.latin1(extension.read(own).unique(0).toArray());
+    }
+
+    /**
+     * Returns elements of a collection.
+     *
+     * @param only their names; null for all
+     */
+    Map<String, Element> elements(Partition partition, long record, @Nullable Set<String> only) {
+        Collection in = view.open(partition, record);
+        Map<String, Element> elements = new HashMap<>();
+        if (only == null) {
+            for (int i = in.next(0); i >= 0; i = in.next(i + 1)) {
+                long entry = in.entry(i);
+                elements.put(NativeText.latin1(in.nameToArray(entry)), element(in, entry));
+            }
+        } else {
+            for (String name : only) {
+                long entry = in.find(names.of(name), names.length());
+                if (entry != 0) {
+                    elements.put(name, element(in, entry));
+                }
+            }
+        }
+        return elements;
+    }
+
+    int count(Partition partition, long record) {
+        return view.open(partition, record).count();
+    }
+
+    private static Element element(Collection in, long entry) {
+        Kind kind = in.kind();
+        boolean isHash = kind == Kind.HASH || kind == Kind.EXPIRING_HASH;
+        double score =
+                kind == Kind.SORTED_SET || kind == Kind.EXPIRING_HASH ? in.score(entry) : isHash ? Kind.NEVER : 0;
+        return new Element(0, true, score, isHash ? NativeText.latin1(in.valueToArray(entry)) : "");
+    }
+
+    // ---- writing
+
+    void storeText(Partition partition, Key key, String text, String entryExtension, long expireAtMs, long nowMs) {
+        long value = texts.of(text);
+        partition.setExtended(
+                DB, key, Record.STRING, 0, value, text.length(), expireAtMs, extension(entryExtension), nowMs);
+    }
+
+    private long extension(String bytes) {
+        long address = extensions.of(bytes);
+        return Extension.isWellFormed(address, bytes.length()) ? address : 0;
+    }
+
+    /**
+     * Stores a list or stream.
+     *
+     * @throws RdbFormatException if the payload is none of DUMP
+     */
+    void storePayload(
+            Partition partition, Key key, String payload, String entryExtension, long expireAtMs, long nowMs) {
+        long address = texts.of(payload);
+        if (!DumpPayload.isIntact(address, payload.length())) {
+            throw new RdbFormatException("damaged payload", 0);
+        }
+        RdbReader reader = new RdbReader();
+        DumpPayload.read(reader, address, payload.length());
+        try (CollectionBuffer buffer = new CollectionBuffer(keyspace);
+                CollectionReader collections = new CollectionReader(keyspace.pages(), buffer)) {
+            if (!collections.read(reader).isEmpty()) {
+                buffer.store(DB, key, partition, expireAtMs, extension(entryExtension), nowMs);
+            }
+        }
+    }
+
+    /** Stores a collection with all elements that are there. Returns false if there is none. */
+    boolean storeElements(Partition partition, Key key, KeyState state, long nowMs) {
+        boolean expires = state.type() == Record.HASH && hasExpiring(state.elements());
+        int type = expires ? Record.EXPIRING_HASH : state.type();
+        try (CollectionBuffer buffer = new CollectionBuffer(keyspace)) {
+            Collection to = buffer.begin(type);
+            state.elements().forEach((name, element) -> {
+                if (element.isThere()) {
+                    put(to, name, element);
+                }
+            });
+            if (to.isEmpty()) {
+                return false;
+            }
+            buffer.store(DB, key, partition, state.expiry().atMs(), extension(state.extension()), nowMs);
+            return true;
+        }
+    }
+
+    private static boolean hasExpiring(Map<String, Element> elements) {
+        return elements.values().stream().anyMatch(element -> element.isThere() && element.score() != Kind.NEVER);
+    }
+
+    /**
+     * Changes elements of a collection in place.
+     *
+     * @param record the collection's record, or 0 for a missing key
+     * @return false if the collection has to be stored anew, since it has no room for the expiry times of fields
+     */
+    boolean changeElements(
+            Partition partition, Key key, long record, int type, Map<String, Element> changes, long nowMs) {
+        int actual = record == 0 ? type : Record.type(record);
+        if (actual == Record.HASH && hasExpiring(changes)) {
+            return false;
+        }
+        Collection to = editor.open(DB, key, actual, record, nowMs);
+        try {
+            changes.forEach((name, element) -> {
+                if (element.isThere()) {
+                    put(to, name, element);
+                } else {
+                    to.remove(names.of(name), names.length());
+                }
+            });
+        } finally {
+            editor.close();
+        }
+        return true;
+    }
+
+    private void put(Collection to, String name, Element element) {
+        long address = names.of(name);
+        int length = names.length();
+        switch (to.kind()) {
+            case SET -> to.add(address, length);
+            case SORTED_SET -> to.put(address, length, element.score());
+            case EXPIRING_HASH -> to.put(address, length, element.score(), texts.of(element.value()), texts.length());
+            default -> to.put(address, length, texts.of(element.value()), texts.length());
+        }
+    }
+}

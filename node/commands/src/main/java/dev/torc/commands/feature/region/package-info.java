@@ -1,0 +1,38 @@
+/**
+ * The data of several regions. Each region has a cluster of its own, and relays carry events between them. This package
+ * makes the events and merges those of others. A relay never looks into an event.
+ *
+ * <p><b>Commands.</b> They concern database 0. Like any command with keys, REGION CHANGED and MERGE take keys of one
+ * hash slot in a cluster.
+ *
+ * <pre>
+ * REGION CHANGED key [key …]               for each key its event, or nil if this region has nothing to tell of it
+ * REGION MERGE key event [key event …]     for each key 1 changed, 0 older or equal, or an error
+ * REGION FORGET TAG hash [hash …]          another region invalidated these tags; on all shards; OK
+ * REGION FORGET SLOTS first last           forgets all keys in invalidate mode; on all shards; OK
+ * REGION DIGEST first last                 for each slot a digest of its replicated keys: equal if these are equal
+ * REGION EVENTS slot cursor                next cursor (0: the end), and a list: key, event, key, event …
+ * REGION INFO                              a map: region, number, clock, counters
+ * </pre>
+ *
+ * <p><b>Events</b> describe the key's present state, not a change. So a relay may drop all but the last event of a key,
+ * send it twice, or late. It asks for events when it sends them.
+ *
+ * <p><b>Invalidate mode</b> is the default. An event says that the key has a value with this digest, or none. Another
+ * region forgets its own value unless that has the same digest. It does so like an eviction, and tells nobody.
+ *
+ * <p><b>Replicate mode</b> is for keys that match {@code region-replicate}. An event has the whole state, with the
+ * {@code Stamp}s of its parts. The merge of two states is their least upper bound: in any order, and however often, all
+ * regions come to the same state. Eviction and expiry stay local.
+ *
+ * <p><b>How writes get stamps.</b> {@link dev.torc.commands.feature.region.WriteStamps} runs each command that writes.
+ * Meanwhile {@code OwnWrites} notes which replicated keys change. Behind the command, under the same locks, their
+ * stamps are written to the hidden database ({@code StampRecords}). {@code StampTidying} forgets them again.
+ *
+ * <p><b>Lost journal.</b> If a relay cannot know which keys have changed, it mends both ways: other regions forget the
+ * slots (REGION FORGET SLOTS), and slots with another REGION DIGEST get all REGION EVENTS.
+ */
+@NullMarked
+package dev.torc.commands.feature.region;
+
+import org.jspecify.annotations.NullMarked;

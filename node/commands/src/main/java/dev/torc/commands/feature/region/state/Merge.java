@@ -1,0 +1,65 @@
+package dev.torc.commands.feature.region.state;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins what two regions know of a key. The result is the least upper bound of both: it does not matter in which order
+ * states are merged, or how often. So regions agree as soon as each has heard of the other's last state.
+ *
+ * <p>The higher {@link KeyState#base} wins as a whole. Two states with the same one have seen the same SET or DEL. Then
+ * each region's newer part of a counter counts, each element's newer state, and the newer expiry time.
+ */
+public final class Merge {
+    private Merge() {}
+
+    public static KeyState of(KeyState a, KeyState b) {
+        int order = compareBases(a, b);
+        if (order != 0) {
+            return order > 0 ? a : b;
+        }
+        return new KeyState(
+                a.base(),
+                a.type(),
+                greater(a.value(), b.value()),
+                max(a.extension(), b.extension()),
+                max(a.expiry(), b.expiry()),
+                join(a.parts(), b.parts()),
+                join(a.elements(), b.elements()));
+    }
+
+    /**
+     * Compares who has seen the later SET or DEL. After a DEL, two regions may begin values of different types: then
+     * the type decides, so that all regions choose the same one.
+     */
+    public static int compareBases(KeyState a, KeyState b) {
+        int byStamp = Long.compare(a.base(), b.base());
+        return byStamp != 0 ? byStamp : Integer.compare(a.type(), b.type());
+    }
+
+    /**
+     * Returns one of two values for the same stamp. They only differ if one region has lost its value, or if a failover
+     * has lost the stamp of a later one. Any rule will do that chooses the same in all regions.
+     */
+    private static @Nullable String greater(@Nullable String a, @Nullable String b) {
+        if (a == null || b == null) {
+            return a == null ? b : a;
+        }
+        int byLength = Integer.compare(a.length(), b.length());
+        return byLength > 0 || byLength == 0 && a.compareTo(b) >= 0 ? a : b;
+    }
+
+    private static <T extends Comparable<T>> T max(T a, T b) {
+        return a.compareTo(b) >= 0 ? a : b;
+    }
+
+    private static <K, V extends Comparable<V>> Map<K, V> join(Map<K, V> a, Map<K, V> b) {
+        if (a.isEmpty() || b.isEmpty()) {
+            return a.isEmpty() ? b : a;
+        }
+        Map<K, V> joined = new HashMap<>(a);
+        b.forEach((name, value) -> joined.merge(name, value, Merge::max));
+        return Map.copyOf(joined);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.reply.BufferPool;
+import dev.torc.script.value.LuaError;
+import dev.torc.script.value.LuaString;
+import dev.torc.script.value.NumberText;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The words of a command that a script calls. They are copied out of the heap, because commands expect them there. Each
+ * event loop has one such object.
+ */
+final class CommandWords {
+    private static final int OWN_BYTES = 32 << 10;
+
+    private final NativeBuffer own = NativeBuffer.permanent(OWN_BYTES);
+    private long chunk;
+    private @Nullable BufferPool lender;
+
+    long[] addresses = new long[16];
+    int[] lengths = new int[16];
+    int count;
+
+    /**
+     * Copies the arguments of {@code redis.call}, which must be strings and numbers.
+     *
+     * @throws LuaError with Redis's text if there are no arguments, or others
+     */
+    void take(@Nullable Object[] arguments, BufferPool pool) {
+        count = arguments.length;
+        if (count == 0) {
+            throw error("ERR Please specify at least one argument for this redis lib call");
+        }
+        if (count > addresses.length) {
+            addresses = new long[Math.max(count, 2 * addresses.length)];
+            lengths = new int[addresses.length];
+        }
+        LuaString[] words = new LuaString[count];
+        long bytes = 0;
+        for (int i = 0; i < count; i++) {
+            words[i] = switch (arguments[i]) {
+                case LuaString text -> text;
+                case Double number -> LuaString.of(NumberText.general(number, 17));
+                case null, default -> throw error("ERR Lua redis lib command arguments must be strings or integers");
+            };
+            bytes += words[i].length();
+        }
+        long to = bytes <= OWN_BYTES ? own.address() : borrow(bytes, pool);
+        for (int i = 0; i < count; i++) {
+            addresses[i] = to;
+            lengths[i] = words[i].length();
+            Memory.copy(words[i].bytes(), 0, to, lengths[i]);
+            to += lengths[i];
+        }
+    }
+
+    /** Returns an error that a script catches as a table, like those of {@code redis.call}. */
+    static CommandError error(String text) {
+        return CommandError.of(text);
+    }
+
+    private long borrow(long bytes, BufferPool pool) {
+        chunk = bytes > Integer.MAX_VALUE ? 0 : pool.acquire((int) bytes);
+        if (chunk == 0) {
+            throw error("ERR a command of a script is too long for the clients' memory (see: maxmemory-clients)");
+        }
+        lender = pool;
+        return chunk;
+    }
+
+    /** Releases the memory after the command has run. */
+    void free() {
+        if (lender != null) {
+            lender.release(chunk);
+            lender = null;
+        }
+        if (addresses.length > 1_000) {
+            addresses = Arrays.copyOf(addresses, 16);
+            lengths = Arrays.copyOf(lengths, 16);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ScriptFlag;
+import dev.torc.commands.call.ScriptHandler;
+import dev.torc.store.Notes;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** FCALL and FCALL_RO. */
+final class FunctionCall implements ScriptHandler {
+    @Override
+    public boolean usesAnyKey(Call call) {
+        return true;
+    }
+
+    @Override
+    public @Nullable Set<ScriptFlag> flags(Call call) {
+        Function function = find(call);
+        return function == null ? null : function.flags();
+    }
+
+    @Override
+    public void run(Call call) {
+        Function function = find(call);
+        if (function == null) {
+            call.reply().error("ERR Function not found");
+        } else if (ScriptingCommands.hasKeys(call, "ERR Bad number of keys provided")) {
+            ScriptMachine.of(call).run(function);
+        }
+    }
+
+    private static @Nullable Function find(Call call) {
+        return call.length(1) > Notes.TEXT_MAX ? null : LoadedLibraries.of(call).function(call.text(1));
+    }
+}

@@ -1,0 +1,221 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.protocol.text.Glob;
+import dev.torc.snapshot.rdb.DumpPayload;
+import dev.torc.snapshot.rdb.RdbFormatException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** The subcommands of FUNCTION. */
+final class FunctionCommands {
+    private FunctionCommands() {}
+
+    static void load(Call call) {
+        boolean replaces = call.count() == 4 && call.is(2, "replace");
+        if (call.count() > 3 && !replaces) {
+            call.reply().error("ERR Unknown option given: " + call.text(2));
+            return;
+        }
+        try {
+            String source = call.text(call.count() - 1);
+            String name = Library.nameIn(source);
+            String exists = "ERR Library '" + name + "' already exists";
+            if (!replaces
+                    && !ClusterChange.isNeeded(call.server())
+                    && LoadedLibraries.of(call).library(name) != null) {
+                throw new ScriptException(exists); // Redis says so before it looks at the code
+            }
+            LibraryOutline library = load(call, source);
+            change(call, draft -> {
+                if (!replaces && draft.isInTheWay(library)) {
+                    throw new ScriptException(exists);
+                }
+                draft.put(library);
+                return "$" + name;
+            });
+        } catch (ScriptException e) {
+            call.reply().error(e.reply());
+        }
+    }
+
+    private static LibraryOutline load(Call call, String source) {
+        return LibraryOutline.of(ScriptMachine.of(call).load(source));
+    }
+
+    /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
+    private static void change(Call call, LibraryDraft.Edit edit) {
+        Libraries libraries = Libraries.of(call.server());
+        if (ClusterChange.isNeeded(call.server())) {
+            ClusterChange.begin(call, changes -> libraries.changeInCluster(edit, changes));
+        } else {
+            ClusterChange.write(libraries.changeHere(edit), call.reply());
+        }
+    }
+
+    static void delete(Call call) {
+        String name = call.text(2);
+        change(call, draft -> draft.delete(name) ? "+OK" : "-ERR Library not found");
+    }
+
+    static void flush(Call call) {
+        if (call.count() > 3) {
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "FUNCTION"));
+            return;
+        }
+        if (call.count() == 3 && !call.is(2, "sync") && !call.is(2, "async")) {
+            call.reply().error("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
+            return;
+        }
+        change(call, draft -> {
+            draft.clear();
+            return "+OK";
+        });
+    }
+
+    // ---- what there is
+
+    static void list(Call call) {
+        boolean withCode = false;
+        String pattern = null;
+        for (int i = 2; i < call.count(); i++) {
+            if (!withCode && call.is(i, "withcode")) {
+                withCode = true;
+            } else if (pattern == null && call.is(i, "libraryname")) {
+                if (++i == call.count()) {
+                    call.reply().error("ERR library name argument was not given");
+                    return;
+                }
+                pattern = call.text(i);
+            } else {
+                call.reply().error("ERR Unknown argument " + call.text(i));
+                return;
+            }
+        }
+        String wanted = pattern;
+        Collection<Library> found = LoadedLibraries.of(call).all().stream()
+                .filter(library -> wanted == null || Glob.matches(wanted, library.name(), false))
+                .toList();
+        call.reply().array(found.size());
+        for (Library library : found) {
+            describe(call.reply(), library, withCode);
+        }
+    }
+
+    private static void describe(Reply reply, Library library, boolean withCode) {
+        reply.map(withCode ? 4 : 3);
+        reply.bulk("library_name");
+        reply.bulk(library.name());
+        reply.bulk("engine");
+        reply.bulk("LUA");
+        reply.bulk("functions");
+        reply.array(library.functions().size());
+        for (Function function : library.functions().values()) {
+            reply.map(3);
+            reply.bulk("name");
+            reply.bulk(function.name());
+            reply.bulk("description");
+            if (function.description() == null) {
+                reply.nullValue();
+            } else {
+                reply.bulk(function.description());
+            }
+            reply.bulk("flags");
+            reply.set(function.flags().size());
+            function.flags().forEach(flag -> reply.simple(flag.text()));
+        }
+        if (withCode) {
+            reply.bulk("library_code");
+            reply.bulk(library.source());
+        }
+    }
+
+    static void stats(Call call) {
+        ScriptRun.Slow running = RunningScripts.of(call.server()).slow();
+        if (running != null && running.kind() == ScriptKind.SCRIPT) {
+            call.reply().error(running.kind().busyError());
+            return;
+        }
+        LoadedLibraries libraries = LoadedLibraries.of(call);
+        Reply reply = call.reply();
+        reply.map(2);
+        reply.bulk("running_script");
+
+        if (running == null) {
+            reply.nullValue();
+        } else {
+            reply.map(3);
+            reply.bulk("name");
+            reply.bulk(running.name());
+            reply.bulk("command");
+            List<String> words = running.command();
+            reply.array(words.size());
+            words.forEach(reply::bulk);
+            reply.bulk("duration_ms");
+            reply.integer((call.server().nanoTime() - running.startNs()) / 1_000_000);
+        }
+        reply.bulk("engines");
+        reply.map(1);
+        reply.bulk("LUA");
+        reply.map(2);
+        reply.bulk("libraries_count");
+        reply.integer(libraries.all().size());
+        reply.bulk("functions_count");
+        reply.integer(libraries.all().stream()
+                .mapToInt(library -> library.functions().size())
+                .sum());
+    }
+
+    // ---- dumps
+
+    static void dump(Call call) {
+        call.reply()
+                .bulk(DumpPayload.ofFunctions(LoadedLibraries.of(call).all().stream()
+                        .map(Library::source)
+                        .toList()));
+    }
+
+    static void restore(Call call) {
+        boolean flushes = call.count() == 4 && call.is(3, "flush");
+        boolean replaces = call.count() == 4 && call.is(3, "replace");
+        if (call.count() > 4) {
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "FUNCTION"));
+        } else if (call.count() == 4 && !flushes && !replaces && !call.is(3, "append")) {
+            call.reply().error("ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
+        } else if (!DumpPayload.isIntact(call.address(2), call.length(2))) {
+            call.reply().error("ERR DUMP payload version or checksum are wrong");
+        } else {
+            restore(call, flushes, replaces);
+        }
+    }
+
+    /** Adds all libraries, or none if one is wrong. */
+    private static void restore(Call call, boolean flushes, boolean replaces) {
+        try {
+            List<LibraryOutline> added = new ArrayList<>();
+            for (String text : DumpPayload.functions(call.address(2), call.length(2))) {
+                added.add(load(call, text));
+            }
+            change(call, draft -> {
+                if (flushes) {
+                    draft.clear();
+                }
+                for (LibraryOutline library : added) {
+                    if (!replaces && draft.isInTheWay(library)) {
+                        throw new ScriptException("ERR Library " + library.name() + " already exists");
+                    }
+                    draft.put(library);
+                }
+                return "+OK";
+            });
+        } catch (RdbFormatException e) {
+            call.reply().error("ERR failed loading functions payload: " + e.getMessage());
+        } catch (ScriptException e) {
+            call.reply().error(e.reply());
+        }
+    }
+}

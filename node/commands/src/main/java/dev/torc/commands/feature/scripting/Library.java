@@ -1,0 +1,220 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.commands.call.ScriptFlag;
+import dev.torc.script.interpreter.Chunk;
+import dev.torc.script.value.Arguments;
+import dev.torc.script.value.LuaError;
+import dev.torc.script.value.LuaFunction;
+import dev.torc.script.value.LuaState;
+import dev.torc.script.value.LuaString;
+import dev.torc.script.value.LuaTable;
+import dev.torc.script.value.ScriptStopped;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * A library that an event loop has loaded by running its script.
+ *
+ * @param source the script as it was sent, with one character for each byte
+ * @param functions the functions that the script has registered
+ */
+record Library(String name, String source, Map<String, Function> functions) {
+
+    private static final Pattern NAME = Pattern.compile("\\w+", Pattern.UNICODE_CASE);
+    private static final String WRONG_NAME =
+            "Library names can only contain letters, numbers, or underscores(_) and must be at least one character long";
+
+    /**
+     * Loads a library.
+     *
+     * @param globals globals for its functions when they run; while the library is loaded, it sees little more than
+     *     {@code redis.register_function}
+     * @throws ScriptException if the library is invalid
+     */
+    static Library load(String source, LuaState lua, LuaTable globals, Logger log) {
+        Shebang shebang = shebang(source);
+        String name = nameIn(shebang);
+        Map<String, Function> functions = new LinkedHashMap<>();
+        LuaTable redis = RedisLibrary.forLoading(log);
+        LuaTable whileLoading = new LuaTable();
+        boolean[] loaded = {false};
+        redis.set("register_function", LuaFunction.of(args -> {
+            if (loaded[0]) {
+                throw CommandError.of("ERR redis.register_function can only be called on FUNCTION LOAD command");
+            }
+            return register(args, functions);
+        }));
+        ScriptMachine.refuseUnknownNames(redis);
+        redis.makeReadOnly();
+        whileLoading.set("redis", redis);
+        ScriptMachine.refuseUnknownNames(whileLoading);
+        LuaTable environment = new LuaTable();
+        environment.setMetatable(lookingUpIn(whileLoading));
+        environment.makeReadOnly();
+        run(shebang.body(), lua, environment);
+        loaded[0] = true;
+        if (functions.isEmpty()) {
+            throw new ScriptException("ERR No functions registered");
+        }
+        environment.setMetatable(lookingUpIn(globals));
+        return new Library(name, source, functions);
+    }
+
+    /**
+     * Returns the name that a library gives itself.
+     *
+     * @throws ScriptException if it has none
+     */
+    static String nameIn(String source) {
+        return nameIn(shebang(source));
+    }
+
+    private static Shebang shebang(String source) {
+        LuaString text = LuaString.of(source);
+        if (!Shebang.isIn(text)) {
+            throw new ScriptException("ERR Missing library metadata");
+        }
+        return Shebang.of(text, "ERR Invalid library metadata");
+    }
+
+    private static LuaTable lookingUpIn(LuaTable globals) {
+        LuaTable metatable = new LuaTable();
+        metatable.set("__index", globals);
+        metatable.makeReadOnly();
+        return metatable;
+    }
+
+    private static void run(LuaString body, LuaState lua, LuaTable environment) {
+        Chunk chunk;
+        try {
+            chunk = Chunk.compile(ScriptKind.FUNCTION.chunkName(), body);
+        } catch (LuaError e) {
+            throw new ScriptException("ERR Error compiling function: " + e.getMessage());
+        }
+        try {
+            lua.call(chunk.function(environment));
+        } catch (LuaError e) {
+            Object text = e.value() instanceof LuaTable table ? table.get(ReplyReader.ERROR) : null;
+            throw new ScriptException(
+                    "ERR Error registering functions: " + (text == null ? "ERR " + e.getMessage() : text));
+        } catch (ScriptStopped | StackOverflowError e) {
+            throw new ScriptException("ERR Error registering functions: " + e.getMessage());
+        }
+    }
+
+    /** Returns the library's name from its first line. */
+    private static String nameIn(Shebang shebang) {
+        String engine = shebang.engine().substring(2);
+        String name = null;
+        for (String option : shebang.options()) {
+            if (!option.startsWith("name=")) {
+                throw new ScriptException("ERR Invalid metadata value given: " + option);
+            }
+            if (name != null) {
+                throw new ScriptException("ERR Invalid metadata value, name argument was given multiple times");
+            }
+            name = option.substring("name=".length()).replaceAll("^([\"'])(.*)\\1$", "$2");
+        }
+        if (name == null) {
+            throw new ScriptException("ERR Library name was not given");
+        }
+        if (!isName(name)) {
+            throw new ScriptException("ERR " + WRONG_NAME);
+        }
+        if (!engine.equalsIgnoreCase("lua")) {
+            throw new ScriptException("ERR Engine '" + engine + "' not found");
+        }
+        return name;
+    }
+
+    private static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
+    // ---- redis.register_function
+
+    private static Object register(Arguments args, Map<String, Function> functions) {
+        Function function = args.count() == 1 ? named(args) : positional(args);
+        if (!isName(function.name())) {
+            throw CommandError.of("ERR " + WRONG_NAME);
+        }
+        if (functions.putIfAbsent(function.name(), function) != null) {
+            throw CommandError.of("ERR Function already exists in the library");
+        }
+        return LuaFunction.NONE;
+    }
+
+    private static Function positional(Arguments args) {
+        if (args.count() != 2) {
+            throw CommandError.of("ERR wrong number of arguments to redis.register_function");
+        }
+        if (!(args.get(1) instanceof LuaString name)) {
+            throw CommandError.of("ERR first argument to redis.register_function must be a string");
+        }
+        if (!(args.get(2) instanceof LuaFunction body)) {
+            throw CommandError.of("ERR second argument to redis.register_function must be a function");
+        }
+        return new Function(name.toString(), body, null, ScriptFlag.none());
+    }
+
+    private static Function named(Arguments args) {
+        if (!(args.get(1) instanceof LuaTable table)) {
+            throw CommandError.of("ERR calling redis.register_function with a single argument is only applicable to Lua"
+                    + " table (representing named arguments).");
+        }
+        LuaString name = null;
+        LuaFunction body = null;
+        LuaString description = null;
+        var flags = ScriptFlag.none();
+        for (int i = table.first(); i >= 0; i = table.after(i)) {
+            Object value = table.valueAt(i);
+            switch (String.valueOf(table.keyAt(i))) {
+                case "function_name" -> name = string(value, "function_name");
+                case "description" -> description = string(value, "description");
+                case "callback" -> {
+                    if (!(value instanceof LuaFunction function)) {
+                        throw CommandError.of(
+                                "ERR callback argument given to redis.register_function must be a function");
+                    }
+                    body = function;
+                }
+                case "flags" -> {
+                    if (!(value instanceof LuaTable names)) {
+                        throw CommandError.of("ERR flags argument to redis.register_function must be a table"
+                                + " representing function flags");
+                    }
+                    addFlags(names, flags);
+                }
+                default -> throw CommandError.of("ERR unknown argument given to redis.register_function");
+            }
+        }
+        if (name == null) {
+            throw CommandError.of("ERR redis.register_function must get a function name argument");
+        }
+        if (body == null) {
+            throw CommandError.of("ERR redis.register_function must get a callback argument");
+        }
+        return new Function(name.toString(), body, description == null ? null : description.toString(), flags);
+    }
+
+    private static LuaString string(@Nullable Object value, String argument) {
+        if (value instanceof LuaString text) {
+            return text;
+        }
+        throw CommandError.of("ERR " + argument + " argument given to redis.register_function must be a string");
+    }
+
+    private static void addFlags(LuaTable names, Set<ScriptFlag> to) {
+        for (int i = 1; i <= names.length(); i++) {
+            ScriptFlag flag = names.get(i) instanceof LuaString name ? ScriptFlag.of(name.toString()) : null;
+            if (flag == null) {
+                throw CommandError.of("ERR unknown flag given");
+            }
+            to.add(flag);
+        }
+    }
+}

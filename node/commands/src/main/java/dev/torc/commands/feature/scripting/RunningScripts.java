@@ -1,0 +1,125 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.state.StateKey;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The running scripts and functions, at most one for each event loop. Thread-safe. */
+public final class RunningScripts {
+    private static final StateKey<ServerState, RunningScripts> KEY = new StateKey<>(server -> new RunningScripts());
+
+    static final String NOT_BUSY = "NOTBUSY No scripts in execution right now.";
+    static final String UNKILLABLE =
+            "UNKILLABLE Sorry the script already executed write commands against the dataset. You can either wait the"
+                    + " script termination or kill the server in a hard way using the SHUTDOWN NOSAVE command.";
+
+    private final List<ScriptRun> loops = new CopyOnWriteArrayList<>();
+
+    /** Number of scripts that have run for longer than {@code busy-reply-threshold}. */
+    private final AtomicInteger slow = new AtomicInteger();
+
+    /** Number of shutdowns that are under way. */
+    private final AtomicInteger endings = new AtomicInteger();
+
+    private volatile boolean mayDebug;
+
+    public static RunningScripts of(ServerState server) {
+        return server.states().get(KEY);
+    }
+
+    void add(ScriptRun loop) {
+        loops.add(loop);
+    }
+
+    /** Returns a script or function that keeps the server busy, or null. */
+    ScriptRun.@Nullable Slow slow() {
+        return loops.stream()
+                .map(ScriptRun::slow)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the reply to other commands while a script keeps the server busy. */
+    public String busyError() {
+        ScriptRun.Slow script = slow();
+        return (script == null ? ScriptKind.SCRIPT : script.kind()).busyError();
+    }
+
+    /** Whether scripts may call some commands for debugging. DEBUG SET-DISABLE-DENY-SCRIPTS allows it. */
+    public boolean mayDebug() {
+        return mayDebug;
+    }
+
+    public void mayDebug(boolean allowed) {
+        mayDebug = allowed;
+    }
+
+    /** Whether the words of a SHUTDOWN ask not to save. Only such a SHUTDOWN ends a busy server. */
+    public static boolean hasNoSave(Arguments shutdown) {
+        return IntStream.range(1, shutdown.count()).anyMatch(i -> shutdown.is(i, "nosave"));
+    }
+
+    /** Returns whether a script has run for longer than {@code busy-reply-threshold}. */
+    public boolean isBusy() {
+        return slow.get() > 0;
+    }
+
+    /** Refuses commands while a script keeps the server busy, except those that are allowed then. */
+    @Nullable String refusal(CommandSpec spec, Arguments arguments, AdmissionCheck.Context context) {
+        if (slow.get() == 0 || context != AdmissionCheck.Context.COMMAND) {
+            return null;
+        }
+        boolean saves = spec.name().equals("shutdown") && !hasNoSave(arguments);
+        return spec.isAllowBusy() && !saves ? null : busyError();
+    }
+
+    void becameSlow() {
+        slow.incrementAndGet();
+    }
+
+    void slowOneEnded() {
+        slow.decrementAndGet();
+    }
+
+    /**
+     * Tells that a shutdown begins, or that it has failed. Meanwhile all scripts and functions that take long are
+     * stopped, unless they have written. This includes those that begin later.
+     */
+    public void ending(boolean begins) {
+        endings.addAndGet(begins ? 1 : -1);
+    }
+
+    boolean isEnding() {
+        return endings.get() > 0;
+    }
+
+    /** Returns whether any script or function runs now. */
+    public boolean isRunning() {
+        return loops.stream().anyMatch(ScriptRun::isRunning);
+    }
+
+    /**
+     * Stops scripts that have not written anything. While some keep the server busy, others are spared. Returns the
+     * error to reply, or null.
+     */
+    @Nullable String kill(ScriptKind kind) {
+        boolean busy = isBusy();
+        String error = NOT_BUSY;
+        for (ScriptRun loop : loops) {
+            String own = busy && loop.slow() == null ? NOT_BUSY : loop.kill(kind);
+            if (own == null || NOT_BUSY.equals(error)) {
+                error = own;
+            }
+        }
+        return error;
+    }
+}

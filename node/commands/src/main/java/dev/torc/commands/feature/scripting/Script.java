@@ -1,0 +1,66 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.commands.call.ScriptFlag;
+import dev.torc.script.interpreter.Chunk;
+import dev.torc.script.value.LuaError;
+import dev.torc.script.value.LuaString;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A compiled script for EVAL. Immutable and shared by all event loops.
+ *
+ * @param sha1 digest in 40 digits, by which clients name the script
+ * @param source the text as it was sent
+ * @param flags the flags in the first line; null if the script has no such line
+ * @param keepsToKeys whether the text shows that all keys come from {@code KEYS}
+ */
+record Script(
+        String sha1,
+        LuaString source,
+        Chunk chunk,
+        @Nullable Set<ScriptFlag> flags,
+        boolean keepsToKeys) {
+
+    /** @throws ScriptException if the script is invalid */
+    static Script compile(LuaString source, KeyUse keys) {
+        Set<ScriptFlag> flags = ScriptFlag.none();
+        boolean declares = Shebang.isIn(source);
+        LuaString body = source;
+        if (declares) {
+            Shebang shebang = Shebang.of(source, "ERR Invalid script shebang");
+            if (!shebang.engine().equals("#!lua")) {
+                throw new ScriptException("ERR Unexpected engine in script shebang: " + shebang.engine());
+            }
+            shebang.options().forEach(option -> addFlags(option, flags));
+            body = shebang.body();
+        }
+        Chunk chunk;
+        boolean[] keepsToKeys = {false};
+        try {
+            chunk = Chunk.compile(ScriptKind.SCRIPT.chunkName(), body, tree -> keepsToKeys[0] = keys.keepsToKeys(tree));
+        } catch (LuaError e) {
+            throw new ScriptException("ERR Error compiling script (new function): " + e.getMessage());
+        }
+        return new Script(Sha1.of(source), source, chunk, declares ? flags : null, keepsToKeys[0]);
+    }
+
+    private static void addFlags(String option, Set<ScriptFlag> to) {
+        if (!option.startsWith("flags=")) {
+            throw new ScriptException("ERR Unknown lua shebang option: " + option);
+        }
+        for (String name : option.substring("flags=".length()).split(",", -1)) {
+            ScriptFlag flag = ScriptFlag.of(name);
+            if (flag != null) {
+                to.add(flag);
+            } else if (!name.isEmpty()) {
+                throw new ScriptException("ERR Unexpected flag in script shebang: " + name);
+            }
+        }
+    }
+
+    /** Returns how many bytes of the heap the script takes at most, with its places in the {@link ScriptCache}. */
+    long heapBytes() {
+        return 600 + source.length() + chunk.heapBytes();
+    }
+}

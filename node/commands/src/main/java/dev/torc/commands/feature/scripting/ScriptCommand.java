@@ -1,0 +1,56 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.commands.call.Call;
+import dev.torc.script.value.LuaString;
+
+/** The subcommands of SCRIPT. */
+final class ScriptCommand {
+    private ScriptCommand() {}
+
+    static void load(Call call) {
+        try {
+            Script script = ScriptCache.of(call.server())
+                    .compiled(LuaString.wrap(call.bytes(2)), call.nowMs())
+                    .use(call.nowMs());
+            call.reply().bulk(script.sha1());
+        } catch (ScriptException e) {
+            call.reply().error(e.reply());
+        }
+    }
+
+    static void exists(Call call) {
+        ScriptCache cache = ScriptCache.of(call.server());
+        call.reply().array(call.count() - 2);
+        for (int i = 2; i < call.count(); i++) {
+            call.reply().integer(cache.find(call.text(i)) == null ? 0 : 1);
+        }
+    }
+
+    static void flush(Call call) {
+        if (call.count() > 3 || call.count() == 3 && !call.is(2, "sync") && !call.is(2, "async")) {
+            call.reply().error("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
+            return;
+        }
+        ScriptCache.of(call.server()).clear();
+        call.reply().ok();
+    }
+
+    static void kill(Call call, ScriptKind kind) {
+        String refusal = RunningScripts.of(call.server()).kill(kind);
+        if (refusal == null) {
+            call.reply().ok();
+        } else {
+            call.reply().error(refusal);
+        }
+    }
+
+    static void debug(Call call) {
+        if (call.is(2, "no")) {
+            call.reply().ok();
+        } else if (call.is(2, "yes") || call.is(2, "sync")) {
+            call.reply().error("ERR Torc has no debugger for scripts. Use redis.log() or 'torc script'");
+        } else {
+            call.reply().error("ERR Use SCRIPT DEBUG YES/SYNC/NO");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+
+/** The scripting family: where each command's handler is. */
+public final class ScriptingCommands {
+    private ScriptingCommands() {}
+
+    /** Attaches the family's handlers. */
+    public static void register(CommandRegistry.Builder commands) {
+        commands.check(server -> {
+                    RunningScripts running = RunningScripts.of(server);
+                    return (client, spec, arguments, context) -> running.refusal(spec, arguments, context);
+                })
+                .onScript("eval", Evaluation.BY_TEXT)
+                .onScript("eval_ro", Evaluation.BY_TEXT)
+                .onScript("evalsha", Evaluation.BY_DIGEST)
+                .onScript("evalsha_ro", Evaluation.BY_DIGEST)
+                .onScript("fcall", new FunctionCall())
+                .onScript("fcall_ro", new FunctionCall())
+                .on("function|load", Locking.ALL, ClusterChange.around(FunctionCommands::load))
+                .on("function|delete", Locking.ALL, ClusterChange.around(FunctionCommands::delete))
+                .on("function|flush", Locking.ALL, ClusterChange.around(FunctionCommands::flush))
+                .on("function|restore", Locking.ALL, ClusterChange.around(FunctionCommands::restore))
+                .on("function|dump", FunctionCommands::dump)
+                .on("function|list", FunctionCommands::list)
+                .on("function|stats", FunctionCommands::stats)
+                .on("function|kill", call -> ScriptCommand.kill(call, ScriptKind.FUNCTION))
+                .on("script|load", ScriptCommand::load)
+                .on("script|exists", ScriptCommand::exists)
+                .on("script|flush", ScriptCommand::flush)
+                .on("script|kill", call -> ScriptCommand.kill(call, ScriptKind.SCRIPT))
+                .on("script|debug", ScriptCommand::debug);
+    }
+
+    /** Replies with an error if the call has fewer keys than its argument says, or if that is not a number. */
+    static boolean hasKeys(Call call, String ifNoNumber) {
+        if (!call.isInteger(2)) {
+            call.reply().error(ifNoNumber);
+            return false;
+        }
+        long keys = call.integer(2);
+        if (keys < 0) {
+            call.reply().error("ERR Number of keys can't be negative");
+            return false;
+        }
+        if (keys > call.count() - 3) {
+            call.reply().error("ERR Number of keys can't be greater than number of args");
+            return false;
+        }
+        return true;
+    }
+}

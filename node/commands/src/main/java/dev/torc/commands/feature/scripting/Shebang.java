@@ -1,0 +1,32 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.script.value.LuaString;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The first line of a script or library: {@code #!lua name=value ...}.
+ *
+ * @param engine text before the first blank, including {@code #!}
+ * @param body the script from the end of that line on, so that errors count lines as the user does
+ */
+record Shebang(String engine, List<String> options, LuaString body) {
+    static boolean isIn(LuaString source) {
+        return source.length() >= 2 && source.at(0) == '#' && source.at(1) == '!';
+    }
+
+    /** @throws ScriptException if the line does not end */
+    static Shebang of(LuaString source, String ifEndless) {
+        int end = 0;
+        while (end < source.length() && source.at(end) != '\n') {
+            end++;
+        }
+        if (end == source.length()) {
+            throw new ScriptException(ifEndless);
+        }
+        List<String> words = Arrays.stream(source.slice(0, end).toString().split("[ \t\r]+"))
+                .filter(word -> !word.isEmpty())
+                .toList();
+        return new Shebang(words.getFirst(), words.subList(1, words.size()), source.slice(end, source.length()));
+    }
+}

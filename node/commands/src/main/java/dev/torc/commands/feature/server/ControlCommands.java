@@ -1,0 +1,120 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.feature.stats.Monitors;
+import dev.torc.protocol.reply.Errors;
+
+/** Commands on the server as a whole: FLUSHALL, SWAPDB, MONITOR, SHUTDOWN and so on. */
+public final class ControlCommands {
+    private ControlCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("flushdb", Locking.ALL, call -> flush(call, call.db(), call.db()))
+                .on("flushall", Locking.ALL, ControlCommands::flushAll)
+                .on("swapdb", Locking.ALL, ControlCommands::swap)
+                .on("monitor", ControlCommands::monitor)
+                .on("shutdown", ControlCommands::shutdown)
+                .on("debug", DebugCommand::debug);
+    }
+
+    private static void flushAll(Call call) {
+        if (flush(call, 0, call.keyspace().databases() - 1)) {
+            call.server().persistence().flushed();
+        }
+    }
+
+    /** Empties databases. Returns false after an error reply. */
+    private static boolean flush(Call call, int first, int last) {
+        // SYNC and ASYNC are the same here: memory is always freed in slices behind the command.
+        if (call.count() > 2 || call.count() == 2 && !call.is(1, "async") && !call.is(1, "sync")) {
+            call.reply().error(Errors.SYNTAX);
+            return false;
+        }
+        for (int db = first; db <= last; db++) {
+            call.keyspace().flush(db);
+        }
+        call.reply().ok();
+        return true;
+    }
+
+    private static void swap(Call call) {
+        if (call.server().cluster() != null) {
+            call.reply().error(Errors.notInCluster("SWAPDB"));
+            return;
+        }
+        if (!call.isInt(1)) {
+            call.reply().error(ServerErrors.BAD_FIRST_DB);
+            return;
+        }
+        if (!call.isInt(2)) {
+            call.reply().error(ServerErrors.BAD_SECOND_DB);
+            return;
+        }
+        long databases = call.keyspace().databases();
+        long a = call.integer(1);
+        long b = call.integer(2);
+        if (a < 0 || b < 0 || a >= databases || b >= databases) {
+            call.reply().error(Errors.DB_OUT_OF_RANGE);
+            return;
+        }
+        if (a != b) {
+            call.keyspace().swap((int) a, (int) b);
+        }
+        call.reply().ok();
+    }
+
+    private static void monitor(Call call) {
+        if (call.client().inExec()) {
+            call.reply().error("ERR MONITOR isn't allowed for DENY BLOCKING client");
+            return;
+        }
+        if (call.client().monitor()) {
+            return; // without a reply, as in Redis
+        }
+        Monitors.of(call.server()).add(call.client());
+        call.reply().ok();
+    }
+
+    private static void shutdown(Call call) {
+        boolean save = false;
+        boolean noSave = false;
+        boolean now = false;
+        boolean force = false;
+        boolean abort = false;
+        for (int i = 1; i < call.count(); i++) {
+            if (call.is(i, "nosave")) {
+                noSave = true;
+            } else if (call.is(i, "save")) {
+                save = true;
+            } else if (call.is(i, "now")) {
+                now = true;
+            } else if (call.is(i, "force")) {
+                force = true;
+            } else if (call.is(i, "abort")) {
+                abort = true;
+            } else {
+                call.reply().error(Errors.SYNTAX);
+                return;
+            }
+        }
+        if (abort && call.count() > 2 || save && noSave) {
+            call.reply().error(Errors.SYNTAX);
+        } else if (abort) {
+            if (call.server().process().abortShutdown()) {
+                call.reply().ok();
+            } else {
+                call.reply().error(ServerErrors.NO_SHUTDOWN);
+            }
+        } else {
+            boolean ends = call.server().process().shutdown(new ShutdownRequest(save, noSave, now, force));
+            if (ends) {
+                call.client().closeAfterReply(true);
+            } else {
+                call.reply().error(ServerErrors.SHUTDOWN_FAILED);
+            }
+        }
+    }
+}

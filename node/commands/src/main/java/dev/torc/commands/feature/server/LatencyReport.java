@@ -1,0 +1,72 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.stats.LatencyMonitor;
+import dev.torc.commands.feature.stats.LatencyMonitor.Event;
+import dev.torc.commands.feature.stats.LatencyMonitor.Sample;
+import dev.torc.commands.feature.stats.SlowLog;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** LATENCY DOCTOR: explains slow events and gives advice. */
+final class LatencyReport {
+    private static final String SLOW_COMMANDS =
+            "A slow command keeps the other clients of its event loop waiting. SLOWLOG GET lists the slow ones. Use SCAN "
+                    + "instead of KEYS, and divide values of many megabytes.";
+    private static final String SLOW_LOG =
+            "The slow log misses some of these commands. This lets it record them: CONFIG SET slowlog-log-slower-than ";
+    private static final String PROCESSOR =
+            "Work that is always short took long, so the server did not get a processor in time. Look for other busy "
+                    + "programs, for swapping, and for an overloaded host if this is a virtual machine. redis-cli "
+                    + "--intrinsic-latency 60 measures the machine alone. Pauses of Java's garbage collector are logged "
+                    + "with TORC_JAVA_OPTS=-Xlog:gc.";
+    private static final String EVICTION =
+            "A large value that comes into a full cache pushes many small ones out, and its client waits for that. Raise "
+                    + "maxmemory, or store smaller values.";
+
+    private LatencyReport() {}
+
+    static String write(ServerState server) {
+        LatencyMonitor monitor = LatencyMonitor.of(server);
+        List<Event> events = monitor.events();
+        if (events.isEmpty()) {
+            return monitor.isOn()
+                    ? "Nothing took " + monitor.thresholdMs() + " ms or longer.\n"
+                    : "Nothing is recorded. Turn it on, here for all that takes 100 ms or longer: CONFIG SET "
+                            + "latency-monitor-threshold 100\n";
+        }
+        StringBuilder out = new StringBuilder("What took long:\n\n");
+        Set<String> advice = new LinkedHashSet<>();
+        for (Event event : events) {
+            describe(event, out);
+            advise(server, event, advice);
+        }
+        out.append("\nWhat helps:\n\n");
+        advice.forEach(text -> out.append("- ").append(text).append('\n'));
+        return out.toString();
+    }
+
+    private static void describe(Event event, StringBuilder out) {
+        List<Sample> samples = event.samples();
+        long sumMs = samples.stream().mapToLong(Sample::ms).sum();
+        out.append("- ").append(event.name()).append(": in ").append(samples.size());
+        out.append(samples.size() == 1 ? " second, " : " seconds, ").append(sumMs / samples.size());
+        out.append(" ms on average, ").append(event.maxMs()).append(" ms at worst\n");
+    }
+
+    private static void advise(ServerState server, Event event, Set<String> advice) {
+        switch (event.name()) {
+            case LatencyMonitor.COMMAND -> {
+                advice.add(SLOW_COMMANDS);
+                SlowLog slowLog = SlowLog.of(server);
+                long thresholdUs = LatencyMonitor.of(server).thresholdMs() * 1000;
+                if (!slowLog.isOn() || slowLog.thresholdUs() > thresholdUs) {
+                    advice.add(SLOW_LOG + thresholdUs);
+                }
+            }
+            case LatencyMonitor.EVICTION_CYCLE -> advice.add(EVICTION);
+            default -> advice.add(PROCESSOR);
+        }
+    }
+}

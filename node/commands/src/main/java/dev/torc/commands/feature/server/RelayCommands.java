@@ -1,0 +1,140 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.environment.ChangesSince;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.feature.stats.RegionClocks;
+import dev.torc.protocol.reply.ErrorReply;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a relay between regions asks a shard's primary. */
+final class RelayCommands {
+    private static final int KEYS_MAX = 100_000;
+    private static final ErrorReply BAD_CLOCK = ErrorReply.of(
+            "ERR clock (expected: a time, the number of partitions, and pairs of a partition and a time)");
+
+    private RelayCommands() {}
+
+    /**
+     * TORC CHANGES position count: replies with the shard's name, the position up to which the reply is complete, the
+     * time before which all writes are complete there (0: ask on), the changed keys (nil: unknown), the hashes of
+     * invalidated tags, and 1 if a database was emptied.
+     */
+    static void changes(Call call) {
+        if (!call.isInteger(3) || call.integer(3) < 1 || call.integer(3) > KEYS_MAX) {
+            call.reply().error("ERR count '" + call.text(3) + "' (expected: 1 to " + KEYS_MAX + ")");
+            return;
+        }
+        ChangesSince changes = call.server().replication().changesSince();
+        if (!changes.isKnownHere(call.nowMs())) {
+            call.reply().error(ServerErrors.NO_PRIMARY_HERE);
+            return;
+        }
+        ChangesSince.Own own;
+        try {
+            own = changes.own(call.client(), call.text(2), (int) call.integer(3));
+        } catch (NumberFormatException e) {
+            call.reply().error(Errors.BAD_POSITION);
+            return;
+        }
+        if (own == null) {
+            return;
+        }
+        Reply reply = call.reply();
+        reply.array(6);
+        reply.bulk(shard(call));
+        reply.bulk(own.position());
+        reply.integer(own.asOfMs());
+        List<byte[]> keys = own.keys();
+        if (keys == null) {
+            reply.nullArray();
+        } else {
+            reply.array(keys.size());
+            keys.forEach(reply::bulk);
+        }
+        reply.array(own.tags().size());
+        own.tags().forEach(reply::integer);
+        reply.integer(own.emptied() ? 1 : 0);
+    }
+
+    /**
+     * REGION CLOCK region confirmed partitions partition time …: notes up to when another region has everything from
+     * here, and this one everything from there, partition by partition of its events. Replies with the time before
+     * which this server has everything from there.
+     */
+    static void clock(Call call) {
+        for (int i = 3; i < call.count(); i++) {
+            if (!call.isInteger(i) || call.integer(i) < 0) {
+                call.reply().error(BAD_CLOCK);
+                return;
+            }
+        }
+        RegionClocks clocks = RegionClocks.of(call.server());
+        String region = call.text(2);
+        long partitions = call.integer(4);
+        if (!clocks.others().contains(region)) {
+            call.reply()
+                    .error("ERR region '" + region + "' (expected: another one of the setting regions: "
+                            + String.join(" ", clocks.others()) + ")");
+            return;
+        }
+        if (call.count() % 2 == 0 || partitions > RegionClocks.PARTITIONS_MAX) {
+            call.reply().error(BAD_CLOCK);
+            return;
+        }
+        for (int i = 5; i < call.count(); i += 2) {
+            if (call.integer(i) >= partitions) {
+                call.reply().error(BAD_CLOCK);
+                return;
+            }
+        }
+        clocks.confirmed(region, call.integer(3));
+        for (int i = 5; i < call.count(); i += 2) {
+            clocks.heard(region, (int) partitions, (int) call.integer(i), call.integer(i + 1));
+        }
+        call.reply().integer(clocks.heardMs(region));
+    }
+
+    /** REGION FRESH milliseconds [region …]: an error if changes of another region may be missing that are older. */
+    static void fresh(Call call) {
+        if (!call.isInteger(2) || call.integer(2) < 0) {
+            call.reply().error("ERR age '" + call.text(2) + "' (expected: milliseconds)");
+            return;
+        }
+        RegionClocks clocks = RegionClocks.of(call.server());
+        List<String> regions = clocks.others();
+        if (call.count() > 3) {
+            List<String> asked = new ArrayList<>();
+            for (int i = 3; i < call.count(); i++) {
+                asked.add(call.text(i));
+            }
+            if (!regions.containsAll(asked)) {
+                call.reply()
+                        .error("ERR regions '" + String.join(" ", asked) + "' (expected: some of "
+                                + String.join(" ", regions) + ")");
+                return;
+            }
+            regions = asked;
+        }
+        for (String region : regions) {
+            if (call.nowMs() - clocks.heardMs(region) > call.integer(2)) {
+                call.reply()
+                        .error("STALE changes of region " + region + " may have been missing for "
+                                + clocks.behindMs(region, call.nowMs()) + " ms");
+                return;
+            }
+        }
+        call.reply().ok();
+    }
+
+    /** Returns the shard's name, which outlives its primaries. A server without a cluster is the only shard. */
+    private static String shard(Call call) {
+        Cluster cluster = call.server().cluster();
+        ClusterView.Shard shard = cluster == null ? null : cluster.view().myShard();
+        return shard == null ? "server" : shard.id();
+    }
+}

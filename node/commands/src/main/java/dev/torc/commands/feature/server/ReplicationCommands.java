@@ -1,0 +1,298 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.Replication;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.store.FormatLevel;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commands about roles and replicas. SYNC only sends a snapshot ({@code redis-cli --rdb}): Redis itself cannot
+ * replicate from this server.
+ */
+public final class ReplicationCommands {
+    private static final List<String> IGNORED = List.of("listening-port", "ip-address", "capa");
+
+    private ReplicationCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("replicaof", ReplicationCommands::replicaOf)
+                .on("slaveof", ReplicationCommands::replicaOf)
+                .on("role", ReplicationCommands::role)
+                .on("wait", ReplicationCommands::await)
+                .on("failover", FailoverCommand::failOver)
+                .on("replconf", ReplicationCommands::configure)
+                .on("sync", ReplicationCommands::sync)
+                .on("psync", call -> call.reply().error(ServerErrors.NO_REDIS_REPLICAS))
+                .on("torc|follow", ReplicationCommands::serve)
+                .on("torc|fetch", ReplicationCommands::serveSlots)
+                .on("torc|fetched", ReplicationCommands::slotsReached)
+                .on("torc|ask", ReplicationCommands::answer)
+                .on("torc|spread", Locking.ALL, ReplicationCommands::spread)
+                .on("torc|alone", ReplicationCommands::alone)
+                .on("torc|changes", RelayCommands::changes)
+                .on("region|clock", RelayCommands::clock)
+                .on("region|fresh", RelayCommands::fresh)
+                .on("torc|position", ReplicationCommands::position)
+                .on("torc|await", ReplicationCommands::awaitPosition);
+    }
+
+    // ---- roles
+
+    private static void replicaOf(Call call) {
+        if (call.server().cluster() != null) {
+            call.reply().error(ServerErrors.REPLICAOF_IN_CLUSTER);
+            return;
+        }
+        Replication replication = call.server().replication();
+        if (call.client().replica()) {
+            call.reply().error(ServerErrors.NOT_FOR_REPLICAS);
+            return;
+        }
+        if (call.is(1, "no") && call.is(2, "one")) {
+            if (replication.lead(call.client())) {
+                call.reply().ok();
+            }
+            return;
+        }
+        if (!call.isInteger(2) || call.integer(2) < 0 || call.integer(2) > 65535) {
+            call.reply().error(ServerErrors.BAD_MASTER_PORT);
+            return;
+        }
+        String host = call.text(1);
+        int port = (int) call.integer(2);
+        Replication.Primary primary = replication.primary();
+        if (primary != null && primary.host().equalsIgnoreCase(host) && primary.port() == port) {
+            call.reply().simple("OK Already connected to specified master");
+            return;
+        }
+        answer(call, replication.follow(host, port));
+    }
+
+    static void answer(Call call, @Nullable String error) {
+        if (error == null) {
+            call.reply().ok();
+        } else {
+            call.reply().error(error);
+        }
+    }
+
+    private static void role(Call call) {
+        Replication replication = call.server().replication();
+        Replication.Primary primary = replication.primary();
+        long offset = replication.history().offset();
+        Reply reply = call.reply();
+        if (primary != null) {
+            boolean linked = primary.link() == Replication.Link.CONNECTED;
+            reply.array(5);
+            reply.bulk("slave");
+            reply.bulk(primary.host());
+            reply.integer(primary.port());
+            reply.bulk(linkName(primary.link()));
+            reply.integer(linked ? offset : -1);
+            return;
+        }
+        List<Replication.Replica> replicas = replication.replicas();
+        reply.array(3);
+        reply.bulk("master");
+        reply.integer(offset);
+        reply.array(replicas.size());
+        for (Replication.Replica replica : replicas) {
+            reply.array(3);
+            reply.bulk(replica.host());
+            reply.bulk(Integer.toString(replica.port()));
+            reply.bulk(Long.toString(replica.offset()));
+        }
+    }
+
+    private static String linkName(Replication.Link link) {
+        return switch (link) {
+            case CONNECT -> "connect";
+            case CONNECTING -> "connecting";
+            case SYNC -> "sync";
+            case CONNECTED -> "connected";
+        };
+    }
+
+    // ---- waiting
+
+    private static void await(Call call) {
+        Replication replication = call.server().replication();
+        if (replication.primary() != null) {
+            call.reply().error(ServerErrors.WAIT_ON_REPLICA);
+        } else if (!call.isInteger(1)) {
+            call.reply().error(Errors.NOT_AN_INTEGER);
+        } else if (hasTimeout(call, 2)) {
+            long wanted = call.client().inExec() ? 0 : call.integer(1); // a transaction does not wait
+            long acknowledged = replication.awaitReplicas(call.client(), wanted, call.integer(2));
+            if (acknowledged >= 0) {
+                call.reply().integer(acknowledged);
+            }
+        }
+    }
+
+    /** Whether the argument is a timeout in milliseconds; otherwise replies with an error. */
+    private static boolean hasTimeout(Call call, int i) {
+        if (!call.isInteger(i)) {
+            call.reply().error(Errors.TIMEOUT_NOT_AN_INTEGER);
+            return false;
+        }
+        if (call.integer(i) < 0) {
+            call.reply().error(Errors.TIMEOUT_NEGATIVE);
+            return false;
+        }
+        return true;
+    }
+
+    /** TORC POSITION: replies with the journal's position behind this connection's last write. */
+    private static void position(Call call) {
+        call.reply().bulk(call.server().replication().position(call.client()));
+    }
+
+    /**
+     * TORC AWAIT position milliseconds: replies 1 once this server has everything up to the position, or 0 if that
+     * takes too long.
+     */
+    private static void awaitPosition(Call call) {
+        if (call.client().inExec()) {
+            call.reply().error(Errors.NOT_INSIDE_MULTI);
+            return;
+        }
+        if (!hasTimeout(call, 3)) {
+            return;
+        }
+        switch (call.server().replication().awaitPosition(call.client(), call.text(2), call.integer(3))) {
+            case YES -> call.reply().integer(1);
+            case NOT_IN_TIME -> call.reply().integer(0);
+            case NEVER -> call.reply().error(ServerErrors.POSITION_LOST);
+            case MALFORMED -> call.reply().error(Errors.BAD_POSITION);
+            case POSTPONED -> {}
+        }
+    }
+
+    // ---- links
+
+    /** TORC FOLLOW name value ...: turns the connection into a replica's link. */
+    private static void serve(Call call) {
+        List<String> request = new ArrayList<>();
+        for (int i = 2; i < call.count(); i++) {
+            request.add(call.text(i));
+        }
+        String error = call.server().replication().serve(call.client(), request);
+        if (error != null) {
+            call.reply().error(error);
+        }
+    }
+
+    /** TORC FETCH name value ...: turns the connection into a link on which another shard's primary fetches slots. */
+    private static void serveSlots(Call call) {
+        Cluster cluster = call.server().cluster();
+        List<String> request = new ArrayList<>();
+        for (int i = 2; i < call.count(); i++) {
+            request.add(call.text(i));
+        }
+        String error =
+                cluster == null ? Errors.NO_CLUSTER.text() : cluster.slotLinks().serve(call.client(), request);
+        if (error != null) {
+            call.reply().error(error);
+        }
+    }
+
+    /** TORC FETCHED time hold: notes the progress of such a primary. There is no reply. */
+    private static void slotsReached(Call call) {
+        Cluster cluster = call.server().cluster();
+        if (cluster != null && call.isInteger(2) && call.isInteger(3)) {
+            cluster.slotLinks().reached(call.client(), call.integer(2), call.integer(3));
+        }
+    }
+
+    /** TORC SPREAD key: keeps copies of a hot key on other shards for a minute. */
+    private static void spread(Call call) {
+        if (call.server().cluster() == null) {
+            call.reply().error(Errors.NO_CLUSTER);
+            return;
+        }
+        int copies = call.server().replication().allShards().keepCopies(call.bytes(2));
+        if (copies == 0) {
+            call.reply().error("ERR no copies (expected: of at most 100 keys on a shard, of up to 490 bytes each)");
+        } else {
+            call.reply().integer(copies);
+        }
+    }
+
+    /**
+     * TORC ALONE: makes commands for all shards run on this server only, because another node passes them on. Replies
+     * with the version of this node's topology.
+     */
+    private static void alone(Call call) {
+        Cluster cluster = call.server().cluster();
+        call.client().forOneShard(true);
+        call.reply().integer(cluster == null ? 0 : cluster.view().epoch());
+    }
+
+    /** TORC ASK question: reports this node's state to a manager of the cluster. */
+    private static void answer(Call call) {
+        if (call.is(2, "formats")) {
+            call.reply().simple(Integer.toString(FormatLevel.CURRENT));
+            return;
+        }
+        Cluster cluster = call.server().cluster();
+        if (cluster == null) {
+            call.reply().error("ERR this server is no node of a cluster (expected: --cluster-managers)");
+            return;
+        }
+        String answer = cluster.answer(call.client(), call.text(2));
+        if (answer != null && answer.startsWith("ERR ")) {
+            call.reply().error(answer);
+        } else if (answer != null) {
+            call.reply().simple(answer);
+        }
+    }
+
+    private static void configure(Call call) {
+        if (call.count() % 2 == 0) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        if (call.count() == 7 && call.is(1, "ack") && call.is(3, "fack") && call.is(5, "echo")) {
+            if (call.isInteger(2) && call.isInteger(4) && call.isInteger(6)) {
+                call.server()
+                        .replication()
+                        .acknowledged(call.client(), call.integer(2), call.integer(4), call.integer(6));
+            }
+            return; // without a reply, as in Redis
+        }
+        for (int i = 1; i < call.count(); i += 2) {
+            String option = call.text(i);
+            if (option.equalsIgnoreCase("rdb-only")) {
+                if (!call.isInteger(i + 1)) {
+                    call.reply().error(Errors.NOT_AN_INTEGER);
+                    return;
+                }
+                if (call.integer(i + 1) < 0 || call.integer(i + 1) > 1) {
+                    call.reply().error("ERR value is out of range, value must between 0 and 1");
+                    return;
+                }
+                call.client().snapshotOnly(call.integer(i + 1) == 1);
+            } else if (IGNORED.stream().noneMatch(option::equalsIgnoreCase)) {
+                call.reply().error("ERR Unrecognized REPLCONF option: " + option);
+                return;
+            }
+        }
+        call.reply().ok();
+    }
+
+    private static void sync(Call call) {
+        if (!call.client().snapshotOnly()) {
+            call.reply().error(ServerErrors.NO_REDIS_REPLICAS);
+        } else if (!call.server().persistence().send(call.client().connection())) {
+            call.reply().error(ServerErrors.TRANSFERS_BUSY);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.feature.server.info.InfoCommand;
+import dev.torc.commands.feature.stats.SlowLog;
+
+/** Attaches the commands about the server, and runs the short ones. */
+public final class ServerCommands {
+    private static final long MICROS_A_SECOND = 1_000_000;
+
+    private ServerCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        ControlCommands.register(commands);
+        CommandCommand.register(commands);
+        PersistenceCommands.register(commands);
+        ReplicationCommands.register(commands);
+        commands.on("config|get", ConfigCommand::get)
+                .on("config|set", ConfigCommand::set)
+                .on("config|resetstat", ConfigCommand::resetStatistics)
+                .on("config|rewrite", ConfigCommand::rewrite)
+                .on("info", InfoCommand::info)
+                .on("slowlog|get", SlowLogCommand::get)
+                .on(
+                        "slowlog|len",
+                        call -> call.reply().integer(SlowLog.of(call.server()).size()))
+                .on("slowlog|reset", SlowLogCommand::reset)
+                .on("latency|latest", LatencyCommand::latest)
+                .on("latency|history", LatencyCommand::history)
+                .on("latency|reset", LatencyCommand::reset)
+                .on("latency|graph", LatencyCommand::graph)
+                .on("latency|doctor", LatencyCommand::doctor)
+                .on("latency|histogram", LatencyHistogram::reply)
+                .on("memory|usage", MemoryCommand::usage)
+                .on("memory|stats", MemoryCommand::stats)
+                .on("memory|doctor", MemoryCommand::doctor)
+                .on("memory|purge", MemoryCommand::purge)
+                .on("memory|malloc-stats", MemoryCommand::mallocStats)
+                .on("time", ServerCommands::time)
+                .on("dbsize", call -> call.reply().integer(call.keyspace().size(call.db())))
+                .on("lolwut", Lolwut::lolwut)
+                .on("torc|hotkeys", TorcCommand::hotKeys)
+                .on("torc|bigkeys", TorcCommand::bigKeys)
+                .on("torc|slots", TorcCommand::slots)
+                .on("torc|load", TorcCommand::load);
+    }
+
+    private static void time(Call call) {
+        long micros = call.server().wallMicros();
+        call.reply().array(2);
+        call.reply().bulkInteger(micros / MICROS_A_SECOND);
+        call.reply().bulkInteger(micros % MICROS_A_SECOND);
+    }
+}

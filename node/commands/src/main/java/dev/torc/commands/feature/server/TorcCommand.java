@@ -1,0 +1,241 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.stats.BigKeys;
+import dev.torc.commands.feature.stats.CommandStats;
+import dev.torc.commands.feature.stats.HotKeys;
+import dev.torc.commands.feature.stats.LoopStats;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Slots;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** TORC: commands that Redis does not have. */
+final class TorcCommand {
+    private static final long SHOWN_BY_DEFAULT = 10;
+
+    private TorcCommand() {}
+
+    /** Returns how many entries are asked for, or -1 after an error reply. */
+    private static long count(Call call) {
+        if (call.count() == 2) {
+            return SHOWN_BY_DEFAULT;
+        }
+        if (call.count() != 4 || !call.is(2, "count")) {
+            call.reply().error(Errors.SYNTAX);
+            return -1;
+        }
+        if (!call.isInteger(3)) {
+            call.reply().error(Errors.NOT_AN_INTEGER);
+            return -1;
+        }
+        if (call.integer(3) < 1) {
+            call.reply().error(Errors.COUNT_NOT_POSITIVE);
+            return -1;
+        }
+        return call.integer(3);
+    }
+
+    // ---- HOTKEYS
+
+    /**
+     * TORC HOTKEYS [COUNT n] [MIN usesPerSecond]. A key is shown by its guaranteed uses, without the possible error.
+     */
+    static void hotKeys(Call call) {
+        long count = SHOWN_BY_DEFAULT;
+        long min = 0;
+        for (int i = 2; i < call.count(); i += 2) {
+            boolean isCount = call.is(i, "count");
+            if (i + 1 == call.count() || !isCount && !call.is(i, "min")) {
+                call.reply().error(Errors.SYNTAX);
+                return;
+            }
+            if (!call.isInteger(i + 1)) {
+                call.reply().error(Errors.NOT_AN_INTEGER);
+                return;
+            }
+            if (call.integer(i + 1) < 1) {
+                call.reply().error(isCount ? Errors.COUNT_NOT_POSITIVE : ServerErrors.MIN_NOT_POSITIVE);
+                return;
+            }
+            if (isCount) {
+                count = call.integer(i + 1);
+            } else {
+                min = call.integer(i + 1);
+            }
+        }
+        long least = min;
+        Map<Long, HotKeys.Entry> byId = new HashMap<>();
+        for (CommandStats loop : LoopStats.of(call.server()).all()) {
+            for (HotKeys.Entry entry : loop.keys().hotKeys().entries()) {
+                byId.merge(entry.id(), entry, TorcCommand::sum);
+            }
+        }
+        List<HotKeys.Entry> hottest = byId.values().stream()
+                .filter(entry -> entry.atLeast() > 0 && entry.atLeast() >= least)
+                .sorted(Comparator.comparingDouble(HotKeys.Entry::atLeast).reversed())
+                .limit(count)
+                .toList();
+        Reply reply = call.reply();
+        reply.array(hottest.size());
+        for (HotKeys.Entry entry : hottest) {
+            reply.map(5);
+            reply.bulk("key");
+            reply.bulk(entry.key());
+            reply.bulk("db");
+            reply.integer(entry.db());
+            reply.bulk("slot");
+            reply.integer(slot(entry.key()));
+            reply.bulk("uses-per-second");
+            reply.integer(Math.round(entry.perSecond()));
+            reply.bulk("uses-per-second-at-least");
+            reply.integer(Math.round(entry.atLeast()));
+        }
+    }
+
+    private static HotKeys.Entry sum(HotKeys.Entry a, HotKeys.Entry b) {
+        return new HotKeys.Entry(
+                a.id(), a.db(), a.key(), a.perSecond() + b.perSecond(), a.errorPerSecond() + b.errorPerSecond());
+    }
+
+    private static int slot(String key) {
+        return Slots.of(key.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    // ---- BIGKEYS
+
+    static void bigKeys(Call call) {
+        long count = count(call);
+        if (count < 0) {
+            return;
+        }
+        Map<Long, BigKeys.Entry> byId = new HashMap<>();
+        for (CommandStats loop : LoopStats.of(call.server()).all()) {
+            for (BigKeys.Entry entry : loop.keys().bigKeys().entries()) {
+                if (!byId.containsKey(entry.id())) {
+                    BigKeys.Entry now = new BigKeys.Entry(entry.id(), entry.db(), entry.key(), bytesNow(call, entry));
+                    byId.put(entry.id(), now);
+                }
+            }
+        }
+        List<BigKeys.Entry> largest = new ArrayList<>();
+        for (BigKeys.Entry entry : byId.values()) {
+            if (entry.bytes() >= BigKeys.BYTES_MIN) {
+                largest.add(entry);
+            } else {
+                LoopStats.of(call.server())
+                        .all()
+                        .forEach(loop -> loop.keys().bigKeys().forget(entry.id()));
+            }
+        }
+        largest.sort(Comparator.comparingLong(BigKeys.Entry::bytes).reversed());
+        largest = largest.subList(0, (int) Math.min(count, largest.size()));
+        Reply reply = call.reply();
+        reply.array(largest.size());
+        for (BigKeys.Entry entry : largest) {
+            reply.map(4);
+            reply.bulk("key");
+            reply.bulk(entry.key());
+            reply.bulk("db");
+            reply.integer(entry.db());
+            reply.bulk("slot");
+            reply.integer(slot(entry.key()));
+            reply.bulk("bytes");
+            reply.integer(entry.bytes());
+        }
+    }
+
+    /** Returns the bytes of the entry's chunk now, or 0 if the entry has gone. */
+    private static long bytesNow(Call call, BigKeys.Entry entry) {
+        try (NativeBuffer name = NativeBuffer.copyOf(entry.key())) {
+            Keyspace keyspace = call.keyspace();
+            Key key = new Key().set(name.address(), entry.key().length(), keyspace.hasher());
+            Partition partition = keyspace.partitionOf(key);
+            partition.lock();
+            try {
+                long record = partition.find(entry.db(), key, call.nowMs(), Access.OBSERVE);
+                return record == 0 ? 0 : partition.memory().chunkBytes(record);
+            } finally {
+                partition.unlock();
+            }
+        }
+    }
+
+    // ---- SLOTS
+
+    static void slots(Call call) {
+        long count = count(call);
+        if (count < 0) {
+            return;
+        }
+        long[] operations = operationsBySlot(call);
+        int[] busiest = IntStream.range(0, Slots.COUNT)
+                .filter(slot -> operations[slot] > 0)
+                .boxed()
+                .sorted(Comparator.comparingLong((Integer slot) -> operations[slot])
+                        .reversed())
+                .limit(count)
+                .mapToInt(Integer::intValue)
+                .toArray();
+        Reply reply = call.reply();
+        reply.array(busiest.length);
+        for (int slot : busiest) {
+            reply.map(3);
+            reply.bulk("slot");
+            reply.integer(slot);
+            reply.bulk("operations");
+            reply.integer(operations[slot]);
+            reply.bulk("keys");
+            reply.integer(keysIn(call, slot));
+        }
+    }
+
+    private static long[] operationsBySlot(Call call) {
+        long[] operations = new long[Slots.COUNT];
+        for (CommandStats loop : LoopStats.of(call.server()).all()) {
+            for (int slot = 0; slot < Slots.COUNT; slot++) {
+                operations[slot] += loop.keys().slotOperations(slot);
+            }
+        }
+        return operations;
+    }
+
+    private static long keysIn(Call call, int slot) {
+        Keyspace keyspace = call.keyspace();
+        long[] keys = new long[1];
+        for (int db = 0; db < keyspace.databases(); db++) {
+            keyspace.walks().forEachInSlot(db, slot, call.nowMs(), record -> keys[0]++);
+        }
+        return keys[0];
+    }
+
+    // ---- LOAD
+
+    /** TORC LOAD. Reads no keys, so it can be used while the server is busy. */
+    static void load(Call call) {
+        long[] operations = operationsBySlot(call);
+        int used = 0;
+        for (long count : operations) {
+            used += count > 0 ? 1 : 0;
+        }
+        Reply reply = call.reply();
+        reply.array(2L * used);
+        for (int slot = 0; slot < operations.length; slot++) {
+            if (operations[slot] > 0) {
+                reply.integer(slot);
+                reply.integer(operations[slot]);
+            }
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.torc.commands.feature.server.info;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.ServerProcess;
+import dev.torc.settings.Settings;
+
+/** What the sections of INFO read from. */
+record InfoSource(ServerState server, long nowMs) {
+    Totals totals() {
+        return new Totals(server);
+    }
+
+    ServerProcess process() {
+        return server.process();
+    }
+
+    Settings settings() {
+        return server.settings();
+    }
+
+    long uptimeSeconds() {
+        return Math.max(0, (nowMs - process().startedMs()) / 1000);
+    }
+}

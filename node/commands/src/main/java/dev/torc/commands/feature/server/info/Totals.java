@@ -1,0 +1,195 @@
+package dev.torc.commands.feature.server.info;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.stats.Activity;
+import dev.torc.commands.feature.stats.CommandStats;
+import dev.torc.commands.feature.stats.CommandTimings;
+import dev.torc.commands.feature.stats.LoopStats;
+import dev.torc.store.Keyspace;
+import dev.torc.store.PartitionStats;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Sums of the counters of all event loops and partitions since the start or CONFIG RESETSTAT. They may be a moment old.
+ */
+public final class Totals {
+    private final ServerState server;
+
+    public Totals(ServerState server) {
+        this.server = server;
+    }
+
+    private long overLoops(ToLongFunction<CommandStats> counter) {
+        long sum = 0;
+        for (CommandStats loop : LoopStats.of(server).all()) {
+            sum += counter.applyAsLong(loop);
+        }
+        return sum;
+    }
+
+    private long overPartitions(ToLongFunction<PartitionStats> counter) {
+        Keyspace keyspace = server.keyspace();
+        long sum = 0;
+        for (int i = 0; i < keyspace.partitions(); i++) {
+            sum += counter.applyAsLong(keyspace.partition(i).stats());
+        }
+        return sum;
+    }
+
+    // ---- commands
+
+    /** Returns every command that was called or refused. Of containers it returns the subcommands. */
+    public List<CommandSpec> commandsUsed() {
+        List<CommandSpec> used = new ArrayList<>();
+        for (CommandSpec spec : server.commands().table().all()) {
+            addIfUsed(spec, used);
+            for (CommandSpec subcommand : spec.subcommands()) {
+                addIfUsed(subcommand, used);
+            }
+        }
+        return used;
+    }
+
+    private void addIfUsed(CommandSpec spec, Collection<CommandSpec> used) {
+        if (calls(spec) != 0 || failed(spec) != 0 || rejected(spec) != 0) {
+            used.add(spec);
+        }
+    }
+
+    public long calls(CommandSpec spec) {
+        return overLoops(loop -> loop.calls(spec));
+    }
+
+    public long failed(CommandSpec spec) {
+        return overLoops(loop -> loop.failed(spec));
+    }
+
+    public long rejected(CommandSpec spec) {
+        return overLoops(loop -> loop.rejected(spec));
+    }
+
+    /** Returns the microseconds spent in a command. */
+    public long micros(CommandSpec spec) {
+        return overLoops(loop -> loop.nanos(spec)) / 1000;
+    }
+
+    /** Returns the calls of all commands. */
+    public long calls() {
+        long sum = 0;
+        for (CommandSpec spec : commandsUsed()) {
+            sum += calls(spec);
+        }
+        return sum;
+    }
+
+    /** Returns how many commands were refused before they ran. */
+    public long rejected() {
+        long sum = 0;
+        for (CommandSpec spec : commandsUsed()) {
+            sum += rejected(spec);
+        }
+        return sum;
+    }
+
+    /** Returns a command's latencies in nanoseconds; empty if none was recorded. */
+    public Histogram latencies(CommandSpec spec, CommandTimings.Phase phase) {
+        Histogram sum = CommandTimings.emptyHistogram();
+        for (CommandStats loop : LoopStats.of(server).all()) {
+            loop.timings().addTo(sum, phase, spec.index());
+        }
+        return sum;
+    }
+
+    // ---- errors
+
+    public long errorReplies() {
+        return overLoops(CommandStats::errorReplies);
+    }
+
+    /** Returns how many error replies there were by their first word, in the order of the words. */
+    public Map<String, Long> errorsByCode() {
+        Map<String, Long> sums = new TreeMap<>();
+        for (CommandStats loop : LoopStats.of(server).all()) {
+            loop.errorsByCode().forEach((code, count) -> sums.merge(code, count.sum(), Long::sum));
+        }
+        return sums;
+    }
+
+    // ---- network
+
+    public long inputBytes() {
+        return overLoops(CommandStats::inputBytes);
+    }
+
+    public long outputBytes() {
+        return overLoops(CommandStats::outputBytes);
+    }
+
+    public long reads() {
+        return overLoops(CommandStats::reads);
+    }
+
+    public long writes() {
+        return overLoops(CommandStats::writes);
+    }
+
+    // ---- keys
+
+    public long hits() {
+        return overPartitions(PartitionStats::hits);
+    }
+
+    public long misses() {
+        return overPartitions(PartitionStats::misses);
+    }
+
+    public long expiredFields() {
+        return overPartitions(PartitionStats::expiredFields);
+    }
+
+    public long expired() {
+        return overPartitions(PartitionStats::expired);
+    }
+
+    long lockWaits() {
+        return overPartitions(PartitionStats::lockWaits);
+    }
+
+    public long evicted() {
+        return overPartitions(PartitionStats::evicted);
+    }
+
+    /** Returns how many keys all databases have. */
+    public long keys() {
+        Keyspace keyspace = server.keyspace();
+        long sum = 0;
+        for (int db = 0; db < keyspace.databases(); db++) {
+            sum += keyspace.size(db);
+        }
+        return sum;
+    }
+
+    /** CONFIG RESETSTAT: resets all counters here, and those of connections. */
+    public static void reset(ServerState server) {
+        LoopStats.of(server).all().forEach(CommandStats::reset);
+        Keyspace keyspace = server.keyspace();
+        for (int i = 0; i < keyspace.partitions(); i++) {
+            keyspace.partition(i).lock();
+            try {
+                keyspace.partition(i).stats().reset();
+            } finally {
+                keyspace.partition(i).unlock();
+            }
+        }
+        server.clients().resetCounters();
+        Activity.of(server).reset();
+        server.persistence().resetCounters();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.torc.commands.feature.stats;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.state.StateKey;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Measurements of the event loops' background work. Thread-safe. */
+public final class Activity {
+    private static final StateKey<ServerState, Activity> KEY = new StateKey<>(server -> new Activity());
+
+    private final Rates rates = new Rates();
+    private final LongAdder expiryNs = new LongAdder();
+    private final LongAdder expirySlicesFull = new LongAdder();
+    private final LongAdder compactionMoves = new LongAdder();
+    private final AtomicLong peakUsed = new AtomicLong();
+
+    public static Activity of(ServerState server) {
+        return server.states().get(KEY);
+    }
+
+    public Rates rates() {
+        return rates;
+    }
+
+    /**
+     * Records a slice of expiry.
+     *
+     * @param full whether it ended although more keys had expired
+     */
+    public void expirySlice(long ns, boolean full) {
+        expiryNs.add(ns);
+        if (full) {
+            expirySlicesFull.increment();
+        }
+    }
+
+    public long expiryNs() {
+        return expiryNs.sum();
+    }
+
+    public long expirySlicesFull() {
+        return expirySlicesFull.sum();
+    }
+
+    /** Records how many chunks a slice of compaction has moved. */
+    public void compactionSlice(int moves) {
+        compactionMoves.add(moves);
+    }
+
+    public long compactionMoves() {
+        return compactionMoves.sum();
+    }
+
+    /**
+     * Returns the most bytes that data has used.
+     *
+     * @param used the bytes that it uses now
+     */
+    public long peakUsedBytes(long used) {
+        long peak = peakUsed.get();
+        return used <= peak ? peak : peakUsed.accumulateAndGet(used, Math::max);
+    }
+
+    /** Resets all but the peak, as Redis does (CONFIG RESETSTAT). */
+    public void reset() {
+        rates.reset();
+        expiryNs.reset();
+        expirySlicesFull.reset();
+        compactionMoves.reset();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.torc.commands.feature.stats;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.state.StateKey;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The counters of all event loops. */
+public final class LoopStats {
+    private static final StateKey<ServerState, LoopStats> KEY = new StateKey<>(LoopStats::new);
+
+    private final ServerState server;
+    private final Activity activity;
+    private final List<CommandStats> all = new CopyOnWriteArrayList<>();
+
+    private LoopStats(ServerState server) {
+        this.server = server;
+        this.activity = Activity.of(server);
+    }
+
+    public static LoopStats of(ServerState server) {
+        return server.states().get(KEY);
+    }
+
+    /** Creates the counters of a new event loop. */
+    public CommandStats add() {
+        CommandStats stats = new CommandStats(
+                server.commands().table().indexLimit(),
+                server.settings().observability.latencyTracking,
+                new KeySampler(server.keyspace().databases(), server.random().getAsLong()));
+        all.add(stats);
+        return stats;
+    }
+
+    public List<CommandStats> all() {
+        return all;
+    }
+
+    /** Takes INFO's samples that are due each tenth of a second. Called by one loop. */
+    public void sample(long nowNs) {
+        activity.peakUsedBytes(server.keyspace().memory().usedBytesNow());
+        if (activity.rates().isDue(nowNs)) {
+            long calls = 0;
+            long inputBytes = 0;
+            long outputBytes = 0;
+            for (CommandStats loop : all) {
+                calls += loop.callsSoFar();
+                inputBytes += loop.traffic().inputBytes();
+                outputBytes += loop.traffic().outputBytes();
+            }
+            activity.rates().sample(nowNs, calls, inputBytes, outputBytes);
+        }
+    }
+
+    /** Lets the counts of hot keys decay. Called once a second by one loop. */
+    public void everySecond() {
+        all.forEach(loop -> loop.keys().everySecond());
+    }
+}

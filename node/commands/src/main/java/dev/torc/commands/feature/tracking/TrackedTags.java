@@ -1,0 +1,129 @@
+package dev.torc.commands.feature.tracking;
+
+import dev.torc.memory.Heap;
+import dev.torc.memory.Memory;
+import dev.torc.store.Extension;
+import java.util.function.LongConsumer;
+
+/**
+ * Which of a partition's {@link TrackedKeys} have which tag: an invalidated tag is told of at once, while the keys
+ * themselves are freed later. Tags of a key that change are a change of the key, which is forgotten then. Guarded by
+ * the partition's lock.
+ *
+ * <pre>
+ *     a tag of a key
+ *  0  next of the bucket, or 0
+ *  8  the one before in the bucket, or 0
+ * 16  the key's entry
+ * 24  next tag of the same key, or 0
+ * 32  the tag's hash, 4 bytes
+ * </pre>
+ */
+final class TrackedTags {
+    private static final int BEFORE = 8;
+    private static final int OF_KEY = 16;
+    private static final int NEXT_OF_KEY = 24;
+    private static final int TAG = 32;
+    private static final int BYTES = 36;
+
+    private static final int BUCKETS_MIN = 16;
+
+    private final Heap heap;
+    private long[] buckets = new long[BUCKETS_MIN];
+    private int size;
+
+    TrackedTags(Heap heap) {
+        this.heap = heap;
+    }
+
+    /**
+     * Remembers a key's tags.
+     *
+     * @return the first of them, for {@link #remove}; 0 if it has none
+     */
+    long add(long entry, Extension tags) {
+        long first = 0;
+        try {
+            for (int i = 0; i < tags.tagCount(); i++) {
+                long added = heap.allocate(BYTES, Heap.OTHER);
+                if (size == buckets.length) {
+                    grow();
+                }
+                Memory.putLong(added + OF_KEY, entry);
+                Memory.putLong(added + NEXT_OF_KEY, first);
+                Memory.putInt(added + TAG, tags.tag(i));
+                link(added);
+                size++;
+                first = added;
+            }
+        } catch (RuntimeException e) {
+            remove(first);
+            throw e;
+        }
+        return first;
+    }
+
+    /**
+     * Forgets the tags of a key.
+     *
+     * @param first what {@link #add} returned
+     */
+    void remove(long first) {
+        for (long at = first; at != 0; ) {
+            long next = Memory.getLong(at + NEXT_OF_KEY);
+            unlink(at);
+            heap.free(at, Heap.OTHER);
+            size--;
+            at = next;
+        }
+    }
+
+    /** Visits the entries of all keys with a tag. They must not be removed meanwhile. */
+    void forEach(int tag, LongConsumer to) {
+        for (long at = buckets[bucket(tag)]; at != 0; at = Memory.getLong(at)) {
+            if (Memory.getInt(at + TAG) == tag) {
+                to.accept(Memory.getLong(at + OF_KEY));
+            }
+        }
+    }
+
+    private int bucket(int tag) {
+        return tag & (buckets.length - 1); // it is a hash
+    }
+
+    private void link(long added) {
+        int bucket = bucket(Memory.getInt(added + TAG));
+        long next = buckets[bucket];
+        Memory.putLong(added, next);
+        Memory.putLong(added + BEFORE, 0);
+        if (next != 0) {
+            Memory.putLong(next + BEFORE, added);
+        }
+        buckets[bucket] = added;
+    }
+
+    private void unlink(long removed) {
+        long next = Memory.getLong(removed);
+        long before = Memory.getLong(removed + BEFORE);
+        if (before == 0) {
+            buckets[bucket(Memory.getInt(removed + TAG))] = next;
+        } else {
+            Memory.putLong(before, next);
+        }
+        if (next != 0) {
+            Memory.putLong(next + BEFORE, before);
+        }
+    }
+
+    private void grow() {
+        long[] old = buckets;
+        buckets = new long[2 * old.length];
+        for (long first : old) {
+            for (long at = first; at != 0; ) {
+                long next = Memory.getLong(at);
+                link(at);
+                at = next;
+            }
+        }
+    }
+}

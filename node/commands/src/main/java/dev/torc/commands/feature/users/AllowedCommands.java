@@ -1,0 +1,238 @@
+package dev.torc.commands.feature.users;
+
+import dev.torc.commands.call.spec.AclCategory;
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandTable;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The commands and subcommands that a user may run. */
+final class AllowedCommands {
+    private static final String UNKNOWN = "Unknown command or category name in ACL";
+
+    private final CommandTable<?> table;
+
+    /** Indexes of the allowed commands in the table. */
+    private final BitSet allowed;
+
+    /**
+     * Whether commands of later versions are allowed, too. This is so if the last rule about all commands was
+     * {@code +@all}.
+     */
+    private boolean future;
+
+    /** Allowed first arguments of commands that are not in {@link #allowed}, by the commands' full names. */
+    private final Map<String, List<String>> firstArguments;
+
+    /** Allows no command. */
+    AllowedCommands(CommandTable<?> table) {
+        this(table, new BitSet(), false, new TreeMap<>());
+    }
+
+    private AllowedCommands(
+            CommandTable<?> table, BitSet allowed, boolean future, Map<String, List<String>> firstArguments) {
+        this.table = table;
+        this.allowed = allowed;
+        this.future = future;
+        this.firstArguments = firstArguments;
+    }
+
+    AllowedCommands copy() {
+        Map<String, List<String>> copies = new TreeMap<>();
+        firstArguments.forEach((name, words) -> copies.put(name, new ArrayList<>(words)));
+        return new AllowedCommands(table, (BitSet) allowed.clone(), future, copies);
+    }
+
+    boolean allowsAll() {
+        return future && allowed.cardinality() == commandCount();
+    }
+
+    private int commandCount() {
+        int[] count = {0};
+        forEach(spec -> count[0]++);
+        return count[0];
+    }
+
+    boolean allows(CommandSpec spec, Arguments arguments) {
+        if (allowed.get(spec.index())) {
+            return true;
+        }
+        List<String> words = firstArguments.isEmpty() ? null : firstArguments.get(spec.fullName());
+        if (words != null && arguments.count() > 1) {
+            for (String word : words) {
+                if (arguments.is(1, word)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Applies a rule such as {@code +get}, {@code -@write} or {@code +config|get}. */
+    void apply(String rule) throws RuleException {
+        boolean allow = rule.charAt(0) == '+';
+        String name = rule.substring(1).toLowerCase(Locale.ROOT);
+        if (name.equals("@all")) {
+            setAll(allow);
+        } else if (name.startsWith("@")) {
+            AclCategory category = AclCategory.of(name.substring(1));
+            if (category == null) {
+                throw new RuleException(UNKNOWN);
+            }
+            setCategory(category, allow);
+        } else {
+            setCommand(name, allow);
+        }
+    }
+
+    private void setAll(boolean allow) {
+        allowed.clear();
+        firstArguments.clear();
+        future = allow;
+        if (allow) {
+            forEach(spec -> allowed.set(spec.index()));
+        }
+    }
+
+    private void setCommand(String name, boolean allow) throws RuleException {
+        int bar = name.indexOf('|');
+        CommandSpec spec = table.own(bar < 0 ? name : name.substring(0, bar));
+        if (spec == null) {
+            if (isAbsent(name)) {
+                return;
+            }
+            throw new RuleException(UNKNOWN);
+        }
+        if (bar < 0) {
+            set(spec, allow);
+            return;
+        }
+        String word = name.substring(bar + 1);
+        if (word.isEmpty()) {
+            throw new RuleException("Syntax error");
+        }
+        int secondBar = word.indexOf('|');
+        if (secondBar >= 0) {
+            boolean ofSubcommand = allow && spec.subcommand(word.substring(0, secondBar)) != null;
+            throw new RuleException(ofSubcommand ? "Allowing first-arg of a subcommand is not supported" : UNKNOWN);
+        }
+        CommandSpec subcommand = spec.subcommand(word);
+        if (subcommand != null) {
+            set(subcommand, allow);
+        } else if (spec.hasSubcommands() || !allow) {
+            if (!isAbsent(name)) {
+                throw new RuleException(UNKNOWN);
+            }
+        } else if (!RuleText.isWord(word)) {
+            throw new RuleException("Syntax error");
+        } else {
+            List<String> words = firstArguments.computeIfAbsent(spec.fullName(), key -> new ArrayList<>());
+            if (!words.contains(word)) {
+                words.add(word);
+            }
+        }
+    }
+
+    /** Whether Redis has a command that this server lacks. Rules about it have no effect, so Redis's files load. */
+    private boolean isAbsent(String name) {
+        return table.hasSpec(name) || name.equals("module") || name.startsWith("module|");
+    }
+
+    private void set(CommandSpec spec, boolean allow) {
+        allowed.set(spec.index(), allow);
+        firstArguments.remove(spec.fullName());
+        spec.subcommands().forEach(subcommand -> set(subcommand, allow));
+    }
+
+    private void forEach(Consumer<CommandSpec> action) {
+        for (CommandSpec spec : table.all()) {
+            action.accept(spec);
+            spec.subcommands().forEach(action);
+        }
+    }
+
+    // ---- as rules
+
+    /**
+     * Returns rules that give these rights: all or none, then the best fitting categories, then single commands. Redis
+     * finds its rules in the same way, so programs that compare them see no difference.
+     */
+    String describe() {
+        AllowedCommands made = new AllowedCommands(table);
+        StringBuilder rules = new StringBuilder();
+        boolean adds = !future;
+        made.setAll(!adds);
+        rules.append(adds ? "-@all" : "+@all");
+        AllowedCommands left = copy();
+        Map<AclCategory, BitSet> others = categories();
+        for (AclCategory best = left.best(others, adds); best != null; best = left.best(others, adds)) {
+            others.remove(best);
+            rules.append(adds ? " +@" : " -@").append(best.wireName());
+            made.setCategory(best, adds);
+            left.setCategory(best, !adds);
+        }
+        forEach(spec -> {
+            boolean allows = allowed.get(spec.index());
+            if (allows != made.allowed.get(spec.index())) {
+                rules.append(allows ? " +" : " -").append(spec.fullName());
+                made.set(spec, allows);
+            }
+            List<String> words = allows ? null : firstArguments.get(spec.fullName());
+            if (words != null) {
+                words.forEach(word ->
+                        rules.append(" +").append(spec.fullName()).append('|').append(word));
+            }
+        });
+        return rules.toString();
+    }
+
+    /** Returns the indexes of each category's commands. */
+    private Map<AclCategory, BitSet> categories() {
+        Map<AclCategory, BitSet> categories = new EnumMap<>(AclCategory.class);
+        for (AclCategory category : AclCategory.values()) {
+            BitSet commands = new BitSet();
+            forEach(spec -> commands.set(spec.index(), spec.in(category)));
+            categories.put(category, commands);
+        }
+        return categories;
+    }
+
+    private void setCategory(AclCategory category, boolean allow) {
+        forEach(spec -> {
+            if (spec.in(category)) {
+                set(spec, allow);
+            }
+        });
+    }
+
+    /**
+     * Returns the category with the fewest wrongly described commands, if it describes more commands rightly. Returns
+     * null if there is none.
+     */
+    private @Nullable AclCategory best(Map<AclCategory, BitSet> candidates, boolean adds) {
+        AclCategory best = null;
+        int leastWrong = Integer.MAX_VALUE;
+        int mostRight = 0;
+        for (Map.Entry<AclCategory, BitSet> category : candidates.entrySet()) {
+            BitSet allowedOnes = (BitSet) category.getValue().clone();
+            allowedOnes.and(allowed);
+            int size = category.getValue().cardinality();
+            int right = adds ? allowedOnes.cardinality() : size - allowedOnes.cardinality();
+            int wrong = size - right;
+            if (right > wrong && (wrong < leastWrong || wrong == leastWrong && right > mostRight)) {
+                best = category.getKey();
+                leastWrong = wrong;
+                mostRight = right;
+            }
+        }
+        return best;
+    }
+}

@@ -1,0 +1,98 @@
+package dev.torc.commands.feature.users;
+
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.protocol.text.Numbers;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The databases that a user may use. Immutable. */
+final class Databases {
+    static final Databases ALL = new Databases(null);
+    static final Databases NONE = new Databases(new int[0]);
+
+    /** Prefix of a rule with numbers of databases. */
+    static final String RULE = "db=";
+
+    /** Numbers in ascending order, or null for all databases. */
+    private final int @Nullable [] numbers;
+
+    private Databases(int @Nullable [] numbers) {
+        this.numbers = numbers;
+    }
+
+    /** @param list numbers separated by commas */
+    static Databases of(String list) throws RuleException {
+        String[] parts = list.split(",", -1);
+        int[] numbers = new int[parts.length];
+        for (int i = 0; i < parts.length; i++) {
+            if (!parts[i].matches("-?\\d{1,9}")) {
+                throw new RuleException("Syntax error");
+            }
+            numbers[i] = Integer.parseInt(parts[i]);
+            if (numbers[i] < 0) {
+                throw new RuleException("there is no database " + numbers[i]);
+            }
+        }
+        return new Databases(Arrays.stream(numbers).distinct().sorted().toArray());
+    }
+
+    boolean isEverything() {
+        return numbers == null;
+    }
+
+    /** Returns the rule that allows these databases, or an empty string for all. */
+    String rule() {
+        if (numbers == null) {
+            return "";
+        }
+        return numbers.length == 0
+                ? "resetdbs"
+                : RULE + Arrays.stream(numbers).mapToObj(Integer::toString).collect(Collectors.joining(","));
+    }
+
+    /**
+     * Returns whether a command uses only these databases.
+     *
+     * @param db the client's database
+     */
+    boolean allow(CommandSpec spec, Arguments arguments, int db) {
+        if (numbers == null) {
+            return true;
+        }
+        boolean here = !spec.isReadonly() && !spec.isWrite() || has(db);
+        return switch (spec.fullName()) {
+            case "select" -> has(arguments, 1);
+            case "swapdb" -> has(arguments, 1) && has(arguments, 2);
+            case "move" -> here && has(arguments, 2);
+            case "copy" -> here && allowsCopy(arguments);
+            case "flushall", "invalidate|tag", "invalidate|match", "invalidate|all" ->
+                false; // these commands use all databases
+            default -> here;
+        };
+    }
+
+    private boolean allowsCopy(Arguments arguments) {
+        for (int i = 3; i + 1 < arguments.count(); i++) {
+            if (arguments.is(i, "db") && !has(arguments, i + 1)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Returns whether an argument is an allowed number. An invalid number is allowed, because the command itself
+     * refuses it.
+     */
+    private boolean has(Arguments arguments, int i) {
+        return i >= arguments.count()
+                || !Numbers.isLong(arguments.address(i), arguments.length(i))
+                || has(Numbers.parseLong(arguments.address(i), arguments.length(i)));
+    }
+
+    private boolean has(long db) {
+        return numbers == null || db == (int) db && Arrays.binarySearch(numbers, (int) db) >= 0;
+    }
+}

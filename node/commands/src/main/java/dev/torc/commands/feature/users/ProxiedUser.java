@@ -1,0 +1,32 @@
+package dev.torc.commands.feature.users;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.CommandSpec;
+
+/**
+ * TORC AS: a proxy has checked its client's password and continues as that client's user. The server then checks each
+ * command as if the client were connected to it. Only users with the right to create users may do this.
+ */
+final class ProxiedUser {
+    private ProxiedUser() {}
+
+    static void begin(Call call) {
+        Client client = call.client();
+        CommandSpec needed = call.server().commands().table().lookupFullName("acl|setuser");
+        if (needed == null
+                || new RightsCheck(call.server(), unlogged -> "")
+                                .refusal(client, needed, call, AdmissionCheck.Context.QUESTION)
+                        != null) {
+            call.reply().error("NOPERM only a user that may run ACL SETUSER may go on as another one");
+            return;
+        }
+        if (!Users.of(call.server()).become(client, call.text(2))) {
+            call.reply().error("ERR User '" + call.text(2) + "' not found");
+            return;
+        }
+        client.proxied(true);
+        call.reply().ok();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.torc.commands.feature.users;
+
+import dev.torc.settings.NumberSetting;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+
+/** The last refused commands and log-ins (ACL LOG). Equal refusals within a minute share one entry. */
+public final class RefusalLog {
+    private static final long SAME_MS = 60_000;
+    private static final int OBJECT_MAX = 200;
+
+    /** Number of newest entries that a new refusal is compared with. */
+    private static final int COMPARED = 10;
+
+    /**
+     * A refused command or log-in.
+     *
+     * @param count how often it was refused
+     * @param reason {@code auth}, {@code command}, {@code key} or {@code channel}
+     * @param context {@code toplevel}, {@code multi} or {@code lua}
+     * @param object name of the command, key or channel
+     * @param atMs time of the last refusal, Unix milliseconds
+     * @param client description of the client
+     */
+    public record Entry(
+            long count, String reason, String context, String object, String user, long atMs, String client) {
+        private boolean isLike(Entry other) {
+            return reason.equals(other.reason)
+                    && context.equals(other.context)
+                    && object.equals(other.object)
+                    && user.equals(other.user)
+                    && other.atMs - atMs <= SAME_MS;
+        }
+    }
+
+    private final NumberSetting lengthMax;
+    private final Deque<Entry> entries = new ArrayDeque<>();
+
+    RefusalLog(NumberSetting lengthMax) {
+        this.lengthMax = lengthMax;
+    }
+
+    public synchronized void add(String reason, String context, String object, String user, long nowMs, String client) {
+        String shown = object.length() > OBJECT_MAX ? object.substring(0, OBJECT_MAX) : object;
+        Entry entry = new Entry(1, reason, context, shown, user, nowMs, client);
+        Iterator<Entry> each = entries.iterator();
+        for (int i = 0; i < COMPARED && each.hasNext(); i++) {
+            Entry known = each.next();
+            if (known.isLike(entry)) {
+                entry = new Entry(known.count + 1, reason, context, shown, user, nowMs, client);
+                each.remove();
+                break;
+            }
+        }
+        entries.addFirst(entry);
+        while (entries.size() > lengthMax.value()) {
+            entries.removeLast();
+        }
+    }
+
+    /** Returns the newest entries first. */
+    public synchronized List<Entry> newest(long count) {
+        List<Entry> newest = new ArrayList<>(entries);
+        return newest.subList(0, (int) Math.min(count, newest.size()));
+    }
+
+    public synchronized void clear() {
+        entries.clear();
+    }
+}

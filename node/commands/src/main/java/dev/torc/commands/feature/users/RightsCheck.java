@@ -1,0 +1,109 @@
+package dev.torc.commands.feature.users;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.SortOptions;
+import dev.torc.memory.Memory;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Refuses commands for which the client's user has no right. Clients of an unrestricted default user need no check. */
+public final class RightsCheck implements AdmissionCheck {
+    private final ServerState server;
+    private final Users users;
+    private final Function<Client, String> describe;
+    private final int[] wrong = {0};
+
+    /** @param describe returns a client's description for the log */
+    public RightsCheck(ServerState server, Function<Client, String> describe) {
+        this.server = server;
+        this.users = Users.of(server);
+        this.describe = describe;
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // the same constant, mostly; otherwise the name is looked up
+    public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
+        if (client.user() == User.DEFAULT && users.isDefaultFree() || client.member()) {
+            return null;
+        }
+        return refusalOf(client, users.find(client.user()), spec, arguments, context);
+    }
+
+    private @Nullable String refusalOf(
+            Client client, @Nullable User user, CommandSpec spec, Arguments arguments, Context context) {
+        if (user != null && user.isUnrestricted()) {
+            return null;
+        }
+        if (user != null
+                && context == Context.COMMAND
+                && !spec.isNoAuth()
+                && !spec.name().equals("exec")
+                && isOverLimit(user)) {
+            return "QUOTA user '" + user.name() + "' may send " + user.limits().requests() + " requests a second";
+        }
+        if (user != null && client.proxied() && spec.name().equals("ping")) {
+            return null; // the proxy itself checks whether this server answers
+        }
+        Rights.Verdict verdict = verdict(user, spec, arguments, client.db());
+        if (verdict == Rights.Verdict.ALLOWED) {
+            boolean runsNow = context != Context.QUESTION && client.transaction() == null;
+            return user != null && runsNow ? refusalOfPatterns(user, spec, arguments, client.db()) : null;
+        }
+        if (context != Context.QUESTION) {
+            String object = verdict == Rights.Verdict.COMMAND
+                    ? spec.fullName()
+                    : Memory.toLatin1(arguments.address(wrong[0]), Math.min(arguments.length(wrong[0]), 1_000));
+            users.log()
+                    .add(
+                            verdict.reason(),
+                            client.transaction() == null ? context.logName() : Context.EXEC.logName(),
+                            object,
+                            client.user(),
+                            server.wallMs(),
+                            describe.apply(client));
+        }
+        return verdict.error(spec, context);
+    }
+
+    private @Nullable String refusalOfPatterns(User user, CommandSpec spec, Arguments arguments, int db) {
+        String option = spec.mayTouchUnnamedKeys() ? SortOptions.firstWithPattern(arguments) : null;
+        return option == null || user.readsAllKeys(spec, arguments, arguments.keys(spec), db)
+                ? null
+                : "ERR " + option + " option of SORT denied due to insufficient ACL permissions.";
+    }
+
+    private boolean isOverLimit(User user) {
+        return user.limits().requests() > 0 && !user.limits().admitRequest(server.wallMs());
+    }
+
+    private Rights.Verdict verdict(@Nullable User user, CommandSpec spec, Arguments arguments, int db) {
+        if (user == null) {
+            return Rights.Verdict.COMMAND;
+        }
+        return user.verdict(spec, arguments, arguments.keys(spec), db, wrong);
+    }
+
+    /**
+     * Checks a command for ACL DRYRUN. Returns null if the user may run it.
+     *
+     * @param db the database that the client would use
+     */
+    public @Nullable String dryRun(User user, CommandSpec spec, Arguments arguments, int db) {
+        Rights.Verdict verdict = verdict(user, spec, arguments, db);
+        String object = verdict == Rights.Verdict.KEY || verdict == Rights.Verdict.CHANNEL
+                ? Memory.toLatin1(arguments.address(wrong[0]), arguments.length(wrong[0]))
+                : "";
+        return switch (verdict) {
+            case COMMAND -> "This user has no permissions to run the '" + spec.fullName() + "' command";
+            case DATABASE ->
+                "This user has no permissions to use the database of the '" + spec.fullName() + "' command";
+            case KEY -> "This user has no permissions to access the '" + object + "' key";
+            case CHANNEL -> "This user has no permissions to access the '" + object + "' channel";
+            case ALLOWED -> null;
+        };
+    }
+}

@@ -1,0 +1,296 @@
+package dev.torc.commands.feature.users;
+
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandTable;
+import dev.torc.commands.call.spec.KeyPositions;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A user with passwords, rights and limits. Must not be changed after it was published. A change makes a copy. */
+public final class User {
+    public static final String DEFAULT = "default";
+
+    /** Whether RESTORE checks payloads completely. Torc always does, so this flag is only shown. */
+    private enum Sanitizing {
+        UNSET(""),
+        ON(" sanitize-payload"),
+        OFF(" skip-sanitize-payload");
+
+        final String rule;
+
+        Sanitizing(String rule) {
+            this.rule = rule;
+        }
+    }
+
+    private final CommandTable<?> table;
+    private final String name;
+    private boolean enabled;
+    private boolean needsNoPassword;
+    private Sanitizing sanitizing = Sanitizing.UNSET;
+
+    /** SHA-256 digests of the passwords in hexadecimal digits. */
+    private final Set<String> passwords = new LinkedHashSet<>();
+
+    private Limits limits = Limits.NONE;
+    private Rights rights;
+    private final List<Rights> selectors = new ArrayList<>();
+    private boolean unrestricted;
+
+    /** The last result of {@link #rules}, or null if it must be computed. */
+    private volatile @Nullable String rules;
+
+    User(String name, CommandTable<?> table, boolean allChannels) {
+        this.name = name;
+        this.table = table;
+        this.rights = new Rights(table, allChannels);
+    }
+
+    User copy() {
+        User copy = new User(name, table, false);
+        copy.enabled = enabled;
+        copy.needsNoPassword = needsNoPassword;
+        copy.sanitizing = sanitizing;
+        copy.limits = limits;
+        copy.passwords.addAll(passwords);
+        copy.rights = rights.copy();
+        selectors.forEach(selector -> copy.selectors.add(selector.copy()));
+        return copy;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns whether the user may log in. */
+    public boolean isEnabled() {
+        return enabled;
+    }
+
+    public boolean needsNoPassword() {
+        return needsNoPassword;
+    }
+
+    Limits limits() {
+        return limits;
+    }
+
+    /** Returns the maximum number of connections, or 0 for no limit. */
+    public int connectionsMax() {
+        return limits.connections();
+    }
+
+    /** Returns whether the user may do everything without limits, so that no check is needed. */
+    boolean isUnrestricted() {
+        return unrestricted;
+    }
+
+    // ---- rules
+
+    /**
+     * Applies a rule of ACL SETUSER. A selector with its parentheses is one rule.
+     *
+     * @param allChannels whether a new selector, and the user after {@code reset}, may use all channels
+     */
+    void apply(String rule, boolean allChannels) throws RuleException {
+        rules = null;
+        switch (rule.toLowerCase(Locale.ROOT)) {
+            case "on" -> enabled = true;
+            case "off" -> enabled = false;
+            case "nopass" -> {
+                needsNoPassword = true;
+                passwords.clear();
+            }
+            case "resetpass" -> {
+                needsNoPassword = false;
+                passwords.clear();
+            }
+            case "sanitize-payload" -> sanitizing = Sanitizing.ON;
+            case "skip-sanitize-payload" -> sanitizing = Sanitizing.OFF;
+            case "clearselectors" -> selectors.clear();
+            case "reset" -> reset(allChannels);
+            case "" -> {}
+            default -> applyByFirstCharacter(rule, allChannels);
+        }
+        unrestricted = rights.allowsEverything() && limits.requests() == 0;
+    }
+
+    private void reset(boolean allChannels) {
+        enabled = false;
+        needsNoPassword = false;
+        passwords.clear();
+        sanitizing = Sanitizing.ON;
+        limits = Limits.NONE;
+        rights = new Rights(table, allChannels);
+        selectors.clear();
+    }
+
+    private void applyByFirstCharacter(String rule, boolean allChannels) throws RuleException {
+        char first = rule.isEmpty() ? 0 : rule.charAt(0);
+        switch (first) {
+            case '>' -> addPassword(hash(rule.substring(1).getBytes(StandardCharsets.ISO_8859_1)));
+            case '#' -> addPassword(requireHash(rule.substring(1)));
+            case '<' -> removePassword(hash(rule.substring(1).getBytes(StandardCharsets.ISO_8859_1)));
+            case '!' -> removePassword(requireHash(rule.substring(1)));
+            case '(' -> selectors.add(selector(rule, allChannels));
+            default -> {
+                if (Limits.isRule(rule)) {
+                    limits = limits.with(rule);
+                } else {
+                    rights.apply(rule);
+                }
+            }
+        }
+    }
+
+    private Rights selector(String rule, boolean allChannels) throws RuleException {
+        Rights selector = new Rights(table, allChannels);
+        for (String part : RuleText.split(rule.substring(1, rule.length() - 1))) {
+            selector.apply(part);
+        }
+        return selector;
+    }
+
+    private void addPassword(String hash) {
+        passwords.add(hash);
+        needsNoPassword = false;
+    }
+
+    private void removePassword(String hash) throws RuleException {
+        if (!passwords.remove(hash)) {
+            throw new RuleException("The password you are trying to remove from the user does not exist");
+        }
+    }
+
+    private static String requireHash(String text) throws RuleException {
+        if (!text.matches("[0-9a-f]{64}")) {
+            throw new RuleException(
+                    "The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters");
+        }
+        return text;
+    }
+
+    private static String hash(byte[] password) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /**
+     * Sets the result of {@link #rules}, which takes long to compute. The text must come from that method for the same
+     * rules.
+     */
+    void rulesAre(String text) {
+        rules = text;
+    }
+
+    /** Returns the rules that create this user, as in ACL LIST and files, but without {@code user} and the name. */
+    public String rules() {
+        String known = rules;
+        if (known == null) {
+            known = describe();
+            rules = known;
+        }
+        return known;
+    }
+
+    private String describe() {
+        StringBuilder rules = new StringBuilder(enabled ? "on" : "off");
+        rules.append(needsNoPassword ? " nopass" : "").append(sanitizing.rule);
+        passwords.forEach(hash -> rules.append(" #").append(hash));
+        rules.append(limits.rules());
+        rules.append(' ').append(rights.rules());
+        selectors.forEach(
+                selector -> rules.append(" (").append(selector.rules()).append(')'));
+        return rules.toString();
+    }
+
+    /** Returns flags such as {@code on} and {@code nopass}. */
+    public List<String> flags() {
+        return List.of((enabled ? "on" : "off") + (needsNoPassword ? " nopass" : "") + sanitizing.rule).stream()
+                .flatMap(text -> List.of(text.split(" ")).stream())
+                .toList();
+    }
+
+    public List<String> passwordHashes() {
+        return List.copyOf(passwords);
+    }
+
+    /** Returns the rules for the limits of connections and requests, or an empty string if there are none. */
+    public String limitRules() {
+        return limits.rules().strip();
+    }
+
+    /**
+     * Returns the user's own rights, followed by those of each selector. Each list has rules for commands, keys,
+     * channels and databases. The rule for databases is empty if all are allowed.
+     */
+    public List<List<String>> rightsAsRules() {
+        List<Rights> all = new ArrayList<>(List.of(rights));
+        all.addAll(selectors);
+        return all.stream()
+                .map(each -> List.of(each.commandRules(), each.keyRules(), each.channelRules(), each.databaseRules()))
+                .collect(Collectors.toUnmodifiableList());
+    }
+
+    // ---- questions
+
+    /** Returns whether the user may log in with a password. */
+    public boolean accepts(byte[] password) {
+        if (!enabled) {
+            return false;
+        }
+        byte[] given = hash(password).getBytes(StandardCharsets.ISO_8859_1);
+        boolean known = needsNoPassword;
+        for (String hash : passwords) {
+            known |= MessageDigest.isEqual(hash.getBytes(StandardCharsets.ISO_8859_1), given);
+        }
+        return known;
+    }
+
+    /**
+     * Checks a command with the set of rights that allows most of it.
+     *
+     * @param db the client's database
+     */
+    Rights.Verdict verdict(CommandSpec spec, Arguments arguments, KeyPositions keys, int db, int[] wrong) {
+        Rights.Verdict best = rights.verdict(spec, arguments, keys, db, wrong);
+
+        for (int i = 0; i < selectors.size() && best != Rights.Verdict.ALLOWED; i++) {
+            int wrongBefore = wrong[0];
+            Rights.Verdict verdict = selectors.get(i).verdict(spec, arguments, keys, db, wrong);
+            if (verdict.compareTo(best) > 0 || verdict == best && wrong[0] > wrongBefore) {
+                best = verdict;
+            } else {
+                wrong[0] = wrongBefore;
+            }
+        }
+        return best;
+    }
+
+    /** Returns whether the user may subscribe to a channel or pattern. */
+    boolean mayHear(byte[] channel, boolean isPattern) {
+        return rights.allowsChannel(channel, isPattern)
+                || selectors.stream().anyMatch(selector -> selector.allowsChannel(channel, isPattern));
+    }
+
+    /** Returns whether a set of rights that allows a command also lets it read every key. */
+    boolean readsAllKeys(CommandSpec spec, Arguments arguments, KeyPositions keys, int db) {
+        return Stream.concat(Stream.of(rights), selectors.stream())
+                .anyMatch(each -> each.readsAllKeys()
+                        && each.verdict(spec, arguments, keys, db, new int[1]) == Rights.Verdict.ALLOWED);
+    }
+}

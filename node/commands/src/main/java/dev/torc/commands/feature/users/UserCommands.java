@@ -1,0 +1,348 @@
+package dev.torc.commands.feature.users;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.AclCategory;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The subcommands of ACL. */
+public final class UserCommands {
+    private static final int PASSWORD_BITS = 256;
+    private static final int PASSWORD_BITS_MAX = 4096;
+    private static final int LOG_ENTRIES = 10;
+    private static final String NO_FILE =
+            "ERR This Redis instance is not configured to use an ACL file. You may want to"
+                    + " specify users via the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis"
+                    + " configuration file set) in order to store users in the Redis configuration.";
+
+    private UserCommands() {}
+
+    /**
+     * Attaches the family's handlers, and registers the check of each command.
+     *
+     * @param describe returns what ACL LOG says about a client at a time in Unix milliseconds
+     */
+    public static void register(CommandRegistry.Builder commands, BiFunction<Client, Long, String> describe) {
+        commands.check(server -> newAdmission(server, client -> describe.apply(client, server.wallMs())))
+                .check(ClusterChange.outsideOfMulti("acl|setuser", "acl|deluser"))
+                .on("acl|whoami", call -> call.reply().bulk(call.client().user()))
+                .on("acl|users", UserCommands::users)
+                .on("acl|list", UserCommands::list)
+                .on("acl|getuser", UserCommands::getUser)
+                .on("acl|setuser", Locking.ALL, ClusterChange.around(UserCommands::setUser))
+                .on("acl|deluser", Locking.ALL, ClusterChange.around(UserCommands::deleteUser))
+                .on("acl|cat", UserCommands::categories)
+                .on("acl|genpass", UserCommands::newPassword)
+                .on("acl|log", UserCommands::log)
+                .on("acl|dryrun", UserCommands::dryRun)
+                .on("acl|load", UserCommands::load)
+                .on("acl|save", UserCommands::save)
+                .on("torc|as", ProxiedUser::begin);
+    }
+
+    private static AdmissionCheck newAdmission(ServerState server, Function<Client, String> describe) {
+        UserGate gate = Users.of(server).gate();
+        RightsCheck rights = new RightsCheck(server, describe);
+        return (client, spec, arguments, context) -> {
+            String refusal = gate.refusal(client, spec, arguments, context);
+            return refusal != null ? refusal : rights.refusal(client, spec, arguments, context);
+        };
+    }
+
+    // ---- who there is
+
+    private static void users(Call call) {
+        List<String> names = new ArrayList<>();
+        Users.of(call.server()).all().forEach(user -> names.add(user.name()));
+        call.reply().array(names.size());
+        names.forEach(call.reply()::bulk);
+    }
+
+    private static void list(Call call) {
+        List<String> lines = Users.of(call.server()).list();
+        call.reply().array(lines.size());
+        lines.forEach(call.reply()::bulk);
+    }
+
+    private static void getUser(Call call) {
+        Reply reply = call.reply();
+        User user = Users.of(call.server()).find(call.text(2));
+        if (user == null) {
+            reply.nullValue();
+            return;
+        }
+        List<List<String>> rights = user.rightsAsRules();
+        String limits = user.limitRules();
+        reply.map(fields(rights.getFirst()) + (limits.isEmpty() ? 3L : 4L));
+        reply.bulk("flags");
+        reply.set(user.flags().size());
+        user.flags().forEach(reply::bulk);
+        reply.bulk("passwords");
+        reply.array(user.passwordHashes().size());
+        user.passwordHashes().forEach(reply::bulk);
+        if (!limits.isEmpty()) {
+            reply.bulk("limits");
+            reply.bulk(limits);
+        }
+        describe(reply, rights.getFirst());
+        reply.bulk("selectors");
+        reply.array(rights.size() - 1L);
+        for (List<String> selector : rights.subList(1, rights.size())) {
+            reply.map(fields(selector));
+            describe(reply, selector);
+        }
+    }
+
+    /** Returns the number of fields that {@link #describe(Reply, List)} writes. */
+    private static int fields(List<String> rights) {
+        return rights.get(3).isEmpty() ? 3 : 4;
+    }
+
+    private static void describe(Reply reply, List<String> rights) {
+        reply.bulk("commands");
+        reply.bulk(rights.get(0));
+        reply.bulk("keys");
+        reply.bulk(rights.get(1));
+        reply.bulk("channels");
+        reply.bulk(rights.get(2));
+        if (!rights.get(3).isEmpty()) {
+            reply.bulk("databases");
+            reply.bulk(rights.get(3));
+        }
+    }
+
+    // ---- changes
+
+    private static void setUser(Call call) {
+        for (int i = 2; i < call.count(); i++) {
+            call.redact(i);
+        }
+        String name = call.text(2);
+        if (!RuleText.isWord(name)) {
+            call.reply().error("ERR Usernames can't contain spaces or null characters");
+            return;
+        }
+        List<String> words = new ArrayList<>();
+        for (int i = 3; i < call.count(); i++) {
+            words.add(call.text(i));
+        }
+        try {
+            List<String> rules = RuleText.join(words);
+            if (ClusterChange.isNeeded(call.server())) {
+                ClusterUsers users = ClusterUsers.of(call.server());
+                ClusterChange.begin(call, changes -> users.set(name, rules, changes));
+                return;
+            }
+            Users.of(call.server()).set(name, rules);
+            call.reply().ok();
+        } catch (Users.WrongRule e) {
+            call.reply().error("ERR " + e.getMessage());
+        } catch (RuleException e) {
+            call.reply().error("ERR " + e.reason());
+        }
+    }
+
+    private static void deleteUser(Call call) {
+        Users users = Users.of(call.server());
+        List<String> names =
+                IntStream.range(2, call.count()).mapToObj(call::text).toList();
+        if (names.contains(User.DEFAULT)) {
+            call.reply().error("ERR The 'default' user cannot be removed");
+            return;
+        }
+        if (ClusterChange.isNeeded(call.server())) {
+            ClusterUsers shared = ClusterUsers.of(call.server());
+            ClusterChange.begin(call, changes -> shared.delete(names, changes));
+            return;
+        }
+        if (names.contains(call.client().user())) {
+            call.client().closeAfterReply(true);
+        }
+        int deleted = 0;
+        for (String name : names) {
+            deleted += users.delete(name) ? 1 : 0;
+        }
+        call.reply().integer(deleted);
+    }
+
+    private static void load(Call call) {
+        if (call.server().settings().security.aclFile.value().isEmpty()) {
+            call.reply().error(NO_FILE);
+            return;
+        }
+        try {
+            List<String> faults = Users.of(call.server())
+                    .replaceAll(call.server().process().readUsers().lines().toList());
+            if (faults.isEmpty()) {
+                call.reply().ok();
+            } else {
+                call.reply()
+                        .error("ERR "
+                                + call.server().settings().security.aclFile.value() + ":"
+                                + String.join(" ", faults)
+                                + " WARNING: ACL errors detected, no change to the previously active ACL rules was"
+                                + " performed");
+            }
+        } catch (IOException e) {
+            call.reply().error("ERR Error loading ACLs, opening file: " + e.getMessage());
+        }
+    }
+
+    private static void save(Call call) {
+        if (call.server().settings().security.aclFile.value().isEmpty()) {
+            call.reply().error(NO_FILE);
+            return;
+        }
+        try {
+            call.server()
+                    .process()
+                    .writeUsers(String.join("\n", Users.of(call.server()).lines()) + "\n");
+            call.reply().ok();
+        } catch (IOException e) {
+            call.server().log().warn("ACL SAVE failed: {}", e.toString());
+            call.reply()
+                    .error("ERR There was an error trying to save the ACLs. Please check the server logs for more"
+                            + " information");
+        }
+    }
+
+    // ---- questions
+
+    private static void categories(Call call) {
+        if (call.count() > 3) {
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "ACL"));
+            return;
+        }
+        List<String> names = new ArrayList<>();
+        if (call.count() == 2) {
+            for (AclCategory category : AclCategory.values()) {
+                names.add(category.wireName());
+            }
+        } else {
+            AclCategory category = AclCategory.of(call.text(2));
+            if (category == null) {
+                call.reply().error("ERR Unknown category '" + call.text(2) + "'");
+                return;
+            }
+            for (CommandSpec spec : call.server().commands().table().all()) {
+                addIfIn(spec, category, names);
+                spec.subcommands().forEach(subcommand -> addIfIn(subcommand, category, names));
+            }
+        }
+        call.reply().array(names.size());
+        names.forEach(call.reply()::bulk);
+    }
+
+    private static void addIfIn(CommandSpec spec, AclCategory category, List<String> to) {
+        if (spec.in(category)) {
+            to.add(spec.fullName());
+        }
+    }
+
+    private static void newPassword(Call call) {
+        long bits = PASSWORD_BITS;
+        if (call.count() > 3) {
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "ACL"));
+            return;
+        }
+        if (call.count() == 3) {
+            if (!call.isInteger(2)) {
+                call.reply().error(Errors.NOT_AN_INTEGER);
+                return;
+            }
+            bits = call.integer(2);
+        }
+        if (bits <= 0 || bits > PASSWORD_BITS_MAX) {
+            call.reply()
+                    .error("ERR ACL GENPASS argument must be the number of bits for the output password, a positive"
+                            + " number up to 4096");
+            return;
+        }
+        int digits = (int) ((bits + 3) / 4);
+        byte[] random = call.server().process().secureRandom((digits + 1) / 2);
+        call.reply().bulk(HexFormat.of().formatHex(random).substring(0, digits));
+    }
+
+    private static void log(Call call) {
+        RefusalLog log = Users.of(call.server()).log();
+        if (call.count() > 3) {
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "ACL"));
+            return;
+        }
+        if (call.count() == 3 && call.is(2, "reset")) {
+            log.clear();
+            call.reply().ok();
+            return;
+        }
+        if (call.count() == 3 && !call.isInteger(2)) {
+            call.reply().error(Errors.NOT_AN_INTEGER);
+            return;
+        }
+        long count = call.count() == 3 ? Math.max(0, call.integer(2)) : LOG_ENTRIES;
+        List<RefusalLog.Entry> entries = log.newest(count);
+        call.reply().array(entries.size());
+        for (RefusalLog.Entry entry : entries) {
+            describe(call.reply(), entry, call.server().wallMs());
+        }
+    }
+
+    private static void describe(Reply reply, RefusalLog.Entry entry, long nowMs) {
+        reply.map(7);
+        reply.bulk("count");
+        reply.integer(entry.count());
+        reply.bulk("reason");
+        reply.bulk(entry.reason());
+        reply.bulk("context");
+        reply.bulk(entry.context());
+        reply.bulk("object");
+        reply.bulk(entry.object());
+        reply.bulk("username");
+        reply.bulk(entry.user());
+        reply.bulk("age-seconds");
+        reply.doubleValue((nowMs - entry.atMs()) / 1000.0);
+        reply.bulk("client-info");
+        reply.bulk(entry.client());
+    }
+
+    private static void dryRun(Call call) {
+        User user = Users.of(call.server()).find(call.text(2));
+        if (user == null) {
+            call.reply().error("ERR User '" + call.text(2) + "' not found");
+            return;
+        }
+        LaterArguments command = new LaterArguments(call, 3);
+        CommandSpec spec = call.server().commands().table().resolve(command);
+        if (spec == null) {
+            call.reply().error("ERR Command '" + call.text(3) + "' not found");
+            return;
+        }
+        if (!spec.allowsArguments(command.count())) {
+            call.reply()
+                    .error("ERR wrong number of arguments for '"
+                            + spec.fullName().toLowerCase(Locale.ROOT) + "' command");
+            return;
+        }
+        @Nullable String refusal = new RightsCheck(call.server(), unlogged -> "").dryRun(user, spec, command, call.db());
+        if (refusal == null) {
+            call.reply().ok();
+        } else {
+            call.reply().bulk(refusal);
+        }
+    }
+}

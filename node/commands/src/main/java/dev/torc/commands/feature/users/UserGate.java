@@ -1,0 +1,102 @@
+package dev.torc.commands.feature.users;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.protocol.reply.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets nobody in while a node does not know its cluster's users. Just after the start, clients wait for that. Later
+ * they get an error. Thread-safe.
+ */
+public final class UserGate implements AdmissionCheck {
+    private static final String UNKNOWN = "LOADING this node does not know the users of its cluster yet (expected: a"
+            + " connection to the managers; during an upgrade, a place in a shard)";
+
+    private enum State {
+        /** The users will be known in a moment. */
+        HOLDING,
+        REFUSING,
+        OPEN
+    }
+
+    private final ServerState server;
+    private final WaitingClients waiting = new WaitingClients();
+    private volatile State state = State.OPEN;
+
+    UserGate(ServerState server) {
+        this.server = server;
+    }
+
+    /** Shuts the gate. Called before the server listens. */
+    public void shut() {
+        state = State.HOLDING;
+        server.whenForgotten(waiting::forget);
+    }
+
+    /** Lets no client wait any longer. */
+    public synchronized void stopHolding() {
+        if (state == State.HOLDING) {
+            state = State.REFUSING;
+            waiting.release();
+        }
+    }
+
+    /** Opens the gate for good. Called after the cluster's users were taken. */
+    public synchronized void open() {
+        if (state == State.OPEN) {
+            return;
+        }
+        if (!server.requiresPassword()) {
+            server.clients().all().forEach(client -> client.authenticated(true)); // as if they had come now
+        }
+        state = State.OPEN;
+        waiting.release();
+    }
+
+    public boolean isOpen() {
+        return state == State.OPEN;
+    }
+
+    /** Returns whether a client is logged in as the default user without AUTH. */
+    public boolean admitsEverybody() {
+        return isOpen() && !server.requiresPassword();
+    }
+
+    @Override
+    public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
+        if (client.authenticated()) {
+            return null;
+        }
+        if (isOpen()) {
+            // The gate may have opened after the dispatcher has asked whether a password is needed.
+            return server.requiresPassword() && !spec.isNoAuth() ? Errors.NO_AUTH.text() : null;
+        }
+        boolean isMember = spec.fullName().equals("torc|ask")
+                || spec.name().equals("auth") && arguments.count() == 3 && arguments.is(1, Cluster.MEMBER);
+        if (isMember || spec.name().equals("quit")) {
+            return null;
+        }
+        return context == Context.COMMAND ? hold(client) : UNKNOWN;
+    }
+
+    /**
+     * Turns a client away that has found the gate shut.
+     *
+     * @return the error to reply, unless the client is postponed now
+     */
+    public synchronized String hold(Client client) {
+        if (state != State.REFUSING) {
+            waiting.add(client);
+        }
+        if (state == State.OPEN) {
+            waiting.release();
+        }
+        return UNKNOWN;
+    }
+}

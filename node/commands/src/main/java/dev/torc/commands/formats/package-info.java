@@ -1,8 +1,0 @@
-/**
- * Servers of older versions beside this one. Replication and the cluster note their format levels in
- * {@link dev.torc.commands.formats.OlderServers}, and commands that would store more than they can hold are refused.
- */
-@NullMarked
-package dev.torc.commands.formats;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Interest of clients in single keys: keys that they watch (WATCH), wait for (BLPOP) or load (leases). */
-@NullMarked
-package dev.torc.commands.interest;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Commands on keys of any type, Redis's generic group. */
-@NullMarked
-package dev.torc.commands.key;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Commands on lists. */
-@NullMarked
-package dev.torc.commands.list;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Commands about the server: settings, statistics, memory, persistence, replication and shutdown. */
-@NullMarked
-package dev.torc.commands.server;
-
-import org.jspecify.annotations.NullMarked;

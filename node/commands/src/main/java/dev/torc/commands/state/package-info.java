@@ -1,7 +1,0 @@
-/**
- * States that features keep for a server, a client or an event loop. So these classes need no field for each feature.
- */
-@NullMarked
-package dev.torc.commands.state;
-
-import org.jspecify.annotations.NullMarked;

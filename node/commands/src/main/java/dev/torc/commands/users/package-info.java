@@ -1,5 +1,0 @@
-/** The command ACL. */
-@NullMarked
-package dev.torc.commands.users;
-
-import org.jspecify.annotations.NullMarked;

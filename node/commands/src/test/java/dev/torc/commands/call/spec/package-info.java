@@ -1,0 +1,4 @@
+@NullMarked
+package dev.torc.commands.call.spec;
+
+import org.jspecify.annotations.NullMarked;

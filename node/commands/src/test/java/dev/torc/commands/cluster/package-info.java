@@ -1,5 +1,0 @@
-/** Tests of the commands and rules of a cluster. */
-@NullMarked
-package dev.torc.commands.cluster;
-
-import org.jspecify.annotations.NullMarked;

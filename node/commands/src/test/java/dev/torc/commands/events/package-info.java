@@ -1,4 +1,0 @@
-@NullMarked
-package dev.torc.commands.events;
-
-import org.jspecify.annotations.NullMarked;

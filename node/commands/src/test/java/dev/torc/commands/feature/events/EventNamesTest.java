@@ -1,0 +1,22 @@
+package dev.torc.commands.feature.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.execution.CommandFamilies;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class EventNamesTest {
+    @Test
+    void everyCommandThatWritesToItsKeysHasEvents() {
+        Stream<CommandSpec> commands = CommandFamilies.all().table().all().stream()
+                .flatMap(command -> Stream.concat(Stream.of(command), command.subcommands().stream()))
+                .filter(command -> !command.hasSubcommands())
+                .filter(CommandSpec::isWrite)
+                .filter(command -> !command.keySpecs().isEmpty());
+        assertThat(commands.map(CommandSpec::fullName).filter(name -> !EventNames.has(name)))
+                .as("commands without a line in EventNames")
+                .isEmpty();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.torc.commands.feature.interest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.call.client.Client;
+import org.junit.jupiter.api.Test;
+
+/** Names of keys that clients watch, wait for or load take a limited part of the heap. A name may have 512 MB. */
+class HeapShareTest {
+    private static final String OK = "+OK\r\n";
+
+    private static String name(int number) {
+        return number + "x".repeat(15 << 20);
+    }
+
+    @Test
+    void leasesHaveAShare() {
+        try (CommandFixture commands = new CommandFixture()) {
+            for (int i = 0; i < 6; i++) {
+                assertThat(commands.run("fetch", name(i), "wait", "0")).startsWith("*2\r\n$-1\r\n$");
+            }
+            assertThat(Leases.of(commands.server()).count()).isEqualTo(4);
+            commands.run("set", name(0), "v");
+            commands.run("fetch", name(5));
+            assertThat(Leases.of(commands.server()).count()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void keysThatCommandsWaitForHaveAShare() {
+        try (CommandFixture commands = new CommandFixture()) {
+            Client first = commands.newClient();
+            assertThat(commands.run(first, "blpop", name(0), name(1), name(2), name(4), "0"))
+                    .isEmpty();
+            assertThat(commands.run("blpop", name(3), "0")).isEqualTo("-ERR clients wait for too many keys\r\n");
+            commands.disconnect(first);
+            assertThat(commands.run("blpop", name(3), "0")).isEmpty();
+            commands.run(commands.newClient(), "rpush", name(3), "v");
+            assertThat(commands.heard(commands.client())).endsWith("$1\r\nv\r\n");
+            assertThat(HeapShare.ofAwaitedKeys(commands.server()).used()).isZero();
+        }
+    }
+
+    @Test
+    void prefixesOfTrackingClientsHaveAShare() {
+        try (CommandFixture commands = new CommandFixture()) {
+            for (int i = 0; i < 2; i++) {
+                assertThat(commands.run("client", "tracking", "on", "bcast", "prefix", name(i)))
+                        .isEqualTo(OK);
+            }
+            Client other = commands.newClient();
+            String[] more = {"client", "tracking", "on", "bcast", "prefix", name(2)};
+            assertThat(commands.run(other, more)).isEqualTo("-ERR clients track too many prefixes\r\n");
+            commands.run("client", "tracking", "off");
+            assertThat(commands.run(other, more)).isEqualTo(OK);
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Places, beside redis-server. */
-@NullMarked
-package dev.torc.commands.geo;
-
-import org.jspecify.annotations.NullMarked;

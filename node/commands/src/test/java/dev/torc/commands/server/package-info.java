@@ -1,4 +1,0 @@
-@NullMarked
-package dev.torc.commands.server;
-
-import org.jspecify.annotations.NullMarked;

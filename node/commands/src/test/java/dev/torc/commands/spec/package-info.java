@@ -1,4 +1,0 @@
-@NullMarked
-package dev.torc.commands.spec;
-
-import org.jspecify.annotations.NullMarked;

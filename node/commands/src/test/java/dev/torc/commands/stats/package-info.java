@@ -1,4 +1,0 @@
-@NullMarked
-package dev.torc.commands.stats;
-
-import org.jspecify.annotations.NullMarked;

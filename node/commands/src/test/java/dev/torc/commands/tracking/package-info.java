@@ -1,4 +1,0 @@
-@NullMarked
-package dev.torc.commands.tracking;
-
-import org.jspecify.annotations.NullMarked;

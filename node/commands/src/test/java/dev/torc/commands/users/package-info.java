@@ -1,4 +1,0 @@
-@NullMarked
-package dev.torc.commands.users;
-
-import org.jspecify.annotations.NullMarked;

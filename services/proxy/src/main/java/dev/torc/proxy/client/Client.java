@@ -1,0 +1,444 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.feature.users.User;
+import dev.torc.protocol.request.PartialRequest;
+import dev.torc.protocol.request.RequestLimits;
+import dev.torc.protocol.request.RequestParser.Outcome;
+import dev.torc.protocol.request.Requests;
+import dev.torc.proxy.link.Bytes;
+import dev.torc.proxy.link.LinkKind;
+import dev.torc.proxy.link.LinkTable;
+import dev.torc.proxy.link.LoopMemory;
+import dev.torc.transport.Connection;
+import dev.torc.transport.ConnectionHandler;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A client's connection. Finds the requests in the input, and sends the replies.
+ *
+ * <p>All memory is bounded. The proxy stops reading while too many requests are unanswered or too many bytes of replies
+ * are unread. Replies to requests already taken still find room, or the connection ends.
+ */
+class Client implements ConnectionHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(Client.class);
+
+    /** Most commands in one turn, so that other clients get theirs. */
+    static final int TURN_COMMANDS = 1024;
+
+    /** Most unanswered requests. Further ones must wait. */
+    private static final int REQUESTS_MAX = 8192;
+
+    /** Least limit for unread replies in bytes, however scarce memory is. */
+    private static final long UNREAD_LEAST = 64 << 10;
+
+    private static final long UNREAD_MOST = 64 << 20;
+
+    /** Most unread messages of a subscriber in bytes. A slower one is disconnected, as by Redis. */
+    private static final int MESSAGES_MAX = 32 << 20;
+
+    private final ClientLoop loop;
+    private final Connection connection;
+    private final long id;
+    private final ClientState state = new ClientState();
+    private final PartialRequest partial = new PartialRequest();
+    private final Bytes input;
+    private final Bytes output;
+    private final RequestQueue queue;
+    private final Transaction transaction;
+    private final Subscriptions subscriptions;
+    private final Tracking tracking;
+    private final AcknowledgedWrites writes;
+
+    /** Bytes of input that parsing needs to go on. */
+    long needed;
+
+    boolean moreToRun;
+
+    /** Number of commands run in this turn. */
+    int ran;
+
+    /** Whether the next command must wait until all earlier ones are answered. */
+    private boolean waitsForAll;
+
+    /** Whether the next command must wait for its node. */
+    private boolean waitsForNode;
+
+    /** Whether the client has reached its rate limit, so that its input waits. */
+    private boolean throttled;
+
+    /** Pause between two checks whether CLIENT PAUSE is over. */
+    private static final long PAUSE_CHECK_NS = 10_000_000;
+
+    /** Whether the nodes were asked for their users after the next command had arrived. */
+    private boolean knowsUsers;
+
+    private final RateLimit rate = new RateLimit();
+
+    private boolean closing;
+    private boolean broken;
+
+    Client(ClientLoop loop, Connection connection, long id) {
+        this.loop = loop;
+        this.connection = connection;
+        this.id = id;
+        input = new Bytes(loop.memory().pool());
+        output = new Bytes(loop.memory().pool());
+        queue = new RequestQueue(loop, this, output);
+        transaction = new Transaction(loop, this);
+        subscriptions = new Subscriptions(loop, this);
+        tracking = new Tracking(loop, this);
+        writes = new AcknowledgedWrites(loop, this);
+    }
+
+    long id() {
+        return id;
+    }
+
+    ClientLoop loop() {
+        return loop;
+    }
+
+    ClientState state() {
+        return state;
+    }
+
+    RequestQueue queue() {
+        return queue;
+    }
+
+    Transaction transaction() {
+        return transaction;
+    }
+
+    Subscriptions subscriptions() {
+        return subscriptions;
+    }
+
+    Tracking tracking() {
+        return tracking;
+    }
+
+    /** Returns the user of the nodes that the client has logged in as; null for a tenant of the proxy's own. */
+    @Nullable User user() {
+        Tenant tenant = state.tenant();
+        return tenant == null ? null : tenant.user();
+    }
+
+    /** Returns the connections to nodes on which this client's requests go. */
+    LinkTable links() {
+        Tenant tenant = state.tenant();
+        return tenant == null || tenant.user() == null ? loop.links() : loop.links(tenant);
+    }
+
+    AcknowledgedWrites writes() {
+        return writes;
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    /** Returns the {@link LinkKind} of the shared connections that serve this client. */
+    int linkKind() {
+        return linkKind(false);
+    }
+
+    int linkKind(boolean fromReplica) {
+        int kind = loop.placement().isMemcached()
+                ? LinkKind.MEMCACHED
+                : LinkKind.of(state.resp3, fromReplica, state.database);
+        return queue.fetchesLarge() ? LinkKind.bulk(kind) : kind;
+    }
+
+    // ---- input
+
+    @Override
+    public long readAddress() {
+        return input.isEmpty() ? loop.memory().readAddress() : input.room();
+    }
+
+    @Override
+    public int readCapacity() {
+        if (input.isEmpty()) {
+            return LoopMemory.READ_BYTES;
+        }
+        long missing = needed - input.length();
+        int wanted = Math.clamp(missing, 1024, Math.max(1024, input.length()));
+        if (input.roomLength() == 0 && !input.reserve(wanted)) {
+            breakOff("there is no memory for its request");
+            input.release();
+            return LoopMemory.READ_BYTES; // the bytes read here are thrown away
+        }
+        return input.roomLength();
+    }
+
+    @Override
+    public void received(int bytes) {
+        if (broken) {
+            return;
+        }
+        if (input.isEmpty()) {
+            long from = loop.memory().readAddress();
+            int done = execute(from, bytes);
+            if (done < bytes && !closing && !input.append(from + done, bytes - done)) {
+                breakOff("there is no memory for its request");
+            }
+        } else {
+            input.added(bytes);
+            if (input.length() >= needed) {
+                turn();
+            }
+        }
+    }
+
+    @Override
+    public boolean wantsTurn() {
+        return moreToRun && !broken && !closing && !isHeldUp();
+    }
+
+    final boolean isHeldUp() {
+        waitsForAll &= !queue.isEmpty();
+        return waitsForAll || waitsForNode || throttled || queue.size() >= window();
+    }
+
+    /**
+     * Returns how many requests may be unanswered. Their replies must fit into the client's memory, if they are as
+     * large as the latest ones. The limit shrinks as memory gets scarce, so that slow readers together cannot use it
+     * up.
+     */
+    final int window() {
+        long unreadMax = Math.clamp(loop.memory().free() / 8, UNREAD_LEAST, UNREAD_MOST);
+        long room = unreadMax - output.length();
+        return room <= 0 ? 0 : Math.clamp(room / queue.expectedReply(), 1, REQUESTS_MAX);
+    }
+
+    @Override
+    public void turn() {
+        input.drop(execute(input.first(), input.length()));
+    }
+
+    /** Runs the complete requests. Returns how many bytes of input are finished. */
+    private int execute(long address, int length) {
+        ran = 0;
+        moreToRun = false;
+        needed = 0;
+        int done = run(address, length);
+        throttle();
+        return done;
+    }
+
+    private void throttle() {
+        Tenant tenant = state.tenant();
+        long waitNs = tenant == null ? 0 : tenant.rate().charge(ran, loop.nowNs());
+        int own = loop.settings().requestsMax();
+        if (own > 0) {
+            rate.set(own);
+            waitNs = Math.max(waitNs, rate.charge(ran, loop.nowNs()));
+        }
+        if (waitNs > 0) {
+            throttled = true;
+            loop.later(waitNs, () -> {
+                throttled = false;
+                wake();
+            });
+        }
+    }
+
+    /** Runs complete requests until one has to wait. Returns how many bytes of input are finished. */
+    int run(long address, int length) {
+        Requests requests = loop.requests();
+        int done = 0;
+        while (done < length) {
+            if (isHeldUp() || ran >= TURN_COMMANDS) {
+                moreToRun = true;
+                return done;
+            }
+            boolean known = state.isAuthenticated();
+            RequestLimits limits = RequestLimits.DEFAULT;
+            Outcome outcome = loop.parser()
+                    .parse(
+                            address + done,
+                            length - done,
+                            partial,
+                            known ? limits : limits.unauthenticated(),
+                            known ? ClientLoop.COMMANDS_MAX : 1);
+            int commands = requests.commands();
+            int window = window();
+            for (int c = 0; c < commands; c++) {
+                boolean held = waitsForAll || waitsForNode || queue.size() >= window;
+                if (held || !dispatch(c, address + done)) {
+                    ran += c;
+                    partial.clear();
+                    moreToRun = true;
+                    return done + (c == 0 ? 0 : requests.end(c - 1));
+                }
+                if (closing || broken) {
+                    return length;
+                }
+            }
+            done += requests.consumed();
+            ran += commands;
+            if (outcome == Outcome.PROTOCOL_ERROR) {
+                queue.answer(Answer.error("ERR " + requests.error()));
+                closing = true;
+                return length;
+            }
+            if (outcome == Outcome.INCOMPLETE) {
+                needed = requests.needed();
+                return done;
+            }
+        }
+        return done;
+    }
+
+    @Override
+    public boolean wantsRead() {
+        return !broken && !closing && !moreToRun && !isHeldUp();
+    }
+
+    private boolean dispatch(int command, long input) {
+        queue.mute(state.replies.isMuted());
+        boolean taken = loop.dispatcher().dispatch(this, command, input);
+        if (taken) {
+            state.replies = state.replies.next();
+            knowsUsers = false;
+        }
+        queue.mute(false);
+        return taken;
+    }
+
+    /** Repeats the command that was just refused as long as CLIENT PAUSE holds it. */
+    void waitForPause() {
+        throttled = true;
+        loop.later(PAUSE_CHECK_NS, () -> {
+            throttled = false;
+            wake();
+        });
+    }
+
+    /** Repeats the command that was just refused once all earlier ones are answered. */
+    void waitForAll() {
+        waitsForAll = true;
+    }
+
+    /**
+     * Whether the users of the nodes are known as they were when the next command arrived. If not, the nodes are asked,
+     * and the command must be repeated.
+     */
+    boolean knowsUsers() {
+        if (knowsUsers) {
+            return true;
+        }
+        waitForNode();
+        loop.proxy()
+                .users()
+                .ask(() -> loop.eventLoop().execute(() -> {
+                    knowsUsers = true;
+                    nodeIsReady();
+                }));
+        return false;
+    }
+
+    /** Repeats the command that was just refused after {@link #nodeIsReady}. */
+    void waitForNode() {
+        waitsForNode = true;
+    }
+
+    void nodeIsReady() {
+        waitsForNode = false;
+        wake();
+    }
+
+    /** Goes on after a reply was written or a reason to wait has gone. */
+    void wake() {
+        if (!broken) {
+            connection.wake();
+        }
+    }
+
+    // ---- output
+
+    @Override
+    public boolean owesReply(boolean ended) {
+        // A client that has gone must not get the element that it waited for: the element would be lost.
+        return !(ended && queue.isBlocked()) && (!queue.isEmpty() || moreToRun);
+    }
+
+    @Override
+    public long outputAddress() {
+        return output.first();
+    }
+
+    @Override
+    public int outputLength() {
+        return broken ? 0 : output.length();
+    }
+
+    @Override
+    public void sent(int bytes) {
+        output.drop(bytes);
+    }
+
+    @Override
+    public void flushed() {}
+
+    /** Sends a message that answers no request. */
+    void message(byte[] message) {
+        if (output.length() > MESSAGES_MAX || !output.append(message)) {
+            breakOff("it does not read the messages that it has subscribed to");
+        }
+        wake();
+    }
+
+    /** Sends a message of a channel that the client has subscribed to, even if it reads slowly. */
+    void message(long address, int length) {
+        if (output.length() > MESSAGES_MAX || !output.append(address, length)) {
+            breakOff("it does not read the messages that it has subscribed to");
+        }
+        wake();
+    }
+
+    /** Whether the connection is about to end, so that nothing more is executed. */
+    final boolean isEnding() {
+        return closing || broken;
+    }
+
+    /** Closes the connection once all replies are sent. */
+    void closeAfterReplies() {
+        closing = true;
+    }
+
+    /** Closes the connection once all replies are sent, and says why in the log. */
+    void closeAfterReplies(String reason) {
+        LOG.info("Client {} closes: {}", connection.remoteAddress(), reason);
+        closing = true;
+    }
+
+    @Override
+    public boolean wantsClose() {
+        return broken || closing && queue.isEmpty();
+    }
+
+    /** Closes the connection at once, because a reply is lost. */
+    void breakOff(String reason) {
+        if (!broken) {
+            broken = true;
+            LOG.info("Client {} closed: {}", connection.remoteAddress(), reason);
+            connection.closeNow();
+        }
+    }
+
+    @Override
+    public void closed() {
+        broken = true;
+        queue.close();
+        transaction.close();
+        subscriptions.close();
+        tracking.close();
+        input.release();
+        output.release();
+        loop.closed(this);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.memory.Memory;
+import dev.torc.protocol.request.Requests;
+
+/**
+ * Gives access to the words of one command in a client's input, without copying them. One object serves all commands of
+ * a loop.
+ */
+final class CommandWords implements Arguments {
+    private final Requests requests;
+    private int first;
+    private int count;
+    private long start;
+    private int length;
+
+    CommandWords(Requests requests) {
+        this.requests = requests;
+    }
+
+    /**
+     * Moves to a command.
+     *
+     * @param input where the parsed input begins
+     */
+    void turnTo(int command, long input) {
+        first = requests.first(command);
+        count = requests.count(command);
+        long end = input + requests.end(command);
+        long before = input + (command == 0 ? 0 : requests.end(command - 1));
+        int countLine = 1 + digits(count) + 2;
+        start = address(0) - countLine - 1 - digits(length(0)) - 2;
+        // A command typed by hand has no dollar sign before its first word.
+        boolean asItCame = address(0) < end
+                && start >= before
+                && Memory.getByte(start) == '*'
+                && Memory.getByte(start + countLine) == '$';
+        length = asItCame ? (int) (end - start) : 0;
+    }
+
+    private static int digits(int number) {
+        int digits = 1;
+        for (int n = number; n >= 10; n /= 10) {
+            digits++;
+        }
+        return digits;
+    }
+
+    @Override
+    public int count() {
+        return count;
+    }
+
+    @Override
+    public long address(int i) {
+        return requests.addresses()[first + i];
+    }
+
+    @Override
+    public int length(int i) {
+        return requests.lengths()[first + i];
+    }
+
+    /** Returns a word as text, one character for each byte. */
+    String text(int i) {
+        return Memory.toLatin1(address(i), length(i));
+    }
+
+    /**
+     * Whether the command is already encoded in RESP, so that its bytes can go to a node. A command typed by hand is
+     * not.
+     */
+    boolean isEncoded() {
+        return length > 0;
+    }
+
+    /** Returns the address of the encoded command. */
+    long start() {
+        return start;
+    }
+
+    int encodedLength() {
+        return length;
+    }
+}

@@ -1,0 +1,379 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandTable;
+import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.feature.users.User;
+import dev.torc.commands.feature.users.UserCheck;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.link.Request;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.Placement;
+import dev.torc.proxy.topology.Shard;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Sends each command of a client to the nodes that it concerns. One object serves a loop. */
+final class Dispatcher {
+    /**
+     * Settings that clients may read by CONFIG GET, because libraries and tools ask for them. Others may hold the
+     * nodes' passwords, which the proxy's clients do not have.
+     */
+    private static final Set<String> SETTINGS_SHOWN = Set.of(
+            "appendonly",
+            "databases",
+            "maxclients",
+            "maxmemory",
+            "maxmemory-policy",
+            "notify-keyspace-events",
+            "proto-max-bulk-len",
+            "save",
+            "timeout");
+
+    private final ClientLoop loop;
+    private final CommandTable<Boolean> commands;
+    private final Route[] routes;
+    private final CommandWords words;
+    private final UserCheck rights = new UserCheck();
+    private final KeyGroups keys = new KeyGroups();
+    private final Encoder encoder;
+    private final LocalCommands local;
+    private final Splitter splitter;
+
+    Dispatcher(ClientLoop loop) {
+        this.loop = loop;
+        this.commands = loop.proxy().commands();
+        this.words = new CommandWords(loop.requests());
+        this.encoder = new Encoder(loop.memory().pool());
+        this.local = new LocalCommands(loop);
+        this.routes = Route.of(commands, local.names());
+        this.splitter = new Splitter(loop, this);
+    }
+
+    /**
+     * Runs or forwards a command.
+     *
+     * @param input where the parsed input begins
+     * @return false if the command must be repeated once the client's reason to wait has gone
+     */
+    boolean dispatch(Client client, int command, long input) {
+        if (client.queue().isOrderAtRisk()) {
+            client.waitForAll();
+            return false;
+        }
+        words.turnTo(command, input);
+        CommandSpec spec = commands.resolve(words);
+        if (spec == null && (words.is(0, "post") || words.is(0, "host:"))) {
+            // guards against cross-protocol scripting, as Redis does
+            client.breakOff("a web page made a browser talk to this port");
+            return true;
+        }
+        String refusal = refusal(client, spec);
+        if (refusal == null && spec != null && loop.placement().isMemcached() && !isServedBeforeMemcached(spec)) {
+            refusal = "ERR the servers behind the proxy are memcached (expected: a client of memcached's protocol)";
+        }
+        Route route = spec == null ? Route.REFUSED : routes[spec.index()].of(client);
+        if (refusal == null && route == Route.SETTINGS && !showsSettings()) {
+            refusal = "ERR only some settings are served by the proxy (expected: sent to a node itself, or one of "
+                    + String.join(", ", new TreeSet<>(SETTINGS_SHOWN)) + ")";
+        }
+        User user = client.user();
+        if (refusal == null
+                && user != null
+                && spec != null
+                && (route.needsCheck() || client.transaction().isOpen())) {
+            refusal = rights.refusal(user, spec, words, client.state().database);
+            if (refusal != null && !client.knowsUsers()) {
+                return false;
+            }
+        }
+        if (refusal != null || spec == null) {
+            client.transaction().refused();
+            client.queue().answer(Answer.error(String.valueOf(refusal)));
+            return true;
+        }
+        if (loop.proxy().pause().holds(spec)) {
+            client.waitForPause();
+            return false;
+        }
+        if (client.transaction().isOpen() && !Transaction.controls(spec)) {
+            client.transaction().add(spec, route, words, keys.of(spec, words, loop.placement()));
+            return true;
+        }
+        if (client.subscriptions().takes(spec, route)) {
+            return client.subscriptions().dispatch(spec, words, encoder);
+        }
+        boolean taken = dispatch(client, spec, route);
+        if (taken && !words.is(0, "client")) {
+            client.tracking().taken();
+        }
+        return taken;
+    }
+
+    private boolean isServedBeforeMemcached(CommandSpec spec) {
+        boolean needsNode = List.of("multi", "exec", "watch", "wait").contains(spec.name());
+        return routes[spec.index()] == Route.LOCAL && !needsNode;
+    }
+
+    private boolean showsSettings() {
+        for (int i = 2; i < words.count(); i++) {
+            if (!SETTINGS_SHOWN.contains(words.text(i).toLowerCase(Locale.ROOT))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private @Nullable String refusal(Client client, @Nullable CommandSpec spec) {
+        if (!client.state().isAuthenticated() && (spec == null || !spec.isNoAuth())) {
+            return Errors.NO_AUTH.text();
+        }
+        if (spec == null) {
+            return Rejection.unknown(commands, words);
+        }
+        return spec.allowsArguments(words.count()) ? null : Rejection.wrongArity(spec);
+    }
+
+    private boolean dispatch(Client client, CommandSpec spec, Route route) {
+        return switch (route) {
+            case LOCAL -> local.run(client, spec, words);
+            case BY_KEY -> byKey(client, spec, false);
+            case BLOCKING -> byKey(client, spec, mayBlock(spec));
+            case ANY, SETTINGS ->
+                isForEachServer(spec)
+                        ? splitter.toAll(client, spec, words)
+                        : send(client, spec, ClientRequest.ANY_GROUP, false);
+            case SPLIT -> {
+                int group = keys.of(spec, words, loop.placement());
+                yield group == KeyGroups.SEVERAL
+                        ? splitter.split(client, spec, words, keys)
+                        : send(client, spec, group, false);
+            }
+            case ALL -> splitter.toAll(client, spec, words);
+            case SCAN -> splitter.scan(client, spec, words);
+            case SUBSCRIBE, USERS, REFUSED -> {
+                client.queue()
+                        .answer(Answer.error("ERR '" + spec.fullName().replace('|', ' ')
+                                + "' is not served by the proxy (expected: sent to a node itself)"));
+                yield true;
+            }
+        };
+    }
+
+    /**
+     * Whether a command must go to each server, because each counts only its own subscribers. The nodes of a cluster
+     * pass INVALIDATE on; the servers of a pool do not.
+     */
+    private boolean isForEachServer(CommandSpec spec) {
+        Placement placement = loop.placement();
+        return SubscriberMerges.isFor(spec)
+                || Merges.isInvalidation(spec)
+                        && placement.connected().size() < placement.shards().size();
+    }
+
+    private boolean mayBlock(CommandSpec spec) {
+        return switch (spec.name()) {
+            case "fetch" -> hasWord("wait");
+            case "xread", "xreadgroup" -> hasWord("block");
+            default -> true;
+        };
+    }
+
+    private boolean hasWord(String word) {
+        for (int i = 1; i < words.count(); i++) {
+            if (words.is(i, word)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean byKey(Client client, CommandSpec spec, boolean alone) {
+        int group = keys.of(spec, words, loop.placement());
+        if (group == KeyGroups.SEVERAL) {
+            client.queue().answer(Answer.error(Errors.CROSS_SLOT.text()));
+            return true;
+        }
+        return send(client, spec, group, alone);
+    }
+
+    /** Sends a command in the bytes that the client has sent. */
+    private boolean send(Client client, CommandSpec spec, int group, boolean alone) {
+        HotKeys hot = loop.hotKeys();
+        if (hot != null && spec.name().equals("get") && !client.tracking().isOn() && client.user() == null) {
+            byte[] known = hot.get(client, words.address(1), words.length(1), group);
+            if (known != null) {
+                client.queue().answer(known);
+                return true;
+            }
+        }
+        if (alone && !client.queue().isEmpty()) {
+            client.waitForAll();
+            return false;
+        }
+        if (!alone && !hasRoom(client, group)) {
+            return false;
+        }
+        ClientRequest request = new ClientRequest(client.queue());
+        request.group = group;
+        request.readOnly = spec.isReadonly();
+        request.keyWord = Math.max(0, spec.firstKey());
+        request.alone = alone;
+        request.written = hot == null ? null : keys.written(spec, words);
+        if (loop.placement().hasFormer()) {
+            request.mayWarmUp = spec.name().equals("get");
+            if (spec.isWrite()) {
+                loop.warmUp().forget(client, words, keys.positions(spec, words));
+            }
+        }
+        if (words.isEncoded()) {
+            send(client, request, words.start(), words.encodedLength());
+        } else {
+            encoder.all(words);
+            send(client, request, encoder);
+        }
+        if (alone) {
+            client.waitForAll();
+        }
+        return true;
+    }
+
+    /** Whether a group's node accepts more requests at the moment. If not, the client waits for the node. */
+    boolean hasRoom(Client client, int group) {
+        Shard shard = shard(client, group);
+        NodeLink link = shard == null ? null : link(client, shard.primary(), client.linkKind());
+        if (link == null || !link.isFull()) {
+            return true;
+        }
+        client.waitForNode();
+        link.whenRoomy(client::nodeIsReady);
+        return false;
+    }
+
+    /**
+     * Returns the connection to a node for requests that do not block. It is shared, or the client's own if nodes
+     * report changed keys to it.
+     */
+    private @Nullable NodeLink link(Client client, NodeAddress node, int kind) {
+        return client.tracking().isOn()
+                ? client.tracking().link(node)
+                : client.links().shared(node, kind);
+    }
+
+    private @Nullable Shard shard(Client client, int group) {
+        if (group != ClientRequest.ANY_GROUP) {
+            return loop.placement().shard(group);
+        }
+        List<Shard> shards = loop.placement().connected();
+        return shards.isEmpty() ? null : shards.get((int) (client.id() % shards.size()));
+    }
+
+    /** Sends the encoder's content and clears it. */
+    void send(Client client, ClientRequest request, Encoder from) {
+        if (from.isComplete()) {
+            send(client, request, from.address(), from.length());
+        } else {
+            client.breakOff("there is no memory for its request");
+        }
+        from.clear();
+    }
+
+    /** Sends a new request, or keeps it until it can be sent. */
+    void send(Client client, ClientRequest request, long address, int length) {
+        if (loop.hotKeys() != null && request.written == null) {
+            request.written = request.readOnly ? WrittenKeys.NONE : WrittenKeys.ALL;
+        }
+        byte[] caching = client.tracking().caching();
+        if (caching == null || request.alone || request.own != null) {
+            begin(client, request, address, length);
+            return;
+        }
+        Encoder both = new Encoder(loop.memory().pool()).bytes(caching);
+        if (both.appendCopy(address, length)) {
+            request.repliesBefore++;
+            request.keyWord = 0; // the key's index in the client's words does not hold for other bytes
+            begin(client, request, both.address(), both.length());
+        } else {
+            client.breakOff("there is no memory for its request");
+        }
+        both.clear();
+    }
+
+    private void begin(Client client, ClientRequest request, long address, int length) {
+        client.queue().add(request);
+        String problem = trySend(client, request, address, length);
+        if (problem != null) {
+            if (loop.parked().keep(request, address, length)) {
+                client.queue().failed(request, Request.Fate.NOT_EXECUTED, problem);
+            } else {
+                client.breakOff("there is no memory for its request");
+            }
+        }
+    }
+
+    /** Sends a request once more. Returns null, or the reason why it cannot be sent now. */
+    @Nullable String sendAgain(Client client, ClientRequest request) {
+        if (!request.asking) {
+            return asError(trySend(client, request, request.address(), request.length()));
+        }
+        request.asking = false;
+        request.repliesBefore++;
+        encoder.command(1).word("ASKING");
+        boolean complete = encoder.appendCopy(request.address(), request.length());
+        String problem = complete ? trySend(client, request, encoder.address(), encoder.length()) : "no memory";
+        encoder.clear();
+        return asError(problem);
+    }
+
+    private static @Nullable String asError(@Nullable String problem) {
+        return problem == null ? null : "ERR not executed: " + problem;
+    }
+
+    /** Returns the server that answers while a request's own server cannot be reached; null if there is none. */
+    @Nullable NodeAddress standIn(ClientRequest request) {
+        return request.address() == 0 ? null : standIn(request, request.address());
+    }
+
+    private @Nullable NodeAddress standIn(ClientRequest request, long address) {
+        if (request.keyWord == 0 || request.group < 0 || request.alone || request.own != null) {
+            return request.standIn;
+        }
+        long key = RequestText.find(address, request.keyWord);
+        return loop.placement().standIn(request.group, address + (key >>> 32), (int) key);
+    }
+
+    private @Nullable String trySend(Client client, ClientRequest request, long address, int length) {
+        NodeAddress node = request.redirect;
+        boolean fromReplica = false;
+        if (node == null) {
+            Shard shard = shard(client, request.group);
+            if (shard == null) {
+                return "no node serves hash slot " + request.group;
+            }
+            // A read that failed on the replica goes to the primary.
+            fromReplica =
+                    request.readOnly && request.attempts == 0 && !shard.reader().equals(shard.primary());
+            fromReplica &= !client.tracking().isOn();
+            node = fromReplica ? shard.reader() : shard.primary();
+            NodeAddress other = client.links().isDoubtful(node) ? standIn(request, address) : null;
+            if (other != null) {
+                client.links().shared(node, client.linkKind()); // opening the connection shows when the node is back
+                node = other;
+            }
+        }
+        int kind = client.linkKind(fromReplica);
+        NodeLink link = request.own;
+        if (link == null) {
+            link = request.alone ? client.links().take(node, kind) : link(client, node, kind);
+        }
+        if (link == null) {
+            return node + " cannot be reached";
+        }
+        request.own = request.alone ? link : request.own;
+        return link.send(request, address, length, request.repliesBefore) ? null : node + " takes no request";
+    }
+}

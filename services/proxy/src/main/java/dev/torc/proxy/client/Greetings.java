@@ -1,0 +1,137 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.protocol.reply.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** Runs HELLO and AUTH, which set a client's user and protocol. */
+final class Greetings {
+    /** Whoever has a user at servers that do not tell their users would look for the mistake in the password. */
+    private static final String NOT_OF_THE_NODES = " The proxy has users of its own (tenant), not those of the nodes.";
+
+    private final ClientLoop loop;
+
+    Greetings(ClientLoop loop) {
+        this.loop = loop;
+    }
+
+    /**
+     * Whether AUTH or HELLO can be answered now. If not, the client waits: for earlier replies, as the requests of
+     * another user go on other connections, or until the users of the nodes are known.
+     */
+    boolean isReady(Client client, CommandWords words) {
+        String user = words.is(0, "auth") ? words.count() == 3 ? words.text(1) : Tenant.DEFAULT : userOfHello(words);
+        if (user == null) {
+            return true;
+        }
+        if (!client.queue().isEmpty()) {
+            client.waitForAll();
+            return false;
+        }
+        boolean isOwn = user.equals(Tenant.DEFAULT) || loop.settings().tenants().get(user) != null;
+        return isOwn || client.knowsUsers();
+    }
+
+    private static @Nullable String userOfHello(CommandWords words) {
+        for (int i = 2; i + 2 < words.count(); i++) {
+            if (words.is(i, "auth")) {
+                return words.text(i + 1);
+            }
+        }
+        return null;
+    }
+
+    byte[] auth(Client client, CommandWords words) {
+        if (words.count() > 3) {
+            return Answer.error(Errors.SYNTAX.text());
+        }
+        Tenant open = loop.settings().tenants().get(Tenant.DEFAULT);
+        if (open != null && !open.needsPassword() && words.count() == 2) {
+            return Answer.error(Errors.NO_PASSWORD_SET.text());
+        }
+        String user = words.count() == 3 ? words.text(1) : Tenant.DEFAULT;
+        String refusal = refusal(client, user, words.text(words.count() - 1));
+        return refusal == null ? Answer.OK : Answer.error(refusal);
+    }
+
+    /** Logs a client in. Returns null, or the error if that is refused. */
+    private @Nullable String refusal(Client client, String user, String password) {
+        Tenant own = loop.settings().tenants().get(user);
+        Tenant tenant = own == null ? loop.proxy().users().find(user) : own;
+        if (tenant == null || !tenant.isRight(password)) {
+            boolean isOther =
+                    !user.equals(Tenant.DEFAULT) && !loop.proxy().users().areKnown();
+            return Errors.WRONG_PASSWORD.text() + (isOther ? NOT_OF_THE_NODES : "");
+        }
+        boolean changes = client.state().tenant() != tenant && (tenant.user() != null || client.user() != null);
+        if (changes
+                && (client.transaction().isWatching() || client.subscriptions().areThere())) {
+            return "ERR another user while keys are watched or channels are subscribed to (expected: AUTH ahead of it)";
+        }
+        if (!client.state().enter(tenant)) {
+            return tenant.user() == null
+                    ? "ERR max number of clients reached for user '" + user + "'"
+                    : "QUOTA user '" + user + "' has as many connections as it may have";
+        }
+        if (changes) {
+            client.tracking().restart();
+        }
+        return null;
+    }
+
+    byte[] hello(Client client, CommandWords words) {
+        ClientState state = client.state();
+        boolean resp3 = state.resp3;
+        if (words.count() > 1) {
+            String version = words.text(1);
+            if (!version.equals("2") && !version.equals("3")) {
+                return Answer.error(
+                        version.chars().allMatch(Character::isDigit)
+                                ? Errors.NO_PROTOCOL.text()
+                                : Errors.PROTOCOL_NOT_AN_INTEGER.text());
+            }
+            resp3 = version.equals("3");
+        }
+        @Nullable String name = null;
+        for (int i = 2; i < words.count(); i++) {
+            if (words.is(i, "auth") && i + 2 < words.count()) {
+                String refusal = refusal(client, words.text(i + 1), words.text(i + 2));
+                if (refusal != null) {
+                    return Answer.error(refusal);
+                }
+                i += 2;
+            } else if (words.is(i, "setname") && i + 1 < words.count()) {
+                name = words.text(++i);
+            } else {
+                return Answer.error(Errors.helloOption(words.text(i)));
+            }
+        }
+        if (!state.isAuthenticated()) {
+            return Answer.error(
+                    "NOAUTH HELLO must be called with the client already authenticated, or log in itself: HELLO version"
+                            + " AUTH user password");
+        }
+        if (!resp3) {
+            client.tracking().close(); // RESP2 has no push messages to report changes with
+        }
+        state.resp3 = resp3;
+        state.name = name == null ? state.name : name;
+        return new Answer(resp3)
+                .map(7)
+                .bulk("server")
+                .bulk("redis")
+                .bulk("version")
+                .bulk(RedisVersion.TEXT)
+                .bulk("proto")
+                .integer(resp3 ? 3 : 2)
+                .bulk("id")
+                .integer(client.id())
+                .bulk("mode")
+                .bulk("standalone")
+                .bulk("role")
+                .bulk("master")
+                .bulk("modules")
+                .array(0)
+                .bytes();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.CommandTable;
+import dev.torc.commands.feature.users.RuleException;
+import dev.torc.commands.feature.users.User;
+import dev.torc.commands.feature.users.UserCheck;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The users that ACL SETUSER has made at the nodes, each with the clients that are logged in as it. Any thread may
+ * read.
+ *
+ * <p>The proxy checks their passwords, and refuses what it would answer itself or send in parts. All else the nodes
+ * check: requests go there on connections that belong to the user.
+ */
+public final class NodeUsers {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeUsers.class);
+
+    private final CommandTable<?> commands;
+    private volatile Consumer<Runnable> source = Runnable::run;
+    private volatile Map<String, Tenant> byName = Map.of();
+    private volatile List<String> seen = List.of();
+
+    /** The users of the lines that were seen last, so that only changed lines are read. */
+    private Map<String, User> byLine = Map.of();
+
+    /** Users that were deleted, as long as they have clients. */
+    private final Set<Tenant> deleted = new HashSet<>();
+
+    NodeUsers(CommandTable<?> commands) {
+        this.commands = commands;
+    }
+
+    /** @param to asks the nodes for their users, and runs its argument when they are known */
+    public void source(Consumer<Runnable> to) {
+        source = to;
+    }
+
+    /** Asks the nodes, and runs {@code then} when everything that had changed before is known here. */
+    void ask(Runnable then) {
+        source.accept(then);
+    }
+
+    /**
+     * Returns the user of this name, or null. There is no default user: clients that give no name are the proxy's own
+     * tenant, whose password may differ from the nodes'.
+     */
+    @Nullable Tenant find(String name) {
+        return byName.get(name);
+    }
+
+    /** Whether the nodes have told their users. Each node has one at least. */
+    boolean areKnown() {
+        return !seen.isEmpty();
+    }
+
+    /** Whether anybody is logged in as one of these users. */
+    public boolean haveClients() {
+        return byName.values().stream().anyMatch(user -> user.clients() > 0) || !deleted.isEmpty();
+    }
+
+    /** Takes what ACL LIST returns. Returns the deleted users whose connections have to be closed. */
+    Set<Tenant> take(List<String> lines) {
+        deleted.removeIf(user -> user.clients() == 0);
+        if (lines.equals(seen)) {
+            return Set.copyOf(deleted);
+        }
+        seen = lines;
+        Map<String, Tenant> next = new HashMap<>();
+        Map<String, User> read = new HashMap<>();
+        for (String line : lines) {
+            try {
+                User user = byLine.get(line);
+                user = user != null ? user : UserCheck.read(line, commands);
+                read.put(line, user);
+                Tenant known = byName.get(user.name());
+                next.put(user.name(), known == null ? new Tenant(user) : known.become(user));
+            } catch (RuleException e) {
+                LOG.warn("A user of the nodes cannot log in here, {}: {}", line.split(" ", 3)[1], e.reason());
+            }
+        }
+        byLine = read;
+        next.remove(User.DEFAULT);
+        byName.forEach((name, user) -> {
+            if (!next.containsKey(name)) {
+                deleted.add(user);
+            }
+        });
+        byName = Map.copyOf(next);
+        return Set.copyOf(deleted);
+    }
+}

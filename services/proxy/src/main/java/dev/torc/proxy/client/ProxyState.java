@@ -1,0 +1,166 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.CommandTable;
+import dev.torc.proxy.topology.ClusterPlacement;
+import dev.torc.proxy.topology.Placement;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/** State that all event loops of a proxy share. Any thread may use it. */
+public final class ProxyState {
+    private final String version;
+    private final Runnable topologyHint;
+    private final long startedNs = System.nanoTime();
+    private final AtomicLong ids = new AtomicLong();
+    private final AtomicInteger clients = new AtomicInteger();
+
+    private final AtomicInteger blockedClients = new AtomicInteger();
+
+    /**
+     * Clients of all loops by their id. Other threads may read only what never changes, and numbers that may be
+     * slightly old.
+     */
+    private final Map<Long, Client> byId = new ConcurrentSkipListMap<>();
+
+    private final CommandTable<Boolean> commands =
+            CommandTable.<Boolean>builder().registerRest(true, _ -> true).build();
+    private final NodeUsers users = new NodeUsers(commands);
+    private final WrittenKeys written = new WrittenKeys();
+    private final LongAdder hotReplies = new LongAdder();
+    private final SlowRequests slow = new SlowRequests();
+    private final Pause pause = new Pause();
+    private final AtomicInteger databases = new AtomicInteger(1);
+    private volatile ClientSettings settings;
+    private volatile Placement placement;
+
+    /** @param topologyHint runs when a node behaves as if the topology had changed */
+    public ProxyState(String version, ClientSettings settings, Runnable topologyHint) {
+        this.version = version;
+        this.settings = settings;
+        this.placement = ClusterPlacement.of(List.of());
+        this.topologyHint = topologyHint;
+    }
+
+    String version() {
+        return version;
+    }
+
+    long uptimeSeconds() {
+        return (System.nanoTime() - startedNs) / 1_000_000_000;
+    }
+
+    CommandTable<Boolean> commands() {
+        return commands;
+    }
+
+    /** Returns the users that ACL SETUSER has made at the nodes. */
+    public NodeUsers users() {
+        return users;
+    }
+
+    /** Takes what ACL LIST returns at the nodes. Clients of deleted users are disconnected. */
+    public void users(List<String> lines) {
+        Set<Tenant> deleted = users.take(lines);
+        if (deleted.isEmpty()) {
+            return;
+        }
+        for (Client client : byId.values()) {
+            Tenant tenant = client.state().tenant();
+            if (tenant != null && deleted.contains(tenant)) {
+                client.connection().loop().execute(() -> client.breakOff("its user was deleted"));
+            }
+        }
+    }
+
+    /** Returns how many databases the nodes have at least. */
+    int databases() {
+        return databases.get();
+    }
+
+    /** Notes that the nodes have a database. */
+    void hasDatabase(int number) {
+        databases.accumulateAndGet(number + 1, Math::max);
+    }
+
+    /** Forgets what is known of the nodes, because there are others now. */
+    public void forgetNodes() {
+        databases.set(1);
+    }
+
+    Pause pause() {
+        return pause;
+    }
+
+    WrittenKeys written() {
+        return written;
+    }
+
+    void countHotReply() {
+        hotReplies.increment();
+    }
+
+    /** Returns how many GETs the proxy has answered itself. */
+    public long hotReplies() {
+        return hotReplies.sum();
+    }
+
+    public SlowRequests slow() {
+        return slow;
+    }
+
+    public ClientSettings settings() {
+        return settings;
+    }
+
+    /** Replaces the settings. Clients stay connected. */
+    public synchronized void settings(ClientSettings now) {
+        settings = now.after(settings);
+    }
+
+    public Placement placement() {
+        return placement;
+    }
+
+    public void placement(Placement now) {
+        placement = now;
+    }
+
+    void suspectTopology() {
+        topologyHint.run();
+    }
+
+    /** Counts a new client. Returns false if there are too many. */
+    boolean clientComes() {
+        if (clients.incrementAndGet() > settings.clientsMax()) {
+            clients.decrementAndGet();
+            return false;
+        }
+        return true;
+    }
+
+    Map<Long, Client> byId() {
+        return byId;
+    }
+
+    void clientLeaves() {
+        clients.decrementAndGet();
+    }
+
+    public int clients() {
+        return clients.get();
+    }
+
+    /** Returns the number of clients whose command waits on a node for a key or for replicas. */
+    AtomicInteger blockedClients() {
+        return blockedClients;
+    }
+
+    long nextClientId() {
+        return ids.incrementAndGet();
+    }
+}

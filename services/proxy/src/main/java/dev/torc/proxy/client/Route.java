@@ -1,0 +1,111 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.CommandFlag;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandTable;
+import java.util.Set;
+
+/** The ways in which the proxy handles a command. The command's spec decides. */
+enum Route {
+    /** Answered by the proxy itself. */
+    LOCAL,
+    /** Sent to the node that has its keys. They must all be of one group. */
+    BY_KEY,
+    /** Split into one command for each group of keys. */
+    SPLIT,
+    /** Sent to one node of every shard. */
+    ALL,
+    /** Sent to any node. */
+    ANY,
+    /** Sent to any node, unless it asks for settings that clients must not see. */
+    SETTINGS,
+    /** Iterates over the keys of one shard after the other. */
+    SCAN,
+    /** Sent to the node that has its keys, on a connection of its own if it may block. */
+    BLOCKING,
+    /** Sent on connections of its own, on which messages follow. */
+    SUBSCRIBE,
+    /** Sent to any node for users of the nodes, who may be allowed to manage users. Refused to others. */
+    USERS,
+    /** Refused, because it makes no sense on a proxy. */
+    REFUSED;
+
+    /** Commands that can be split by key. MSETNX cannot: it sets all keys or none. */
+    private static final Set<String> DIVISIBLE = Set.of("mget", "mset", "del", "exists", "unlink", "touch");
+
+    private static final Set<String> SUBSCRIPTIONS =
+            Set.of("subscribe", "psubscribe", "ssubscribe", "unsubscribe", "punsubscribe", "sunsubscribe", "monitor");
+
+    /** Subcommands of administrators' commands that are harmless for everybody. */
+    private static final Set<String> FOR_EVERYBODY = Set.of("config|help", "slowlog|help", "acl|help");
+
+    private static final Set<String> ABOUT_USERS =
+            Set.of("acl|setuser", "acl|deluser", "acl|getuser", "acl|list", "acl|users", "acl|dryrun");
+
+    /** Commands about one connection or one server whose spec has no flag that says so. */
+    private static final Set<String> OF_ONE_SERVER = Set.of("migrate", "select", "waitaof", "swapdb", "memory");
+
+    private static final String ALL_SHARDS = "request_policy:all_shards";
+    private static final String ALL_NODES = "request_policy:all_nodes";
+
+    /** Returns this route as it is for a client. */
+    Route of(Client client) {
+        boolean isUser = client.user() != null;
+        return switch (this) {
+            case USERS -> isUser ? ANY : REFUSED;
+            case SETTINGS -> isUser ? ANY : SETTINGS;
+            default -> this;
+        };
+    }
+
+    /** Whether such commands are answered by the proxy, or could be refused by one node and run by another. */
+    boolean needsCheck() {
+        return this == LOCAL || this == SPLIT;
+    }
+
+    /** Returns the routes of all commands, by {@link CommandSpec#index}. */
+    static Route[] of(CommandTable<?> commands, Set<String> local) {
+        Route[] routes = new Route[commands.indexLimit()];
+        for (CommandSpec spec : commands.all()) {
+            routes[spec.index()] = of(spec, local);
+            for (CommandSpec sub : spec.subcommands()) {
+                routes[sub.index()] = of(sub, local);
+            }
+        }
+        return routes;
+    }
+
+    private static Route of(CommandSpec spec, Set<String> local) {
+        String name = spec.fullName();
+        CommandSpec container = spec.container();
+        if (local.contains(name) || container != null && local.contains(container.name())) {
+            return LOCAL;
+        }
+        if (SUBSCRIPTIONS.contains(name)) {
+            return SUBSCRIBE;
+        }
+        if (name.equals("config|get")) {
+            return SETTINGS;
+        }
+        if (ABOUT_USERS.contains(name)) {
+            return USERS;
+        }
+        boolean admin = spec.has(CommandFlag.ADMIN) || spec.tips().contains("response_policy:special");
+        if (OF_ONE_SERVER.contains(name) || admin && !FOR_EVERYBODY.contains(name)) {
+            return REFUSED;
+        }
+        if (name.equals("scan")) {
+            return SCAN;
+        }
+        if (DIVISIBLE.contains(name)) {
+            return SPLIT;
+        }
+        if (spec.tips().contains(ALL_SHARDS) || spec.tips().contains(ALL_NODES)) {
+            return ALL;
+        }
+        if (spec.isBlocking()) {
+            return BLOCKING;
+        }
+        return spec.keySpecs().isEmpty() && !spec.hasMovableKeys() ? ANY : BY_KEY;
+    }
+}

@@ -1,0 +1,122 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.protocol.reply.BufferPool;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.topology.Shard;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sends commands in parts to several nodes. */
+final class Splitter {
+    private final ClientLoop loop;
+    private final Dispatcher dispatcher;
+    private final Encoder encoder;
+    private final BufferPool pool;
+
+    Splitter(ClientLoop loop, Dispatcher dispatcher) {
+        this.loop = loop;
+        this.dispatcher = dispatcher;
+        this.pool = loop.memory().pool();
+        this.encoder = new Encoder(pool);
+    }
+
+    /** Sends one part for each group of keys. */
+    boolean split(Client client, CommandSpec spec, CommandWords words, KeyGroups keys) {
+        if (loop.placement().hasFormer() && spec.isWrite()) {
+            loop.warmUp().forget(client, words, keys.positions(spec, words));
+        }
+        long[] sorted = keys.sorted(words, loop.placement());
+        int parts = 1;
+        for (int i = 1; i < sorted.length; i++) {
+            parts += group(sorted[i]) == group(sorted[i - 1]) ? 0 : 1;
+        }
+        int step = spec.keyStep(); // MSET has a value behind each key
+        int[] partOfKey = new int[sorted.length];
+        Merge merge =
+                spec.name().equals("mget") ? new Merges.InOrder(pool, parts, partOfKey) : Merges.of(spec, pool, parts);
+        int part = 0;
+        for (int from = 0; from < sorted.length; part++) {
+            int to = from;
+            while (to < sorted.length && group(sorted[to]) == group(sorted[from])) {
+                partOfKey[(int) sorted[to++]] = part;
+            }
+            encoder.command(1 + (to - from) * step).word(words.address(0), words.length(0));
+            for (int i = from; i < to; i++) {
+                int at = keys.position((int) sorted[i]);
+                for (int word = at; word < at + step; word++) {
+                    encoder.word(words.address(word), words.length(word));
+                }
+            }
+            send(client, spec, group(sorted[from]), merge, written(spec, words, keys, sorted, from, to));
+            from = to;
+        }
+        return true;
+    }
+
+    /** Returns the hashes of a part's keys if the command writes them. */
+    private static int[] written(
+            CommandSpec spec, CommandWords words, KeyGroups keys, long[] sorted, int from, int to) {
+        if (spec.isReadonly()) {
+            return WrittenKeys.NONE;
+        }
+        int[] hashes = new int[to - from];
+        for (int i = from; i < to; i++) {
+            int at = keys.position((int) sorted[i]);
+            hashes[i - from] = WrittenKeys.hash(words.address(at), words.length(at));
+        }
+        return hashes;
+    }
+
+    private static int group(long groupAndKey) {
+        return (int) (groupAndKey >> 32);
+    }
+
+    private void send(Client client, CommandSpec spec, int group, Merge merge, int @Nullable [] written) {
+        ClientRequest request = new ClientRequest(client.queue());
+        request.group = group;
+        request.readOnly = spec.isReadonly();
+        request.keyWord = spec.firstKey() > 0 ? 1 : 0;
+        request.merge = merge;
+        request.written = loop.hotKeys() == null ? null : written;
+        dispatcher.send(client, request, encoder);
+    }
+
+    /** Sends a command to every shard. */
+    boolean toAll(Client client, CommandSpec spec, CommandWords words) {
+        List<Shard> shards = loop.placement().shards();
+        if (shards.isEmpty()) {
+            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
+            return true;
+        }
+        Merge merge = Merges.of(spec, pool, shards.size());
+        for (Shard shard : shards) {
+            encoder.all(words);
+            send(client, spec, shard.group(), merge, null);
+        }
+        return true;
+    }
+
+    /** Sends a SCAN to the shard that its cursor names. */
+    boolean scan(Client client, CommandSpec spec, CommandWords words) {
+        List<Shard> shards = loop.placement().shards();
+        if (shards.isEmpty() || shards.size() > ScanCursor.SHARDS_MAX) {
+            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
+            return true;
+        }
+        long cursor;
+        try {
+            cursor = Long.parseUnsignedLong(words.text(1));
+        } catch (NumberFormatException e) {
+            client.queue().answer(Answer.error("ERR invalid cursor"));
+            return true;
+        }
+        int shard = Math.min(ScanCursor.shard(cursor), shards.size() - 1);
+        encoder.command(words.count()).word("SCAN").word(Long.toUnsignedString(ScanCursor.ofNode(cursor)));
+        for (int i = 2; i < words.count(); i++) {
+            encoder.word(words.address(i), words.length(i));
+        }
+        send(client, spec, shards.get(shard).group(), new Merges.Page(shard, shards.size()), null);
+        return true;
+    }
+}

@@ -1,0 +1,117 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.feature.users.User;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** A group of clients that log in with the same name and password, and share limits. Any thread may use it. */
+public final class Tenant {
+    /** The tenant of clients that log in without a name. */
+    public static final String DEFAULT = "default";
+
+    /**
+     * An operator's settings for a tenant.
+     *
+     * @param password null if clients need none
+     * @param clientsMax most connections at a time; 0 for no limit of the tenant's own
+     * @param requestsMax most requests of all its clients together in a second; 0 for no limit
+     */
+    public record Settings(String name, @Nullable String password, int clientsMax, int requestsMax) {}
+
+    private final AtomicInteger clients = new AtomicInteger();
+    private final RateLimit rate = new RateLimit();
+    private volatile Settings settings;
+
+    /** The user of the nodes that this is; null for a tenant of the proxy's own. */
+    private volatile @Nullable User user;
+
+    public Tenant(Settings settings) {
+        this.settings = settings;
+        rate.set(settings.requestsMax());
+    }
+
+    Tenant(User user) {
+        this(settings(user));
+        this.user = user;
+    }
+
+    private static Settings settings(User user) {
+        return new Settings(user.name(), "", user.connectionsMax(), 0);
+    }
+
+    /** Takes over changed rules. Clients stay connected. */
+    Tenant become(User now) {
+        settings = settings(now);
+        user = now;
+        return this;
+    }
+
+    @Nullable User user() {
+        return user;
+    }
+
+    /** Takes over another tenant's password and limits. Clients stay connected. */
+    Tenant become(Tenant now) {
+        settings = now.settings;
+        rate.set(settings.requestsMax());
+        return this;
+    }
+
+    public String name() {
+        return settings.name();
+    }
+
+    public int clients() {
+        return clients.get();
+    }
+
+    /**
+     * Whether this tenant's clients may see another tenant's. The default tenant sees all, since whoever knows its
+     * password runs the proxy. Users of the nodes see all too, if they may run such commands at all.
+     *
+     * @param other null for clients that have not logged in
+     */
+    boolean sees(@Nullable Tenant other) {
+        return other == this || user != null || needsPassword() && name().equals(DEFAULT);
+    }
+
+    /** Returns a tenant's name for people. Null stands for clients that have not logged in. */
+    static String nameOf(@Nullable Tenant tenant) {
+        return tenant == null ? "" : tenant.name();
+    }
+
+    public boolean needsPassword() {
+        return settings.password() != null;
+    }
+
+    boolean isRight(String password) {
+        User ofNodes = user;
+        if (ofNodes != null) {
+            return ofNodes.accepts(password.getBytes(StandardCharsets.ISO_8859_1));
+        }
+        String wanted = settings.password();
+        return wanted == null
+                || MessageDigest.isEqual(
+                        wanted.getBytes(StandardCharsets.UTF_8), password.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Counts a new client. Returns false if there are too many. */
+    boolean enter() {
+        int most = settings.clientsMax();
+        if (clients.incrementAndGet() > most && most > 0) {
+            clients.decrementAndGet();
+            return false;
+        }
+        return true;
+    }
+
+    void leave() {
+        clients.decrementAndGet();
+    }
+
+    RateLimit rate() {
+        return rate;
+    }
+}

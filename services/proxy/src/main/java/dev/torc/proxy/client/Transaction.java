@@ -1,0 +1,234 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.CommandFlag;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.topology.Placement;
+import dev.torc.proxy.topology.Shard;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transaction of one client, from MULTI to EXEC. The proxy queues the commands and sends them to their node in one
+ * piece. So no other client's command comes between them, and no connection is tied up. All keys must be of one group.
+ *
+ * <p>WATCH needs a connection of its own until EXEC, DISCARD or UNWATCH, because a node keeps the watched keys for each
+ * connection.
+ */
+final class Transaction {
+    /** Most bytes of commands that a client may queue. */
+    private static final int BYTES_MAX = 64 << 20;
+
+    /**
+     * Commands that a node may run in a transaction although the proxy normally answers them. Others would change the
+     * shared connection: SELECT would send other clients to another database, and CLIENT REPLY would mix up their
+     * replies.
+     */
+    private static final Set<String> HARMLESS = Set.of("ping", "echo", "info", "role", "unwatch");
+
+    private final ClientLoop loop;
+    private final Client client;
+    private final Encoder commands;
+    private final KeyPositions positions = new KeyPositions();
+    private boolean open;
+    private boolean refused;
+    private boolean readOnly;
+    private int count;
+    private int group = ClientRequest.ANY_GROUP;
+    private int[] written = WrittenKeys.NONE;
+
+    /** Connection that watches keys, or null if no key is watched. */
+    private @Nullable NodeLink watch;
+
+    private int watchedGroup;
+
+    Transaction(ClientLoop loop, Client client) {
+        this.loop = loop;
+        this.client = client;
+        this.commands = new Encoder(loop.memory().pool());
+    }
+
+    static boolean controls(CommandSpec spec) {
+        return switch (spec.name()) {
+            case "multi", "exec", "discard", "watch", "quit", "reset" -> true;
+            default -> false;
+        };
+    }
+
+    boolean isOpen() {
+        return open;
+    }
+
+    /**
+     * Whether keys are watched. What the client reads meanwhile decides whether EXEC is right, so it must come from the
+     * nodes.
+     */
+    boolean isWatching() {
+        return watch != null;
+    }
+
+    /** Remembers that a command was refused instead of queued. EXEC will then fail. */
+    void refused() {
+        refused |= open;
+    }
+
+    void begin() {
+        if (open) {
+            client.queue().answer(Answer.error(Errors.NESTED_MULTI.text()));
+            return;
+        }
+        open = true;
+        readOnly = true;
+        commands.command(1).word("MULTI");
+        client.queue().answer(Answer.OK);
+    }
+
+    void add(CommandSpec spec, Route route, CommandWords words, int keys) {
+        String error = null;
+        if (route == Route.REFUSED || route == Route.SUBSCRIBE || spec.has(CommandFlag.NO_MULTI)) {
+            error = Errors.NOT_INSIDE_MULTI.text();
+        } else if (route == Route.LOCAL && !HARMLESS.contains(spec.name())) {
+            error = "ERR '" + spec.fullName().replace('|', ' ') + "' inside MULTI (expected: ahead of MULTI)";
+        } else if ((route == Route.ALL || route == Route.SCAN)
+                && loop.placement().shards().size() > 1) {
+            error = "ERR '" + spec.name() + "' inside MULTI (expected: commands on keys of one hash slot)";
+        } else if (isForOtherServers(spec)) {
+            error = "ERR '" + spec.fullName().replace('|', ' ')
+                    + "' inside MULTI (expected: outside of it, as the servers know nothing of each other)";
+        } else if (keys != ClientRequest.ANY_GROUP && group != ClientRequest.ANY_GROUP && keys != group
+                || keys == KeyGroups.SEVERAL) {
+            error = Errors.CROSS_SLOT.text();
+        } else if (commands.length() + words.encodedLength() > BYTES_MAX) {
+            error = Errors.TRANSACTION_TOO_LARGE.text();
+        }
+        if (error != null) {
+            refused = true;
+            client.queue().answer(Answer.error(error));
+            return;
+        }
+        group = keys == ClientRequest.ANY_GROUP ? group : keys;
+        readOnly &= spec.isReadonly();
+        if (loop.hotKeys() != null) {
+            written = WrittenKeys.join(written, WrittenKeys.of(spec, words, positions));
+        }
+        count++;
+        commands.all(words);
+        client.queue().answer(Answer.QUEUED);
+    }
+
+    /** Whether a command in the transaction concerns all servers, but would reach only the one that has the keys. */
+    private boolean isForOtherServers(CommandSpec spec) {
+        Placement placement = loop.placement();
+        return (spec.name().equals("publish") || Merges.isInvalidation(spec))
+                && placement.connected().size() < placement.shards().size();
+    }
+
+    /** Runs EXEC. Returns false if the command must first wait for earlier replies. */
+    boolean execute() {
+        if (!open) {
+            client.queue().answer(Answer.error(Errors.EXEC_WITHOUT_MULTI.text()));
+            return true;
+        }
+        NodeLink own = watch;
+        if (own != null && !client.queue().isEmpty()) {
+            client.waitForAll();
+            return false;
+        }
+        if (refused) {
+            discard();
+            client.queue().answer(Answer.error(Errors.EXEC_ABORTED.text()));
+            return true;
+        }
+        boolean otherGroup = own != null && group != ClientRequest.ANY_GROUP && group != watchedGroup;
+        if (own != null && (!own.isUsable() || otherGroup)) {
+            discard();
+            client.queue()
+                    .answer(
+                            otherGroup
+                                    ? Answer.error(Errors.CROSS_SLOT.text())
+                                    : new Answer(client.state().resp3)
+                                            .nullArray()
+                                            .bytes()); // replies as if a watched key had changed
+            return true;
+        }
+        ClientRequest request = new ClientRequest(client.queue());
+        request.group = own == null ? group : watchedGroup;
+        request.readOnly = readOnly;
+        request.repliesBefore = count + 1;
+        request.written = loop.hotKeys() == null ? null : written;
+        request.own = own;
+        request.watched = own != null;
+        watch = null;
+        commands.command(1).word("EXEC");
+        loop.dispatcher().send(client, request, commands);
+        if (own != null) {
+            client.waitForAll();
+        }
+        clear();
+        return true;
+    }
+
+    /** Runs WATCH. Returns false if the command must first wait for earlier replies. */
+    boolean watch(CommandWords words, int keys) {
+        if (open) {
+            client.queue().answer(Answer.error(Errors.WATCH_INSIDE_MULTI.text()));
+            return true;
+        }
+        if (!client.queue().isEmpty()) {
+            client.waitForAll();
+            return false;
+        }
+        if (keys == KeyGroups.SEVERAL || watch != null && keys != watchedGroup) {
+            client.queue().answer(Answer.error(Errors.CROSS_SLOT.text()));
+            return true;
+        }
+        NodeLink link = watch;
+        if (link == null) {
+            Shard shard = loop.placement().shard(keys);
+            link = shard == null ? null : client.links().take(shard.primary(), client.linkKind());
+        }
+        if (link == null) {
+            client.queue().answer(Answer.error(Errors.SLOT_NOT_SERVED.text()));
+            return true;
+        }
+        watch = link;
+        watchedGroup = keys;
+        ClientRequest request = new ClientRequest(client.queue());
+        request.group = keys;
+        request.own = link;
+        request.keepsOwn = true;
+        request.written = loop.hotKeys() == null ? null : WrittenKeys.NONE;
+        loop.dispatcher().send(client, request, commands.all(words));
+        client.waitForAll();
+        return true;
+    }
+
+    /** Stops watching keys, for UNWATCH or because a transaction is not executed. */
+    void unwatch() {
+        if (watch != null) {
+            watch.close();
+            watch = null;
+        }
+    }
+
+    /** Drops the transaction and its queued commands. */
+    void discard() {
+        unwatch();
+        clear();
+    }
+
+    private void clear() {
+        open = false;
+        refused = false;
+        count = 0;
+        written = WrittenKeys.NONE;
+        group = ClientRequest.ANY_GROUP;
+        commands.clear();
+    }
+
+    void close() {
+        discard();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.memory.Memory;
+import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.link.Request;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.Placement;
+import dev.torc.proxy.topology.Shard;
+
+/**
+ * Fills new servers from those that had the keys before. If a GET finds no value, the former server is asked, and its
+ * value is copied with its time to live. Writes delete the key on the former server, so that no old value comes back.
+ */
+final class WarmUp {
+    private final ClientLoop loop;
+    private final Encoder encoder;
+
+    WarmUp(ClientLoop loop) {
+        this.loop = loop;
+        this.encoder = new Encoder(loop.memory().pool());
+    }
+
+    /** A request whose reply is ignored. */
+    private static final class Aside extends Request {
+        @Override
+        protected void replied(long address, int replyLength) {
+            release();
+        }
+
+        @Override
+        protected void failed(Fate fate, String why) {
+            release();
+        }
+    }
+
+    /** Asks the key's former server for the value. Returns false if there is no such server or it cannot be reached. */
+    boolean ask(Client client, ClientRequest request) {
+        request.mayWarmUp = false;
+        long address = request.address();
+        long found = RequestText.find(address, request.keyWord);
+        long key = address + (found >>> 32);
+        NodeAddress former = loop.placement().former(request.group, key, (int) found);
+        NodeLink link = former == null ? null : loop.links().shared(former, client.linkKind());
+        if (link == null || link.isFull()) {
+            return false;
+        }
+        encoder.command(2).word("PTTL").word(key, (int) found);
+        boolean sent = encoder.appendCopy(address, request.length())
+                && link.send(request, encoder.address(), encoder.length(), 1);
+        encoder.clear();
+        request.warmsUp = sent;
+        return sent;
+    }
+
+    /** Copies a value that was found to the key's new server, unless the key has a value there again. */
+    void keep(Client client, ClientRequest request, long reply, int length) {
+        if (Memory.getByte(reply) != '$' || length == 5 && Memory.getByte(reply + 1) == '-') {
+            return;
+        }
+        long address = Replies.firstElement(Replies.firstElement(Replies.firstElement(request.address())));
+        // The request holds PTTL and the key, then GET and the key again.
+        long key = Replies.firstElement(address);
+        int keyLength = (int) Replies.number(address);
+        long value = Replies.firstElement(reply);
+        boolean mortal = request.timeToLiveMs > 0;
+        encoder.command(mortal ? 6 : 4).word("SET").word(key, keyLength).word(value, (int) Replies.number(reply));
+        encoder.word("NX");
+        if (mortal) {
+            encoder.word("PX").word(Long.toString(request.timeToLiveMs));
+        }
+        Shard shard = loop.placement().shard(request.group);
+        if (shard != null) {
+            sendAside(client, shard.primary());
+        }
+        encoder.clear();
+    }
+
+    /** Deletes the keys of a write from their former servers. */
+    void forget(Client client, CommandWords words, KeyPositions keys) {
+        Placement placement = loop.placement();
+        for (int i = 0; i < keys.count(); i++) {
+            long key = words.address(keys.position(i));
+            int length = words.length(keys.position(i));
+            NodeAddress former = placement.former(placement.group(key, length), key, length);
+            if (former != null) {
+                encoder.command(2).word("UNLINK").word(key, length);
+                sendAside(client, former);
+                encoder.clear();
+            }
+        }
+    }
+
+    private void sendAside(Client client, NodeAddress to) {
+        NodeLink link = loop.links().shared(to, client.linkKind());
+        if (link != null && encoder.isComplete()) {
+            link.send(new Aside(), encoder.address(), encoder.length(), 0);
+        }
+    }
+}
