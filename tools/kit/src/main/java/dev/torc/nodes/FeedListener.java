@@ -1,0 +1,33 @@
+package dev.torc.nodes;
+
+import dev.torc.store.Change;
+import java.io.IOException;
+
+/**
+ * What a tool gets from a server's feed: these slots, from this position, with a copy first if needed. Whoever makes
+ * the changes in their order has the server's keys as they were at the last position. One thread calls all methods.
+ */
+public interface FeedListener {
+    /** Called when the server cannot go on from the tool's position. All its keys and notes follow as changes. */
+    void copyBegins() throws IOException;
+
+    /**
+     * Takes the next change. During a copy these are the entries, large ones in pieces, and later changes of the keys
+     * that were copied already.
+     *
+     * @param change valid until this method returns
+     */
+    void change(Change change) throws IOException;
+
+    /** Called when the copy is whole. The changes so far add up to one moment of the server. */
+    void copied() throws IOException;
+
+    /**
+     * Tells how far the changes have come. It is called between groups of changes, also on a quiet server, but never
+     * during a copy.
+     *
+     * @param position text without spaces from which a later feed goes on, also at the server's successor
+     * @param bytesBehind how much of the server's journal is still to come
+     */
+    void reached(String position, long bytesBehind) throws IOException;
+}
