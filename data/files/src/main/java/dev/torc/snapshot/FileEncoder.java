@@ -4,8 +4,8 @@ import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.snapshot.rdb.StreamPieces;
-import dev.torc.store.CollectionPieces;
 import dev.torc.store.Cut;
+import dev.torc.store.FrozenCollection;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
@@ -30,7 +30,6 @@ final class FileEncoder implements AutoCloseable {
     private final @Nullable SsdTier tier;
     private final Snapshot.Options options;
     private final RdbWriter rdb;
-    private final CollectionPieces collection;
     private final StreamPieces streams = new StreamPieces();
     private long compressed;
     private long crc;
@@ -44,7 +43,6 @@ final class FileEncoder implements AutoCloseable {
         this.tier = tier;
         this.pages = pages;
         this.options = options;
-        this.collection = new CollectionPieces(pages);
         this.rdb = new RdbWriter(options.compress());
     }
 
@@ -66,10 +64,15 @@ final class FileEncoder implements AutoCloseable {
                 away(sink, large, block.address);
             } else if (Record.type(large.record()) == Record.STRING) {
                 value(sink, value, Record.valueLength(layout), block.address);
-            } else if (Record.type(large.record()) == Record.STREAM && !options.isBase()) {
-                stream(sink, large, block.address);
             } else {
-                elements(sink, large, block.address);
+                int type = Record.type(large.record());
+                try (FrozenCollection collection = FrozenCollection.of(large, type == Record.SORTED_SET, pages)) {
+                    if (type == Record.STREAM && !options.isBase()) {
+                        stream(sink, collection, block.address);
+                    } else {
+                        elements(sink, type, collection, block.address);
+                    }
+                }
             }
         }
     }
@@ -87,8 +90,7 @@ final class FileEncoder implements AutoCloseable {
     }
 
     /** Writes a stream's value. Each piece is made under the partition's lock, which takes some microseconds. */
-    private void stream(SnapshotSink sink, Cut.Large large, long block) throws IOException {
-        collection.open(large, false);
+    private void stream(SnapshotSink sink, FrozenCollection collection, long block) throws IOException {
         streams.begin();
         boolean[] hasMore = {true};
         while (hasMore[0]) {
@@ -103,14 +105,12 @@ final class FileEncoder implements AutoCloseable {
     }
 
     /** Writes a collection's elements one by one. The block's memory gathers them into larger writes. */
-    private void elements(SnapshotSink sink, Cut.Large large, long block) throws IOException {
-        int type = Record.type(large.record());
-        int count = collection.open(large, type == Record.SORTED_SET);
+    private void elements(SnapshotSink sink, int type, FrozenCollection collection, long block) throws IOException {
         if (type == Record.EXPIRING_HASH) {
             collection.read(hash -> earliestMs = earliestMs(hash));
             rdb.time(earliestMs);
         }
-        rdb.length(count);
+        rdb.length(collection.count());
         for (Collection piece = collection.next(); piece != null; piece = collection.next()) {
             elements(sink, type, piece, block);
         }
@@ -198,7 +198,6 @@ final class FileEncoder implements AutoCloseable {
 
     @Override
     public void close() {
-        collection.close();
         if (compressed != 0) {
             pages.free(compressed, PageHeap.pages(COMPRESSED_MAX));
             compressed = 0;

@@ -44,7 +44,7 @@ public final class Cut {
     }
 
     /**
-     * A large record, which does not change until {@link #settle}. {@link CollectionPieces} reads it if it is a
+     * A large record, which does not change until {@link #settle}. {@link FrozenCollection} reads it if it is a
      * collection.
      */
     public record Large(Partition partition, int db, long record, int evictionState, int view) {}

@@ -5,29 +5,52 @@ import dev.torc.memory.PageHeap;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
+import dev.torc.values.Nodes;
+import dev.torc.values.View;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A large collection as it was when this object was created, for reading it in pieces. Later changes of its key have no
- * effect. Until {@link #close}, commands copy each node of the partition before they first change it.
+ * A collection as it was at one moment, for reading it in pieces. Each piece is copied under the partition's lock,
+ * which takes some ten microseconds, and is then read without the lock. Later changes of the key have no effect: until
+ * {@link #close}, commands copy each node of the partition before they first change it.
  */
 public final class FrozenCollection implements AutoCloseable {
+    /**
+     * Approximate size of a piece in bytes. A piece contains whole blocks of entries, and a single entry may be larger.
+     */
+    static final int PIECE = 64 << 10;
+
     private final Partition partition;
+    private final Kind kind;
     private final int view;
     private final PageHeap pages;
-    private final CollectionPieces pieces;
-    private final Kind kind;
-    private final byte[] head;
-    private final int from;
-    private final int to;
-    private final boolean backwards;
+    private final View whole = new View();
+    private final Collection source = new Collection(whole, 0);
+    private final View part = new View();
+    private final Collection piece = new Collection(part, 0);
 
-    /**
-     * Address of the copy of the collection's head. It is allocated with the first piece, so an unread collection uses
-     * almost no memory.
-     */
-    private long headPage;
+    /** The collection's head if this object has opened the view; null if the record itself does not change. */
+    private byte @Nullable [] head;
+
+    /** Address of the record's value or of a copy of {@link #head}. The copy is made for the first piece. */
+    private long value;
+
+    private int valueLength;
+    private int from;
+    private int to;
+    private boolean backwards;
+    private int next;
+    private int first;
+    private long copy;
+    private int copyPages;
+
+    private FrozenCollection(Partition partition, Kind kind, int view, PageHeap pages) {
+        this.partition = partition;
+        this.kind = kind;
+        this.view = view;
+        this.pages = pages;
+    }
 
     /**
      * Freezes a record's whole collection. The caller holds the partition's lock.
@@ -35,16 +58,8 @@ public final class FrozenCollection implements AutoCloseable {
      * @param record record of a large collection
      */
     public FrozenCollection(Partition partition, long record, PageHeap pages) {
-        this(
-                partition,
-                CollectionEditor.kind(Record.type(record)),
-                Record.valueAddress(record, Record.layout(record)),
-                Record.valueLength(Record.layout(record)),
-                0,
-                CollectionHead.count(
-                        CollectionEditor.kind(Record.type(record)), Record.valueAddress(record, Record.layout(record))),
-                false,
-                pages);
+        this(partition, new CollectionView().open(partition, record), 0, 0, false, pages);
+        range(0, CollectionHead.count(kind, Record.valueAddress(record, Record.layout(record))), false);
     }
 
     /**
@@ -56,27 +71,37 @@ public final class FrozenCollection implements AutoCloseable {
      * @param backwards whether the last piece comes first; its entries are then read backwards, too
      */
     public FrozenCollection(Partition partition, Collection of, int from, int to, boolean backwards, PageHeap pages) {
-        this(partition, of.kind(), of.space().base(), of.space().length(), from, to, backwards, pages);
+        this(partition, of.kind(), partition.collections().nodes().openView(), pages);
+        valueLength = of.space().length();
+        head = Memory.toArray(of.space().base(), valueLength);
+        range(from, to, backwards);
     }
 
-    private FrozenCollection(
-            Partition partition,
-            Kind kind,
-            long value,
-            int length,
-            int from,
-            int to,
-            boolean backwards,
-            PageHeap pages) {
-        this.partition = partition;
-        this.pages = pages;
-        this.pieces = new CollectionPieces(pages);
-        this.kind = kind;
-        this.head = Memory.toArray(value, length);
-        this.from = from;
-        this.to = to;
-        this.backwards = backwards;
-        this.view = partition.collections().nodes().openView();
+    /** Reads a collection that a snapshot's cut has frozen. */
+    public static FrozenCollection of(Cut.Large large, boolean backwards, PageHeap pages) {
+        return inPlace(large.partition(), large.record(), large.view(), backwards, pages);
+    }
+
+    /** Reads a collection whose partition the caller keeps locked until the last piece. Nothing is locked again. */
+    public static FrozenCollection locked(Partition partition, long record, PageHeap pages) {
+        return inPlace(partition, record, Nodes.LIVE, false, pages);
+    }
+
+    private static FrozenCollection inPlace(
+            Partition partition, long record, int view, boolean backwards, PageHeap pages) {
+        FrozenCollection made =
+                new FrozenCollection(partition, CollectionEditor.kind(Record.type(record)), view, pages);
+        made.value = Record.valueAddress(record, Record.layout(record));
+        made.valueLength = Record.valueLength(Record.layout(record));
+        made.range(0, CollectionHead.count(made.kind, made.value), backwards);
+        return made;
+    }
+
+    private void range(int start, int end, boolean fromTheEnd) {
+        from = start;
+        to = end;
+        backwards = fromTheEnd;
+        next = fromTheEnd ? end : start;
     }
 
     /**
@@ -85,6 +110,11 @@ public final class FrozenCollection implements AutoCloseable {
      */
     public static boolean isWorthIt(long record, long bytes) {
         return LargeCollections.nodeBytes(record) > bytes;
+    }
+
+    /** Returns the number of entries that were asked for. */
+    public int count() {
+        return to - from;
     }
 
     /**
@@ -100,43 +130,84 @@ public final class FrozenCollection implements AutoCloseable {
      * for.
      */
     public int first() {
-        return pieces.first();
+        return first;
     }
 
     /** Returns the next piece, or null at the end. It is valid until the next call. Locks the partition. */
     public @Nullable Collection next() {
-        return next(CollectionPieces.PIECE);
+        return next(PIECE);
     }
 
     /** Returns the next piece like {@link #next()}, with about {@code pieceBytes} bytes. */
     public @Nullable Collection next(int pieceBytes) {
-        open();
-        return pieces.next(pieceBytes);
+        if (backwards ? next <= from : next >= to) {
+            return null;
+        }
+        read(all -> copyPiece(all, pieceBytes));
+        return piece.open(kind, null);
+    }
+
+    private void copyPiece(Collection all, int pieceBytes) {
+        all.entry(backwards ? next - 1 : next);
+        first = all.blockFirst();
+        int end = first + all.blockCount();
+        long bytes = all.blockLength();
+        while (bytes < pieceBytes && (backwards ? first > from : end < to)) {
+            all.entry(backwards ? first - 1 : end);
+            first = backwards ? all.blockFirst() : first;
+            end = backwards ? end : all.blockFirst() + all.blockCount();
+            bytes += all.blockLength();
+        }
+        next = backwards ? first : end;
+        long length = all.packedLength(bytes);
+        if (length > (long) copyPages * PageHeap.PAGE_SIZE) {
+            freeCopy();
+            int needed = PageHeap.pages(length);
+            copy = pages.allocateBytes((long) needed * PageHeap.PAGE_SIZE);
+            copyPages = needed;
+        }
+        all.copyPacked(first, end, copy);
+        part.of(copy, (int) length);
     }
 
     /**
      * Passes the whole collection to {@code reader}. The partition is locked meanwhile, so the reader must be quick.
      */
     public void read(Consumer<Collection> reader) {
-        open();
-        pieces.read(reader);
-    }
-
-    private void open() {
-        if (headPage == 0) {
-            headPage = pages.allocate(1);
-            Memory.copy(head, 0, headPage, head.length);
-            pieces.open(partition, kind, headPage, head.length, view, backwards);
-            pieces.range(from, to);
+        if (head != null && value == 0) {
+            value = pages.allocate(1);
+            Memory.copy(head, 0, value, valueLength);
+        }
+        boolean locks = view != Nodes.LIVE;
+        if (locks) {
+            partition.lock();
+        }
+        try {
+            whole.of(value, valueLength, partition.collections().nodes(), view);
+            reader.accept(source.open(kind, null));
+        } finally {
+            if (locks) {
+                partition.unlock();
+            }
         }
     }
 
-    /** Ends the view and frees its memory. Locks the partition. */
+    private void freeCopy() {
+        if (copyPages > 0) {
+            pages.free(copy, copyPages);
+            copyPages = 0;
+        }
+    }
+
+    /** Frees the memory. Locks the partition if this object has frozen the collection itself. */
     @Override
     public void close() {
-        pieces.close();
-        if (headPage != 0) {
-            pages.free(headPage, 1);
+        freeCopy();
+        if (head == null) {
+            return;
+        }
+        if (value != 0) {
+            pages.free(value, 1);
         }
         partition.lock();
         try {

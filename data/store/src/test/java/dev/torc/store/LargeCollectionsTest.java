@@ -274,8 +274,8 @@ class LargeCollectionsTest {
     private List<String> readInPieces(Cut.Large large, SplittableRandom random) {
         List<String> texts = new ArrayList<>();
         boolean backwards = random.nextBoolean();
-        try (CollectionPieces pieces = new CollectionPieces(store.pages)) {
-            int count = pieces.open(large, backwards);
+        try (FrozenCollection pieces = FrozenCollection.of(large, backwards, store.pages)) {
+            int count = pieces.count();
             for (Collection piece = pieces.next(); piece != null; piece = pieces.next()) {
                 texts.addAll(backwards ? 0 : texts.size(), texts(piece));
                 change(random);
@@ -311,7 +311,7 @@ class LargeCollectionsTest {
             try (frozen) {
                 for (Collection piece = frozen.next(); piece != null; piece = frozen.next()) {
                     // What was copied under the lock: a piece, and the rest of a leaf.
-                    assertThat(piece.space().length()).isLessThan(CollectionPieces.PIECE + (2 << 10));
+                    assertThat(piece.space().length()).isLessThan(FrozenCollection.PIECE + (2 << 10));
                     List<String> texts = new ArrayList<>();
                     int first = frozen.first();
                     for (int i = Math.max(first, from); i < Math.min(first + piece.count(), to); i++) {
