@@ -6,6 +6,7 @@ import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
@@ -25,7 +26,6 @@ import dev.torc.settings.ReplicaOfSetting;
 import dev.torc.settings.ReplicationSettings;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +50,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicationNode implements ServerReplication {
     private static final long TICK_MS = 100;
     private static final int TICKS_A_SECOND = 10;
-
-    /** Commands that are allowed during a full copy, too, because the primary may be lost. */
-    private static final Set<String> CHANGING_ROLES = Set.of("replicaof", "slaveof");
 
     private final TorcServer torc;
     private final ServerState server;
@@ -387,7 +384,7 @@ public final class ReplicationNode implements ServerReplication {
         }
         PrimaryLink current = role.link();
         boolean copying = current != null && current.isCopying();
-        if (copying && !command.isLoading() && !CHANGING_ROLES.contains(command.name())) {
+        if (copying && !command.isLoading() && !command.has(Trait.CHANGES_ROLE)) {
             return Errors.LOADING.text();
         }
         boolean stale = current == null || current.state() != Link.CONNECTED;

@@ -20,6 +20,7 @@ import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.interest.BlockedCommand;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LatencyMonitor;
@@ -390,11 +391,7 @@ final class Admission {
 
     /** Whether a subscribed client may send the command in RESP2, where only some replies can be told from messages. */
     private boolean isAllowedToSubscribers(CommandSpec spec) {
-        return switch (spec.name()) {
-            case "subscribe", "unsubscribe", "psubscribe", "punsubscribe", "ssubscribe", "sunsubscribe" -> true;
-            case "ping", "quit", "reset" -> true;
-            default -> false;
-        };
+        return spec.changesSubscriptions() || spec.has(Trait.WHILE_SUBSCRIBED);
     }
 
     /** Whether MULTI queues the command, which takes memory too. */

@@ -11,6 +11,7 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.interest.LockSet;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.protocol.reply.Errors;
@@ -74,7 +75,7 @@ final class ScriptAdmission {
         if (denied != null) {
             return denied;
         }
-        if (onlyReads && (spec.isWrite() || reachesReplicas(spec))) {
+        if (onlyReads && (spec.isWrite() || spec.has(Trait.MAY_REPLICATE))) {
             return "ERR Write commands are not allowed from read-only scripts.";
         }
         if (!isLocked(spec)) {
@@ -102,14 +103,6 @@ final class ScriptAdmission {
     private boolean isHarmlessDebugging(CommandSpec spec) {
         return spec.fullName().equals("client|list")
                 || spec.fullName().equals("debug") && (call.is(1, "protocol") || call.is(1, "sleep"));
-    }
-
-    /** Whether Redis sends a command to replicas although it is no write. Read-only scripts must not call those. */
-    private static boolean reachesReplicas(CommandSpec spec) {
-        return switch (spec.name()) {
-            case "publish", "spublish", "pfcount" -> true;
-            default -> false;
-        };
     }
 
     private boolean isLocked(CommandSpec spec) {

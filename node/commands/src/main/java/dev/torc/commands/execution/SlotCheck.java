@@ -9,6 +9,7 @@ import dev.torc.commands.call.environment.ClusterEndpoints;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.ClusterSettings;
@@ -119,7 +120,7 @@ final class SlotCheck {
      * wait.
      */
     private @Nullable String refusalOfChannels(ClusterView view, Client client, CommandSpec spec, Call call) {
-        int last = spec.name().equals("spublish") ? 1 : call.count() - 1;
+        int last = spec.has(Trait.PUBLISHES) ? 1 : call.count() - 1;
         int slot = last == 0 ? 0 : Slots.of(call.address(1), call.length(1));
         for (int i = 2; i <= last; i++) {
             if (Slots.of(call.address(i), call.length(i)) != slot) {

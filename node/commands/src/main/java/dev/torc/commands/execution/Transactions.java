@@ -11,6 +11,7 @@ import dev.torc.commands.call.client.Transaction;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.interest.BlockedClients;
 import dev.torc.commands.feature.interest.LockSet;
@@ -19,7 +20,6 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * releases its locks for them.
  */
 public final class Transactions {
-    /** Commands that run at once inside MULTI. All others are queued. */
-    private static final Set<String> NOT_QUEUED = Set.of("exec", "discard", "multi", "watch", "quit", "reset");
-
     private static final StateKey<Call, Transactions> KEY = new StateKey<>();
 
     private final ServerState server;
@@ -46,7 +43,6 @@ public final class Transactions {
     private final Checks checks;
     private final BlockedClients blocked;
     private final LockSet locks;
-    private final boolean[] queued;
     private final @Nullable CommandSpec exec;
     private boolean locked;
 
@@ -62,14 +58,6 @@ public final class Transactions {
         this.locks = new LockSet(keyspace);
         call.states().set(KEY, this);
         this.exec = registry.table().own("exec");
-        this.queued = new boolean[registry.table().indexLimit()];
-        java.util.Arrays.fill(queued, true);
-        for (String name : NOT_QUEUED) {
-            CommandSpec spec = registry.table().own(name);
-            if (spec != null) {
-                queued[spec.index()] = false;
-            }
-        }
     }
 
     static void register(CommandRegistry.Builder commands) {
@@ -93,7 +81,7 @@ public final class Transactions {
 
     /** Whether MULTI queues a command. */
     boolean isQueued(CommandSpec spec) {
-        return queued[spec.index()];
+        return !spec.has(Trait.NOT_QUEUED);
     }
 
     boolean isExec(@Nullable CommandSpec spec) {

@@ -5,6 +5,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.interest.ValueFetches;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
@@ -12,7 +13,6 @@ import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Fetches the values of several keys from the SSD before a command with these keys runs. A command with one key needs
@@ -21,31 +21,6 @@ import java.util.Set;
  * <p>One per event loop. Takes the locks.
  */
 final class ValuesAhead {
-    /** Commands that need keys but no values. */
-    private static final Set<String> WITHOUT_VALUES = Set.of(
-            "del",
-            "exists",
-            "expire",
-            "expireat",
-            "expiretime",
-            "mset",
-            "msetnx",
-            "persist",
-            "pexpire",
-            "pexpireat",
-            "pexpiretime",
-            "psetex",
-            "pttl",
-            "set",
-            "setex",
-            "setnx",
-            "strlen",
-            "touch",
-            "ttl",
-            "type",
-            "unlink",
-            "watch");
-
     /** Maximum number of values that are fetched together. A command waits for the others while it runs. */
     private static final int FETCHED_MAX = 10_000;
 
@@ -66,7 +41,7 @@ final class ValuesAhead {
 
     /** Looks up the keys of the call's arguments. */
     void add(CommandSpec spec, int db) {
-        if (WITHOUT_VALUES.contains(spec.name())) {
+        if (spec.has(Trait.NO_VALUES)) {
             return;
         }
         KeyPositions positions = call.keys(spec);

@@ -1,13 +1,13 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Trait;
 import java.util.Set;
 
 /** The state of CLIENT PAUSE, which makes commands of all the proxy's clients wait. Any thread may use it. */
 final class Pause {
-    /** Commands without the flag "write" that a pause of writes holds too. */
-    private static final Set<String> MAY_WRITE =
-            Set.of("exec", "eval", "evalsha", "fcall", "publish", "spublish", "pfcount");
+    /** Commands that run others, which may write. */
+    private static final Set<String> RUN_OTHERS = Set.of("exec", "eval", "evalsha", "fcall");
 
     private record Until(long endNs, boolean writesOnly) {}
 
@@ -28,7 +28,8 @@ final class Pause {
 
     /** Whether a command has to wait. */
     boolean holds(CommandSpec spec) {
-        return holds(true) && holds(spec.isWrite() || MAY_WRITE.contains(spec.name()));
+        return holds(true)
+                && holds(spec.isWrite() || spec.has(Trait.MAY_REPLICATE) || RUN_OTHERS.contains(spec.name()));
     }
 
     boolean holds(boolean writes) {

@@ -3,6 +3,7 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
+import dev.torc.commands.call.spec.Trait;
 import java.util.Set;
 
 /** The ways in which the proxy handles a command. The command's spec decides. */
@@ -30,20 +31,10 @@ enum Route {
     /** Refused, because it makes no sense on a proxy. */
     REFUSED;
 
-    /** Commands that can be split by key. MSETNX cannot: it sets all keys or none. */
-    private static final Set<String> DIVISIBLE = Set.of("mget", "mset", "del", "exists", "unlink", "touch");
-
-    private static final Set<String> SUBSCRIPTIONS =
-            Set.of("subscribe", "psubscribe", "ssubscribe", "unsubscribe", "punsubscribe", "sunsubscribe", "monitor");
-
     /** Subcommands of administrators' commands that are harmless for everybody. */
     private static final Set<String> FOR_EVERYBODY = Set.of("config|help", "slowlog|help", "acl|help");
 
-    private static final Set<String> ABOUT_USERS =
-            Set.of("acl|setuser", "acl|deluser", "acl|getuser", "acl|list", "acl|users", "acl|dryrun");
-
-    /** Commands about one connection or one server whose spec has no flag that says so. */
-    private static final Set<String> OF_ONE_SERVER = Set.of("migrate", "select", "waitaof", "swapdb", "memory");
+    private static final Set<String> ABOUT_USERS = Set.of("acl|getuser", "acl|list", "acl|users", "acl|dryrun");
 
     private static final String ALL_SHARDS = "request_policy:all_shards";
     private static final String ALL_NODES = "request_policy:all_nodes";
@@ -81,23 +72,23 @@ enum Route {
         if (local.contains(name) || container != null && local.contains(container.name())) {
             return LOCAL;
         }
-        if (SUBSCRIPTIONS.contains(name)) {
+        if (spec.changesSubscriptions() || name.equals("monitor")) {
             return SUBSCRIBE;
         }
         if (name.equals("config|get")) {
             return SETTINGS;
         }
-        if (ABOUT_USERS.contains(name)) {
+        if (spec.has(Trait.CHANGES_USERS) || ABOUT_USERS.contains(name)) {
             return USERS;
         }
         boolean admin = spec.has(CommandFlag.ADMIN) || spec.tips().contains("response_policy:special");
-        if (OF_ONE_SERVER.contains(name) || admin && !FOR_EVERYBODY.contains(name)) {
+        if (spec.has(Trait.ONE_SERVER) || admin && !FOR_EVERYBODY.contains(name)) {
             return REFUSED;
         }
         if (name.equals("scan")) {
             return SCAN;
         }
-        if (DIVISIBLE.contains(name)) {
+        if (spec.has(Trait.DIVISIBLE)) {
             return SPLIT;
         }
         if (spec.tips().contains(ALL_SHARDS) || spec.tips().contains(ALL_NODES)) {

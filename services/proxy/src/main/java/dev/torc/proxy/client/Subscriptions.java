@@ -66,7 +66,7 @@ final class Subscriptions {
     }
 
     private static boolean isAboutSubscriptions(CommandSpec spec) {
-        return spec.name().endsWith("subscribe")
+        return spec.changesSubscriptions()
                 || spec.name().equals("ping")
                 || spec.name().equals("monitor");
     }

@@ -14,7 +14,10 @@ public final class CommandSpec {
     private final @Nullable CommandSpec container;
     private final int arity;
     private final long flags;
+    private final int traits;
     private final int categories;
+    private final List<String> databases;
+    private final @Nullable EventSpec event;
     private final List<String> tips;
     private final List<KeySpec> keySpecs;
     private final KeyRange keyRange;
@@ -30,6 +33,9 @@ public final class CommandSpec {
         this.fullName = block.fullName;
         this.name = fullName.substring(fullName.indexOf('|') + 1);
         this.arity = block.arity;
+        this.traits = block.traits;
+        this.databases = block.databases;
+        this.event = block.event;
         this.tips = List.copyOf(block.tips);
         this.keySpecs = List.copyOf(block.keys);
         this.keyRange = KeyRange.of(keySpecs);
@@ -75,6 +81,28 @@ public final class CommandSpec {
 
     public boolean has(CommandFlag flag) {
         return (flags & flag.bit()) != 0;
+    }
+
+    public boolean has(Trait trait) {
+        return (traits & trait.bit()) != 0;
+    }
+
+    /** Whether the command begins or ends subscriptions. */
+    public boolean changesSubscriptions() {
+        return has(Trait.SUBSCRIBES) || has(Trait.UNSUBSCRIBES);
+    }
+
+    /**
+     * Returns where the command's arguments name databases: each entry is a position, or a keyword that a database
+     * follows among the options.
+     */
+    public List<String> databases() {
+        return databases;
+    }
+
+    /** Returns the command's key-space event. Null if it has none, or if its events depend on its arguments. */
+    public @Nullable EventSpec event() {
+        return event;
     }
 
     public boolean isWrite() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what the dispatcher needs from the spec files, without the documentation. This runs at every start before the
@@ -72,7 +73,12 @@ final class SpecReader {
         final String fullName;
         int arity;
         long flags;
+        int traits;
         int categories;
+        List<String> databases = List.of();
+
+        @Nullable EventSpec event;
+
         List<String> tips = List.of();
         final List<KeySpec> keys = new ArrayList<>(1);
 
@@ -96,6 +102,13 @@ final class SpecReader {
                             block.categories |= categoryBit(category);
                         }
                     }
+                    case "traits" -> {
+                        for (String trait : words(lines.rest())) {
+                            block.traits |= Trait.bitOf(trait);
+                        }
+                    }
+                    case "databases" -> block.databases = List.of(words(lines.rest()));
+                    case "event" -> block.event = EventSpec.parse(words(lines.rest()));
                     case "tips" -> block.tips = List.of(words(lines.rest()));
                     case "key" -> block.keys.add(KeySpec.parse(lines.rest()));
                     case "docs" -> {

@@ -6,9 +6,9 @@
  *
  * <p>There is one file a group beside these classes' resources ({@code string.specs}, {@code generic.specs} …).
  * {@code build/command-specs} takes the facts in it from a redis-server. The words are ours, and the tool leaves them
- * alone: {@code summary}, {@code complexity}, {@code history}, and what replaces a deprecated command. A file opens
- * with {@code group NAME}. Then each command is a block of lines, indented by two spaces a level and closed by an empty
- * line:
+ * alone: {@code traits}, {@code databases}, {@code event}, {@code summary}, {@code complexity}, {@code history}, and
+ * what replaces a deprecated command. A file opens with {@code group NAME}. Then each command is a block of lines,
+ * indented by two spaces a level and closed by an empty line:
  *
  * <pre>
  * command set                        full name; a subcommand is "config|get" and follows its container
@@ -17,6 +17,9 @@
  *   acl string                       {@link dev.torc.commands.call.spec.AclCategory}, without those that follow from flags
  *   tips nondeterministic_output     passed on as they stand
  *   key index 1 range 0 1 0 RW ...   {@link dev.torc.commands.call.spec.KeySpec}: begin_search, find_keys, flags
+ *   traits no_values                 {@link dev.torc.commands.call.spec.Trait}
+ *   databases 2 db                   arguments that name databases: by position, or behind a keyword
+ *   event stores string set          {@link dev.torc.commands.call.spec.EventSpec}
  *   docs                             all below is read only when somebody asks for documentation
  *     summary Stores a string under a key
  *     since 1.0.0

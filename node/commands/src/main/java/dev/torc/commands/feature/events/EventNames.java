@@ -8,74 +8,40 @@ import static dev.torc.settings.KeyspaceEventsSetting.SORTED_SET;
 import static dev.torc.settings.KeyspaceEventsSetting.STRING;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.EventSpec;
 import dev.torc.memory.Memory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /**
- * The key-space events of each command that writes, with Redis's names and in Redis's order. A rule is applied only if
- * the command has changed a key. Each new command that writes needs a line here.
+ * The key-space events of the commands that write, with Redis's names and in Redis's order. They are published only if
+ * the command has changed a key. Most commands have their event in their spec ({@link EventSpec}). The others have a
+ * rule here, because their events depend on their arguments.
  */
-public final class EventNames {
+final class EventNames {
     /** Publishes a command's events. */
     interface Rule {
         void tell(CommandEvents of);
     }
+
+    private static final Map<String, Integer> CLASSES = Map.of(
+            "generic", GENERIC, "string", STRING, "hash", HASH, "list", LIST, "set", SET, "sorted_set", SORTED_SET);
 
     private static final Map<String, Rule> RULES = new HashMap<>();
 
     private EventNames() {}
 
     static {
-        // Strings
-        stores(STRING, "set", "setnx", "getset", "msetnx");
-        stores(STRING, "append", "append");
-        stores(STRING, "setrange", "setrange");
-        stores(STRING, "incrby", "incr", "decr", "incrby", "decrby");
-        stores(STRING, "incrbyfloat", "incrbyfloat");
-        stores(STRING, "setbit", "setbit", "bitfield");
-        stores(STRING, "set", "bitop");
-        stores(STRING, "pfadd", "pfadd", "pfmerge");
         add(of -> set(of, hasExpiryOption(of)), "set");
         add(of -> set(of, true), "setex", "psetex");
-        add(of -> {}, "pfdebug");
         add(EventNames::setSeveral, "mset");
         add(EventNames::setSeveralWithExpiry, "msetex");
-        add(of -> {}, "increx"); // its handler tells
-
-        // Any type
-        stores(GENERIC, "del", "del", "unlink", "getdel", "delex");
-        stores(GENERIC, "expire", "expire", "pexpire", "expireat", "pexpireat");
-        stores(GENERIC, "persist", "persist");
-        stores(GENERIC, "restore", "restore", "restore-asking");
-        stores(GENERIC, "copy_to", "copy");
-        stores(GENERIC, "tag", "tag");
-        add(of -> {}, "fetch", "release", "torc|spread", "region|merge", "region|forget");
         add(EventNames::memcached, "memcached");
-        stores(LIST, "sortstore", "sort");
         add(EventNames::getWithExpiry, "getex");
         add(EventNames::rename, "rename", "renamenx");
         add(EventNames::move, "move");
-
-        // Hashes
-        stores(HASH, "hset", "hset", "hsetnx", "hmset");
-        stores(HASH, "hincrby", "hincrby");
-        stores(HASH, "hincrbyfloat", "hincrbyfloat");
-        takes(HASH, "hdel", "hdel");
-        // Their handlers tell, as only they know which fields have a time now and which are gone
-        add(of -> {}, "hexpire", "hpexpire", "hexpireat", "hpexpireat", "hpersist", "hgetex", "hsetex", "hgetdel");
-
-        // Lists
-        stores(LIST, "lpush", "lpush", "lpushx");
-        stores(LIST, "rpush", "rpush", "rpushx");
-        stores(LIST, "linsert", "linsert");
-        stores(LIST, "lset", "lset");
-        takes(LIST, "lrem", "lrem");
-        takes(LIST, "ltrim", "ltrim");
-        takes(LIST, "lpop", "lpop", "blpop");
-        takes(LIST, "rpop", "rpop", "brpop");
         add(of -> takeFrom(of, LIST, 1, "left", "lpop", "rpop"), "lmpop");
         add(of -> takeFrom(of, LIST, 2, "left", "lpop", "rpop"), "blmpop");
         add(of -> moveElement(of, "rpop", "lpush"), "rpoplpush", "brpoplpush");
@@ -86,64 +52,46 @@ public final class EventNames {
                         of.arguments.is(4, "left") ? "lpush" : "rpush"),
                 "lmove",
                 "blmove");
-
-        // Streams: their handlers tell, as only they know what was trimmed or which consumer is new
-        add(of -> {}, "xadd", "xtrim", "xdel", "xsetid", "xreadgroup", "xack", "xclaim", "xautoclaim");
-        add(of -> {}, "xgroup|create", "xgroup|setid", "xgroup|destroy", "xgroup|createconsumer", "xgroup|delconsumer");
-
-        // Sets
-        stores(SET, "sadd", "sadd");
-        stores(SET, "sinterstore", "sinterstore");
-        stores(SET, "sunionstore", "sunionstore");
-        stores(SET, "sdiffstore", "sdiffstore");
-        takes(SET, "srem", "srem");
-        takes(SET, "spop", "spop");
         add(EventNames::moveMember, "smove");
-
-        // Sorted sets
         add(of -> store(of, SORTED_SET, isIncrement(of) ? "zincr" : "zadd"), "zadd");
-        stores(SORTED_SET, "zadd", "geoadd");
-        stores(SORTED_SET, "zincr", "zincrby");
-        stores(SORTED_SET, "zinterstore", "zinterstore");
-        stores(SORTED_SET, "zunionstore", "zunionstore");
-        stores(SORTED_SET, "zdiffstore", "zdiffstore");
-        stores(SORTED_SET, "zrangestore", "zrangestore");
-        stores(SORTED_SET, "georadiusstore", "georadius", "georadiusbymember");
-        stores(SORTED_SET, "geosearchstore", "geosearchstore");
-        takes(SORTED_SET, "zrem", "zrem");
-        takes(SORTED_SET, "zremrangebyrank", "zremrangebyrank");
-        takes(SORTED_SET, "zremrangebyscore", "zremrangebyscore");
-        takes(SORTED_SET, "zremrangebylex", "zremrangebylex");
-        takes(SORTED_SET, "zpopmin", "zpopmin", "bzpopmin");
-        takes(SORTED_SET, "zpopmax", "zpopmax", "bzpopmax");
         add(of -> takeFrom(of, SORTED_SET, 1, "min", "zpopmin", "zpopmax"), "zmpop");
         add(of -> takeFrom(of, SORTED_SET, 2, "min", "zpopmin", "zpopmax"), "bzmpop");
     }
 
-    /** Returns the rule of a command; null if it publishes nothing. */
-    static @Nullable Rule of(CommandSpec command) {
-        return RULES.get(command.fullName());
+    /** Publishes the events of a command that has just run. */
+    static void tell(KeyEvents events, CommandRun run) {
+        switch (run.command().event()) {
+            case EventSpec.Stores event -> store(new CommandEvents(events, run), classOf(event.type()), event.name());
+            case EventSpec.Takes event -> take(new CommandEvents(events, run), classOf(event.type()), event.name());
+            case EventSpec.Own _ -> {}
+            case null -> {
+                Rule rule = RULES.get(run.command().fullName());
+                if (rule != null) {
+                    rule.tell(new CommandEvents(events, run));
+                }
+            }
+        }
     }
 
-    /** Whether there is a rule for the command of this name. */
-    public static boolean has(String command) {
-        return RULES.containsKey(command);
+    /** Returns whether a command has a valid event in its spec or a rule here, and not both. */
+    static boolean knows(CommandSpec command) {
+        boolean hasRule = RULES.containsKey(command.fullName());
+        return switch (command.event()) {
+            case EventSpec.Stores event -> !hasRule && CLASSES.containsKey(event.type());
+            case EventSpec.Takes event -> !hasRule && CLASSES.containsKey(event.type());
+            case EventSpec.Own _ -> !hasRule;
+            case null -> hasRule;
+        };
+    }
+
+    private static int classOf(String type) {
+        return Objects.requireNonNull(CLASSES.get(type), type);
     }
 
     private static void add(Rule rule, String... commands) {
         for (String command : commands) {
             RULES.put(command, rule);
         }
-    }
-
-    /** Adds commands that store values: they publish the event, or "del" if nothing was left to store. */
-    private static void stores(int ofClass, String event, String... commands) {
-        add(of -> store(of, ofClass, event), commands);
-    }
-
-    /** Adds commands that remove elements: they publish the event, and then "del" if nothing is left. */
-    private static void takes(int ofClass, String event, String... commands) {
-        add(of -> take(of, ofClass, event), commands);
     }
 
     private static void store(CommandEvents of, int ofClass, String event) {

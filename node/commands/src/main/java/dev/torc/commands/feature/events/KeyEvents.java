@@ -34,10 +34,7 @@ public final class KeyEvents {
 
     /** Publishes the events of a command that has just run. Its keys are still locked. */
     public void tell(CommandRun run) {
-        EventNames.Rule rule = EventNames.of(run.command());
-        if (rule != null) {
-            rule.tell(new CommandEvents(this, run));
-        }
+        EventNames.tell(this, run);
     }
 
     public void expired(int db, byte[] key) {

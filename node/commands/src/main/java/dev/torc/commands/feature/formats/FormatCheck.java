@@ -7,6 +7,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.text.Glob;
 import dev.torc.settings.RegionSettings;
@@ -54,14 +55,19 @@ public final class FormatCheck implements AdmissionCheck {
         if (spec.isWrite() && hasReplicatedKey(spec, arguments)) {
             return "the stamps of a key that regions replicate";
         }
-        return switch (spec.fullName()) {
-            case "xadd", "xgroup|create" -> STREAM;
-            case "hexpire", "hpexpire", "hexpireat", "hpexpireat", "hsetex", "hgetex" -> EXPIRING_HASH;
-            case "function|load", "function|restore" -> "a library of functions";
-            case "acl|setuser", "acl|deluser" -> server.cluster() == null ? null : "a cluster's users";
-            case "restore", "restore-asking" -> restoredBy(arguments);
-            default -> null;
-        };
+        if (spec.has(Trait.MAKES_STREAM)) {
+            return STREAM;
+        }
+        if (spec.has(Trait.MAKES_EXPIRING_HASH)) {
+            return EXPIRING_HASH;
+        }
+        if (spec.has(Trait.MAKES_LIBRARY)) {
+            return "a library of functions";
+        }
+        if (spec.has(Trait.CHANGES_USERS) && server.cluster() != null) {
+            return "a cluster's users";
+        }
+        return spec.has(Trait.HAS_PAYLOAD) ? restoredBy(arguments) : null;
     }
 
     private static @Nullable String restoredBy(Arguments arguments) {

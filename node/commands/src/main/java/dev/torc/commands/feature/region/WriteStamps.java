@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.region.state.Element;
 import dev.torc.commands.feature.region.state.KeyState;
@@ -75,7 +76,7 @@ public final class WriteStamps {
         KeyState before = before(partition, record, write, nowMs);
         long stamp = regions.clock.next(nowMs, regions.config().number(), before.newest());
         boolean mayGrow = before.type() == type || before.type() == KeyState.DELETED;
-        boolean isTagged = write.isExtension && call.spec().name().equals("tag");
+        boolean isTagged = write.isExtension && call.spec().has(Trait.RETAGS);
         if (record != 0 && write.isWhole && mayGrow && isSum(call)) {
             add(call, partition, record, before, stamp);
         } else if (write.isWhole || isTagged || !mayGrow) {
@@ -123,15 +124,12 @@ public final class WriteStamps {
     }
 
     private static boolean isSum(Call call) {
-        return switch (call.spec().name()) {
-            case "incr", "decr", "incrby", "decrby" -> true;
-            default -> false;
-        };
+        return call.spec().has(Trait.ADDS) || call.spec().has(Trait.SUBTRACTS);
     }
 
     private void add(Call call, Partition partition, long record, KeyState before, long stamp) {
         long by = call.count() == 2 ? 1 : Numbers.parseLong(call.address(2), call.length(2));
-        by = call.spec().name().startsWith("decr") ? -by : by;
+        by = call.spec().has(Trait.SUBTRACTS) ? -by : by;
         long after = Long.parseLong(mode.values().text(partition, record));
         KeyState added =
                 withExpiry(before.added(Record.STRING, Stamp.region(stamp), stamp, by, after - by), record, stamp);

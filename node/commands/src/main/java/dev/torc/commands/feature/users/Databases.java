@@ -2,6 +2,7 @@ package dev.torc.commands.feature.users;
 
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.protocol.text.Numbers;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -61,21 +62,29 @@ final class Databases {
         if (numbers == null) {
             return true;
         }
-        boolean here = !spec.isReadonly() && !spec.isWrite() || has(db);
-        return switch (spec.fullName()) {
-            case "select" -> has(arguments, 1);
-            case "swapdb" -> has(arguments, 1) && has(arguments, 2);
-            case "move" -> here && has(arguments, 2);
-            case "copy" -> here && allowsCopy(arguments);
-            case "flushall", "invalidate|tag", "invalidate|match", "invalidate|all" ->
-                false; // these commands use all databases
-            default -> here;
-        };
+        if (spec.has(Trait.ALL_DATABASES) || (spec.isReadonly() || spec.isWrite()) && usesOwn(spec) && !has(db)) {
+            return false;
+        }
+        for (int i = 0; i < spec.databases().size(); i++) {
+            if (!allowsNamed(spec, arguments, spec.databases().get(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    private boolean allowsCopy(Arguments arguments) {
-        for (int i = 3; i + 1 < arguments.count(); i++) {
-            if (arguments.is(i, "db") && !has(arguments, i + 1)) {
+    /** Whether a command on data uses the client's database. One that names databases and no keys does not. */
+    private static boolean usesOwn(CommandSpec spec) {
+        return spec.databases().isEmpty() || !spec.keySpecs().isEmpty();
+    }
+
+    /** @param place an entry of {@link CommandSpec#databases} */
+    private boolean allowsNamed(CommandSpec spec, Arguments arguments, String place) {
+        if (Character.isDigit(place.charAt(0))) {
+            return has(arguments, Integer.parseInt(place));
+        }
+        for (int i = Math.abs(spec.arity()); i + 1 < arguments.count(); i++) {
+            if (arguments.is(i, place) && !has(arguments, i + 1)) {
                 return false;
             }
         }

@@ -6,6 +6,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Glob;
 import java.nio.charset.StandardCharsets;
@@ -260,10 +261,9 @@ final class Rights {
             }
         }
         if (!allChannels) {
-            int first = ChannelArguments.first(spec);
-            int last = ChannelArguments.last(spec, arguments.count());
-            for (int i = first; i > 0 && i <= last; i++) {
-                if (!allowsChannel(arguments.address(i), arguments.length(i), ChannelArguments.arePatterns(spec))) {
+            int last = spec.has(Trait.SUBSCRIBES) ? arguments.count() - 1 : spec.has(Trait.PUBLISHES) ? 1 : 0;
+            for (int i = 1; i <= last; i++) {
+                if (!allowsChannel(arguments.address(i), arguments.length(i), spec.has(Trait.PATTERNS))) {
                     wrong[0] = i;
                     return Verdict.CHANNEL;
                 }

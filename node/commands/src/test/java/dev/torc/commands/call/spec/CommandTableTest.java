@@ -152,6 +152,17 @@ class CommandTableTest {
         return found;
     }
 
+    /** Without its line, a user who has only some databases could reach the others. MIGRATE names another server's. */
+    @Test
+    void aCommandThatTakesADatabaseSaysWhereInItsSpec() {
+        assertThat(EVERYTHING.all().stream()
+                        .filter(spec -> spec.docs().arguments().stream()
+                                .anyMatch(argument -> argument.name().matches("(.*-)?db|index[12]")))
+                        .filter(spec -> spec.databases().isEmpty())
+                        .map(CommandSpec::name))
+                .containsExactly("migrate");
+    }
+
     private static @Nullable CommandSpec find(String name) {
         return find(EVERYTHING, name);
     }

@@ -15,8 +15,8 @@ class EventNamesTest {
                 .filter(command -> !command.hasSubcommands())
                 .filter(CommandSpec::isWrite)
                 .filter(command -> !command.keySpecs().isEmpty());
-        assertThat(commands.map(CommandSpec::fullName).filter(name -> !EventNames.has(name)))
-                .as("commands without a line in EventNames")
+        assertThat(commands.filter(command -> !EventNames.knows(command)))
+                .as("commands that need either an event line in their spec or a rule in EventNames")
                 .isEmpty();
     }
 }

@@ -1,0 +1,64 @@
+package dev.torc.commands.call.spec;
+
+import java.util.Locale;
+
+/**
+ * What Torc's features must know about a command, beyond Redis's flags. A spec has these names in lower case in its
+ * {@code traits} line. COMMAND does not show them.
+ */
+public enum Trait {
+    /** The command reads no value of its keys, so none is fetched from the SSD for it. */
+    NO_VALUES,
+    /** The command uses every database, so a user who has only some may not run it. */
+    ALL_DATABASES,
+
+    /** The command adds its second argument, or 1, to a counter. Regions add up what each of them has added. */
+    ADDS,
+    /** The command subtracts its second argument, or 1, from a counter. Regions treat it like {@link #ADDS}. */
+    SUBTRACTS,
+    /** The command changes only a key's tags. Regions stamp that like a new value. */
+    RETAGS,
+
+    /** The command may create a stream, which servers of format level 1 cannot hold. */
+    MAKES_STREAM,
+    /** The command may create a hash whose fields expire, which servers of format level 1 cannot hold. */
+    MAKES_EXPIRING_HASH,
+    /** The command may create a library of functions, which servers of format level 1 cannot hold. */
+    MAKES_LIBRARY,
+    /** The command changes users. Nodes of format level 1 cannot hold a cluster's users. */
+    CHANGES_USERS,
+    /** The command's third argument is a payload of DUMP, which may be of any type. */
+    HAS_PAYLOAD,
+
+    /** The command's first argument is a channel to which it sends a message. */
+    PUBLISHES,
+    /** All arguments of the command are channels to which it subscribes. */
+    SUBSCRIBES,
+    /** The command's channels are patterns. */
+    PATTERNS,
+    /** The command ends subscriptions, which needs no right to their channels. */
+    UNSUBSCRIBES,
+    /** A client that is subscribed in RESP2 may send the command, although it changes no subscription. */
+    WHILE_SUBSCRIBED,
+
+    /** Redis sends the command to replicas although it is no write. Read-only scripts must not call it. */
+    MAY_REPLICATE,
+    /** The command runs at once inside MULTI. */
+    NOT_QUEUED,
+    /** The command changes the server's role. A replica runs it during a full copy too, as its primary may be lost. */
+    CHANGES_ROLE,
+
+    /** A proxy may split the command by key, because its keys do not depend on each other. */
+    DIVISIBLE,
+    /** The command is about one connection or one server, so a proxy refuses it. */
+    ONE_SERVER;
+
+    int bit() {
+        return 1 << ordinal();
+    }
+
+    /** Returns the {@link #bit} of the trait with a name from a spec. */
+    static int bitOf(String name) {
+        return valueOf(name.toUpperCase(Locale.ROOT)).bit();
+    }
+}
