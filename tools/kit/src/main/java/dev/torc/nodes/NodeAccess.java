@@ -3,6 +3,7 @@ package dev.torc.nodes;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.text.TextFile;
+import dev.torc.topology.MalformedException;
 import dev.torc.topology.Node;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.netty.TlsClient;
@@ -64,6 +65,33 @@ public record NodeAccess(
      */
     public static @Nullable String firstLine(@Nullable Path file) throws IOException {
         return file == null ? null : TextFile.password(file);
+    }
+
+    /** Returns the node at an address that a user or a server has named. Its port speaks TLS if this access does. */
+    public Node node(String host, long port) throws IOException {
+        return node(host, port, tls != null);
+    }
+
+    static Node node(String host, long port, boolean isEncrypted) throws IOException {
+        if (port < 0 || port > 65_535) {
+            throw new IOException(host + ": port " + port + " (expected: 0 to 65535)");
+        }
+        try {
+            return new Node("server", 1, host, isEncrypted ? 0 : (int) port, isEncrypted ? (int) port : 0, "", "");
+        } catch (MalformedException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Returns a node's address as {@code host:port}. */
+    public static String address(Node node) {
+        return node.host() + ":" + (node.port() != 0 ? node.port() : node.tlsPort());
+    }
+
+    /** Leaves the password out. */
+    @Override
+    public String toString() {
+        return (user == null ? "default" : user) + (tls == null ? "" : " with TLS");
     }
 
     /** Returns how many keys these nodes have together, in all databases. */

@@ -31,6 +31,7 @@ public final class NodeClient implements AutoCloseable {
 
     private final String address;
     private final RespClient client;
+    private int database;
 
     /**
      * Connects and logs in.
@@ -52,7 +53,8 @@ public final class NodeClient implements AutoCloseable {
         try {
             socket = ClientSockets.connect(host, port, tls, CONNECT_MS, answerMillis);
             client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, replyBytesMax);
-            client.authenticate(user, password);
+            // A named user without a password must not act as the default user. The server accepts it if it has nopass.
+            client.authenticate(user, password == null && user != null && !user.equals("default") ? "" : password);
         } catch (IOException e) {
             if (socket != null) {
                 socket.close();
@@ -129,6 +131,22 @@ public final class NodeClient implements AutoCloseable {
     /** Switches the connection to another database. */
     public void select(int database) throws IOException {
         call("SELECT", Integer.toString(database));
+        this.database = database;
+    }
+
+    /** Returns the database that {@link #select} has chosen. */
+    int database() {
+        return database;
+    }
+
+    /** Returns a command as bytes. A {@code byte[]} stays as it is, and anything else becomes its text in UTF-8. */
+    public static byte[][] words(Object... words) {
+        byte[][] bytes = new byte[words.length][];
+        for (int i = 0; i < words.length; i++) {
+            bytes[i] =
+                    words[i] instanceof byte[] word ? word : words[i].toString().getBytes(StandardCharsets.UTF_8);
+        }
+        return bytes;
     }
 
     /**

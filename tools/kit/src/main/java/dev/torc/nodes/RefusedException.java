@@ -1,18 +1,28 @@
 package dev.torc.nodes;
 
 import java.io.IOException;
-import java.util.List;
+import java.util.Set;
 
 /** Thrown when a node replies with an error. */
 public final class RefusedException extends IOException {
     private static final long serialVersionUID = 1;
-    private static final List<String> FOR_THE_MOMENT =
-            List.of("MOVED", "CLUSTERDOWN", "LOADING", "READONLY", "TRYAGAIN", "NOREPLICAS", "UNCERTAIN", "PARTIAL");
+    private static final Set<String> FOR_THE_MOMENT = Set.of(
+            "MOVED",
+            "ASK",
+            "TRYAGAIN",
+            "CLUSTERDOWN",
+            "MASTERDOWN",
+            "LOADING",
+            "BUSY",
+            "READONLY",
+            "NOREPLICAS",
+            "UNCERTAIN",
+            "PARTIAL");
 
     private final String error;
 
     /** @param error as the node sent it, without the minus sign */
-    RefusedException(String what, String error) {
+    public RefusedException(String what, String error) {
         super(what + ": " + error);
         this.error = error;
     }
@@ -23,8 +33,8 @@ public final class RefusedException extends IOException {
     }
 
     /**
-     * Whether the error will go away, because slots are moving or a primary is changing. The command should then be
-     * sent again, to the slot's current primary. It may already have been executed.
+     * Whether the error will go away, because slots are moving, a primary is changing, or the node is busy. The command
+     * should then be sent again, to the slot's current primary. It may already have been executed.
      */
     public boolean isForTheMoment() {
         return isForTheMoment(error);
@@ -32,10 +42,25 @@ public final class RefusedException extends IOException {
 
     /** Whether the node cannot answer just now. Such an error tells nothing about the command. */
     public boolean isUnready() {
-        return isForTheMoment() || error.startsWith("BUSY ") || error.startsWith("MASTERDOWN");
+        return isForTheMoment();
     }
 
-    static boolean isForTheMoment(String error) {
-        return FOR_THE_MOMENT.stream().anyMatch(error::startsWith);
+    /** Whether the node has not run the command, because another node has its slot. */
+    public boolean isMoved() {
+        return error.startsWith("MOVED ");
+    }
+
+    /** Whether the node wants a password, or another one. */
+    public boolean isWrongLogin() {
+        return isWrongLogin(error);
+    }
+
+    public static boolean isWrongLogin(String error) {
+        return error.startsWith("WRONGPASS") || error.startsWith("NOAUTH") || error.startsWith("ERR AUTH");
+    }
+
+    /** Whether an error reply will go away, like {@link #isForTheMoment()}. */
+    public static boolean isForTheMoment(String error) {
+        return FOR_THE_MOMENT.contains(error.split(" ", 2)[0]);
     }
 }

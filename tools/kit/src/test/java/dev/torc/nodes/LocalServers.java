@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** Servers in this process. They know no cluster: a test says who has which slots. */
 public final class LocalServers implements AutoCloseable {
@@ -35,6 +36,12 @@ public final class LocalServers implements AutoCloseable {
         servers.add(server);
         server.start();
         return new Node(Integer.toString(servers.size()).repeat(40), 1, "127.0.0.1", server.port(), 0, "", "");
+    }
+
+    /** Returns a cluster whose slots are where the test says, each time it is asked. */
+    public static Cluster cluster(IntFunction<Node> primary) {
+        return new Cluster(
+                ServerAddress.parse(NodeAccess.address(primary.apply(0))), ACCESS, (_, _) -> SlotMap.of(primary));
     }
 
     /** The answer as text. */

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class AskedOwnersTest {
-    private static AskedOwners at(FakeServer server) {
-        return AskedOwners.at(new NodeAccess(null, null), "127.0.0.1:" + server.port());
+class ClusterTest {
+    private static Cluster at(FakeServer server) {
+        return new Cluster(ServerAddress.parse("127.0.0.1:" + server.port()), LocalServers.ACCESS);
     }
 
     private static String range(int first, int last, FakeServer owner) {
@@ -30,12 +30,12 @@ class AskedOwnersTest {
             String slots = "*2\r\n" + range(0, 99, a) + range(100, 16_383, b);
             a.answer(_ -> slots);
             b.answer(_ -> slots);
-            AskedOwners owners = at(a);
-            owners.now();
+            Cluster cluster = at(a);
+            cluster.now();
 
             a.answer(_ -> "-" + error + "\r\n");
-            assertThat(owners.now().primary(100).port()).hasToString(b.port());
-            assertThat(owners.isCluster()).isTrue();
+            assertThat(cluster.now().primary(100).port()).hasToString(b.port());
+            assertThat(cluster.map().isCluster()).isTrue();
             assertThatThrownBy(at(a)::now).hasMessageContaining(error);
         }
     }

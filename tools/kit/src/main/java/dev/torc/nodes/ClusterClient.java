@@ -1,0 +1,250 @@
+package dev.torc.nodes;
+
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.Slots;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends commands to the primaries of their slots. Slots may move and primaries may change meanwhile: what fails for
+ * such a reason is sent again, to the next primary. So a command may run more than once, which must do no harm. Only
+ * one thread may use a client.
+ */
+public final class ClusterClient implements AutoCloseable {
+    /** A command for the node that serves a slot. */
+    public record Request(int slot, byte[]... words) {
+        /** Creates a command on a key, from words as {@link NodeClient#words} takes them. */
+        public static Request on(byte[] key, Object... words) {
+            return new Request(Slots.of(key), NodeClient.words(words));
+        }
+    }
+
+    /** Gets each reply once, in any order. It may be an error that does not pass. It must not use the client. */
+    @FunctionalInterface
+    public interface Replies {
+        void take(int index, RespValue reply) throws IOException;
+    }
+
+    /** Commands on one connection. They begin anew if the dialogue throws for a reason that passes. */
+    @FunctionalInterface
+    public interface Dialogue<T> {
+        T run(NodeClient node) throws IOException;
+    }
+
+    /** Gets a page of keys, which may be empty. It may use the client, but must leave the same database selected. */
+    @FunctionalInterface
+    public interface Keys {
+        void take(List<byte[]> keys) throws IOException;
+    }
+
+    /** Opens a connection for a primary's commands. */
+    @FunctionalInterface
+    public interface Connector {
+        NodeClient connect(Node primary) throws IOException;
+    }
+
+    private final Cluster cluster;
+    private final Duration patience;
+    private final Connector connector;
+    private final Map<Node, NodeClient> connections = new HashMap<>();
+    private @Nullable SlotMap lastMap;
+    private Runnable doubt = () -> {};
+    private int database;
+
+    /**
+     * Opens no connection yet. Commands go to the database of the cluster's address.
+     *
+     * @param patience for how long a command is sent again
+     */
+    public ClusterClient(Cluster cluster, Duration patience) {
+        this(cluster, patience, cluster.access()::connect);
+    }
+
+    /** Creates a client whose connections have their own limits or first commands. */
+    public ClusterClient(Cluster cluster, Duration patience, Connector connector) {
+        this.cluster = cluster;
+        this.patience = patience;
+        this.connector = connector;
+        this.database = Objects.requireNonNullElse(cluster.database(), 0);
+    }
+
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    /** Sets the database of all further commands. */
+    public void select(int number) {
+        database = number;
+    }
+
+    /**
+     * Sets who is told when a connection breaks or a slot gets another primary. A primary that has failed may have
+     * acknowledged writes that its replica lacks.
+     */
+    public void onDoubt(Runnable listener) {
+        doubt = listener;
+    }
+
+    /**
+     * Runs commands, many before their replies are read. Commands that are sent again may be overtaken by later ones.
+     *
+     * @throws IOException if a node could not be reached for too long; some commands may have run
+     */
+    public void call(List<Request> requests, Replies replies) throws IOException {
+        retry(new Pipeline(this, requests, replies));
+    }
+
+    /** Runs commands like {@link #call(List, Replies)}, and returns their replies in order. They may be errors. */
+    public List<RespValue> call(List<Request> requests) throws IOException {
+        RespValue[] replies = new RespValue[requests.size()];
+        call(requests, (index, reply) -> replies[index] = reply);
+        return List.of(replies);
+    }
+
+    /** @throws RefusedException if the reply is an error that does not pass */
+    public RespValue call(Request request) throws IOException {
+        RespValue reply = call(List.of(request)).getFirst();
+        if (reply.isError()) {
+            throw new RefusedException(NodeAccess.address(cluster.map().primary(request.slot)), reply.text());
+        }
+        return reply;
+    }
+
+    /** Runs commands that belong together at the primary of a slot. */
+    public <T> T atSlot(int slot, Dialogue<T> dialogue) throws IOException {
+        return retry(map -> at(map.primary(slot), dialogue));
+    }
+
+    /** Runs commands at each primary, and returns the results in the order of {@link SlotMap#primaries}. */
+    public <T> List<T> atAll(Dialogue<T> dialogue) throws IOException {
+        return retry(map -> {
+            List<T> results = new ArrayList<>();
+            for (Node primary : map.primaries()) {
+                results.add(at(primary, dialogue));
+            }
+            return results;
+        });
+    }
+
+    /** Runs commands at one node, once. */
+    public <T> T at(Node node, Dialogue<T> dialogue) throws IOException {
+        try {
+            return dialogue.run(connection(node));
+        } catch (IOException | RuntimeException e) {
+            drop(node, e); // unread replies would be taken for those of later commands
+            throw e;
+        }
+    }
+
+    /** Runs a command at one node, once. This is a {@link KeyScan.Caller}. */
+    public RespValue callAt(Node node, byte[]... words) throws IOException {
+        return at(node, client -> {
+            client.send(words);
+            return client.answer();
+        });
+    }
+
+    /**
+     * Lists the keys of the selected database at all primaries. Slots that get another primary meanwhile are listed
+     * again there. So each key that exists all the time comes at least once.
+     *
+     * @param pattern as for MATCH; null for all keys
+     * @param count keys that one SCAN looks at
+     */
+    public void scan(byte @Nullable [] pattern, int count, Keys keys) throws IOException {
+        BitSet left = new BitSet();
+        left.set(0, Slots.COUNT);
+        while (!left.isEmpty()) {
+            left.andNot(retry(map -> scan(map.primary(left.nextSetBit(0)), left, pattern, count, keys)));
+        }
+    }
+
+    /** Lists a primary's keys in some slots. Returns those of the slots that it had from beginning to end. */
+    private BitSet scan(Node primary, BitSet slots, byte @Nullable [] pattern, int count, Keys keys)
+            throws IOException {
+        BitSet own = cluster.asKnownBy(primary).slotsOf(primary);
+        own.and(slots);
+        KeyScan scan = new KeyScan(own.isEmpty() ? List.of() : List.of(primary), pattern, this::callAt);
+        while (!scan.isDone()) {
+            List<byte[]> page = scan.next(count);
+            page.removeIf(key -> !own.get(Slots.of(key)));
+            try {
+                keys.take(page);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        own.and(cluster.asKnownBy(primary).slotsOf(primary));
+        if (own.isEmpty()) {
+            throw new IOException(NodeAccess.address(primary) + ": its slots are moving");
+        }
+        return own;
+    }
+
+    /** A failure of the caller's own code comes as an {@link UncheckedIOException}, so that it is not tried again. */
+    private <T> T retry(Cluster.Attempt<T> attempt) throws IOException {
+        try {
+            return cluster.retry(patience, map -> {
+                follow(map);
+                return attempt.run(map);
+            });
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the same map is the usual case, which must cost nothing
+    private void follow(SlotMap map) {
+        if (lastMap != null && lastMap != map && !map.hasSamePrimaries(lastMap)) {
+            close();
+            doubt.run();
+        }
+        lastMap = map;
+    }
+
+    NodeClient connection(Node node) throws IOException {
+        NodeClient client = connections.get(node);
+        if (client == null) {
+            client = connector.connect(node);
+            connections.put(node, client);
+        }
+        if (client.database() != database) {
+            client.select(database);
+        }
+        return client;
+    }
+
+    /** Closes the connection to a node after a failure. */
+    void drop(Node node, Exception why) {
+        close(connections.remove(node));
+        if (why instanceof IOException && !(why instanceof RefusedException)) {
+            doubt.run();
+        }
+    }
+
+    private static void close(@Nullable NodeClient client) {
+        try {
+            if (client != null) {
+                client.close();
+            }
+        } catch (IOException _) {
+            // The connection is of no further use.
+        }
+    }
+
+    /** Closes all connections. A later command opens new ones. */
+    @Override
+    public void close() {
+        connections.values().forEach(ClusterClient::close);
+        connections.clear();
+    }
+}

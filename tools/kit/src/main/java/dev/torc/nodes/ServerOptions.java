@@ -1,0 +1,197 @@
+package dev.torc.nodes;
+
+import dev.torc.terminal.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * The options that name a server: its address, user, password file and TLS. A picocli mixin. A command with two sides
+ * has it twice, so the options are added by code and not by annotations.
+ *
+ * <pre>{@code
+ * @Mixin ServerOptions server = ServerOptions.server().alias("--nodes"); // --server, --user, ...
+ * @Mixin ServerOptions from = ServerOptions.side("from", "the source").required(); // --from, --from-user, ...
+ * }</pre>
+ */
+@Command
+public final class ServerOptions {
+    private static final String LOCAL = "127.0.0.1";
+    private static final String PASSWORD_VARIABLE = "REDISCLI_AUTH";
+
+    private final String name;
+    private final String prefix;
+    private final String whose;
+    private @Nullable String alias;
+    private @Nullable String variable;
+    private boolean isRequired;
+    private boolean takesDatabase;
+
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec command;
+
+    private ServerOptions(String name, String prefix, String whose) {
+        this.name = name;
+        this.prefix = prefix;
+        this.whose = whose;
+    }
+
+    /** Creates {@code --server}, {@code --user} and so on. The default password is in {@code REDISCLI_AUTH}. */
+    public static ServerOptions server() {
+        return new ServerOptions("--server", "--", "the server");
+    }
+
+    /**
+     * Creates {@code --SIDE}, {@code --SIDE-user} and so on.
+     *
+     * @param whose what the help calls this side, such as "the source"
+     */
+    public static ServerOptions side(String side, String whose) {
+        return new ServerOptions("--" + side, "--" + side + "-", whose);
+    }
+
+    /** Accepts an older name for the address, which the help does not show. */
+    public ServerOptions alias(String older) {
+        alias = older;
+        return this;
+    }
+
+    /** Takes the address from this environment variable if no option has it. */
+    public ServerOptions orVariable(String environmentVariable) {
+        variable = environmentVariable;
+        return this;
+    }
+
+    /** Refuses a missing address, instead of taking this machine's port 6379. */
+    public ServerOptions required() {
+        isRequired = true;
+        return this;
+    }
+
+    /** Accepts an address that names a database. The command must then heed {@link Cluster#database}. */
+    public ServerOptions withDatabase() {
+        takesDatabase = true;
+        return this;
+    }
+
+    @Spec(Spec.Target.MIXEE)
+    void addTo(CommandSpec mixee) {
+        command = mixee;
+        String otherwise = variable != null ? "the variable " + variable : LOCAL + ":" + ServerAddress.DEFAULT_PORT;
+        add(
+                addresses(name),
+                "ADDRESS",
+                whose + ", or any nodes of its cluster: HOST:PORT,... or redis[s]://[USER:PASSWORD@]HOST:PORT"
+                        + (takesDatabase ? "[/DB]" : "")
+                        + (isRequired && variable == null ? "" : " (default: " + otherwise + ")"));
+        if (alias != null) {
+            add(addresses(alias).hidden(true), "ADDRESS", "the same as " + name);
+        }
+        add(option("user", String.class), "NAME", "who logs in at " + whose + " (default: the default user)");
+        add(
+                option("password-file", Path.class),
+                "FILE",
+                "its first line is the password" + (isSide() ? "" : " (default: " + PASSWORD_VARIABLE + ")"));
+        add(option("tls-trusted", Path.class), "FILE", "use TLS; PEM file with the certificates to trust");
+        add(option("tls-keys", Path.class), "FILE", "PEM file with a certificate and its key, to show to " + whose);
+    }
+
+    private static OptionSpec.Builder addresses(String option) {
+        return OptionSpec.builder(option).type(List.class).auxiliaryTypes(String.class);
+    }
+
+    private OptionSpec.Builder option(String ending, Class<?> type) {
+        return OptionSpec.builder(prefix + ending).type(type);
+    }
+
+    private void add(OptionSpec.Builder option, String label, String description) {
+        command.addOption(option.paramLabel(label)
+                .description(description)
+                .order(Terminal.ORDER - 1)
+                .build());
+    }
+
+    private boolean isSide() {
+        return !prefix.equals("--");
+    }
+
+    @SuppressWarnings("TypeParameterUnusedInFormals") // as in picocli: the option has its type at run time
+    private <T> @Nullable T value(@Nullable String option) {
+        return option == null ? null : command.findOption(option).<T>getValue();
+    }
+
+    /** Whether the command line has an address. */
+    public boolean isGiven() {
+        return value(name) != null || value(alias) != null;
+    }
+
+    /**
+     * Returns the server or cluster that the options name. It opens no connection.
+     *
+     * @throws ParameterException if an option is wrong
+     * @throws IOException if a file cannot be read
+     */
+    public Cluster cluster() throws IOException {
+        ServerAddress address = address(LOCAL, ServerAddress.DEFAULT_PORT);
+        return new Cluster(address, access(address));
+    }
+
+    /**
+     * Returns the address, for a command that has defaults of its own.
+     *
+     * @throws ParameterException if it is wrong
+     */
+    public ServerAddress address(String defaultAddress, int defaultPort) {
+        if (value(name) != null && value(alias) != null) {
+            throw wrong(name + " and " + alias + " are the same option (expected: one of them)");
+        }
+        String option = alias != null && value(alias) != null ? alias : name;
+        List<String> given = value(option);
+        String text = given != null ? String.join(",", given) : variable == null ? null : System.getenv(variable);
+        if (isRequired && (text == null || text.isEmpty())) {
+            throw wrong(name + " is missing (expected: HOST:PORT or redis://HOST:PORT)");
+        }
+        ServerAddress address;
+        try {
+            address = ServerAddress.parse(text == null ? defaultAddress : text, defaultPort);
+        } catch (IllegalArgumentException e) {
+            throw wrong(option + " " + e.getMessage());
+        }
+        if (!takesDatabase && address.database() != null && address.database() != 0) {
+            throw wrong(option + " names database " + address.database() + " (expected: none, for this command)");
+        }
+        return address;
+    }
+
+    /**
+     * Returns login and TLS for an address. Options win over the address, and the address over the environment.
+     *
+     * @throws ParameterException if an option is missing
+     * @throws IOException if a file cannot be read
+     */
+    public NodeAccess access(ServerAddress address) throws IOException {
+        Path trusted = value(prefix + "tls-trusted");
+        Path keys = value(prefix + "tls-keys");
+        if (trusted == null && (address.isEncrypted() || keys != null)) {
+            throw wrong(prefix + "tls-trusted is missing (expected: for TLS, a PEM file with the certificates to know "
+                    + whose + " by)");
+        }
+        NodeAccess files = NodeAccess.of(value(prefix + "password-file"), keys, trusted);
+        String password = files.password() != null ? files.password() : address.password();
+        if (password == null && !isSide()) {
+            password = System.getenv(PASSWORD_VARIABLE);
+        }
+        String user = value(prefix + "user");
+        return new NodeAccess(password, files.tls(), user != null ? user : address.user());
+    }
+
+    private ParameterException wrong(String message) {
+        return new ParameterException(command.commandLine(), message);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.torc.nodes;
+
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.Slots;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The primary of each slot and the replicas of each primary, at one moment. A server without a cluster has all slots.
+ */
+public final class SlotMap implements Owners.Table {
+    private final Node[] bySlot;
+    private final Map<Node, List<Node>> replicas = new LinkedHashMap<>();
+    private final boolean isCluster;
+
+    private SlotMap(IntFunction<Node> primary, Map<Node, List<Node>> replicasOf, boolean isCluster) {
+        this.bySlot = new Node[Slots.COUNT];
+        this.isCluster = isCluster;
+        Arrays.setAll(bySlot, primary);
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            if (slot == 0 || !bySlot[slot].equals(bySlot[slot - 1])) {
+                replicas.putIfAbsent(bySlot[slot], replicasOf.getOrDefault(bySlot[slot], List.of()));
+            }
+        }
+    }
+
+    /** A range of slots in a reply to CLUSTER SLOTS. */
+    public record Range(int first, int last, Node primary, List<Node> replicas) {}
+
+    /** Creates the map of a cluster without replicas. */
+    public static SlotMap of(IntFunction<Node> primary) {
+        return new SlotMap(primary, Map.of(), true);
+    }
+
+    /** Creates the map of a server without a cluster. */
+    public static SlotMap alone(Node server) {
+        return new SlotMap(_ -> server, Map.of(), false);
+    }
+
+    /**
+     * Creates the map from a reply to CLUSTER SLOTS.
+     *
+     * @throws IOException if a slot has no primary
+     */
+    public static SlotMap of(RespValue reply, Node asked) throws IOException {
+        @Nullable Node[] owners = new @Nullable Node[Slots.COUNT];
+        Map<Node, List<Node>> replicas = new LinkedHashMap<>();
+        for (Range range : ranges(reply, asked)) {
+            Arrays.fill(owners, range.first, range.last + 1, range.primary);
+            replicas.put(range.primary, range.replicas);
+        }
+        List<@Nullable Node> all = Arrays.asList(owners);
+        if (all.contains(null)) {
+            throw new IOException(NodeAccess.address(asked) + ": its cluster has slots that nobody serves");
+        }
+        return new SlotMap(slot -> Objects.requireNonNull(owners[slot]), replicas, true);
+    }
+
+    /** Reads a reply to CLUSTER SLOTS. A node names ports of the kind at which it is asked: with TLS or without. */
+    public static List<Range> ranges(RespValue reply, Node asked) throws IOException {
+        List<Range> ranges = new ArrayList<>();
+        for (RespValue range : reply.items()) {
+            long first = range.item(0).integer();
+            long last = range.item(1).integer();
+            if (first < 0 || first > last || last >= Slots.COUNT) {
+                throw new IOException("slots " + first + " to " + last + " (expected: 0 to " + (Slots.COUNT - 1) + ")");
+            }
+            List<Node> replicas = new ArrayList<>();
+            for (int i = 3; i < range.items().size(); i++) {
+                replicas.add(node(range.item(i), asked));
+            }
+            ranges.add(new Range((int) first, (int) last, node(range.item(2), asked), List.copyOf(replicas)));
+        }
+        return ranges;
+    }
+
+    private static Node node(RespValue named, Node asked) throws IOException {
+        String host = named.item(0).isNull() ? "" : named.item(0).text();
+        return NodeAccess.node(
+                host.isEmpty() || host.equals("?") ? asked.host() : host,
+                named.item(1).integer(),
+                asked.port() == 0);
+    }
+
+    @Override
+    public Node primary(int slot) {
+        return bySlot[slot];
+    }
+
+    /** Returns the primaries in the order of their first slots. */
+    public List<Node> primaries() {
+        return List.copyOf(replicas.keySet());
+    }
+
+    /** Returns the replicas of a cluster's primary. */
+    public List<Node> replicas(Node primary) {
+        return replicas.getOrDefault(primary, List.of());
+    }
+
+    public BitSet slotsOf(Node primary) {
+        BitSet slots = new BitSet(Slots.COUNT);
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            slots.set(slot, bySlot[slot].equals(primary));
+        }
+        return slots;
+    }
+
+    public boolean isCluster() {
+        return isCluster;
+    }
+
+    /** Whether each slot has the same primary in both maps. */
+    public boolean hasSamePrimaries(SlotMap other) {
+        return Arrays.equals(bySlot, other.bySlot);
+    }
+}
