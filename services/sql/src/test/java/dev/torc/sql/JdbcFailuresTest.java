@@ -3,11 +3,9 @@ package dev.torc.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.nio.file.Path;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -27,28 +25,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing but an SQLException leaves a method of JDBC. */
-class JdbcFailuresTest {
+class JdbcFailuresTest extends WithShop {
     private static final Set<String> ENDINGS = Set.of("close", "abort", "free", "closeOnCompletion");
-    private static Shop shop;
 
     private final Set<String> escaped = new TreeSet<>();
     private int calls;
-
-    @BeforeAll
-    static void start(@TempDir Path directory) throws IOException {
-        shop = new Shop(directory);
-    }
-
-    @AfterAll
-    static void stop() {
-        shop.close();
-    }
 
     @Test
     void eachMethodOfEachInterfaceThrowsOnlySqlExceptions() throws Exception {

@@ -14,21 +14,16 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queries through the JDBC driver. */
-class QueriesTest {
-    private static Shop shop;
-
+class QueriesTest extends WithShop {
     @BeforeAll
-    static void start(@TempDir Path directory) throws IOException {
-        shop = new Shop(directory);
+    static void fill() throws IOException {
         try (NodeClient client = LocalServers.ACCESS.connect(shop.node)) {
             client.select(1);
             client.call("EVAL", "for i = 1, 3000 do redis.call('SET', 'n:' .. i, string.rep('x', i)) end", "0");
@@ -38,11 +33,6 @@ class QueriesTest {
             client.call("SET", "mixed:2", "{\"a\": true}");
             client.call("EVAL", "redis.call('SET', 'binary:\\255', 'v')", "0");
         }
-    }
-
-    @AfterAll
-    static void stop() {
-        shop.close();
     }
 
     @ParameterizedTest

@@ -14,30 +14,15 @@ import dev.torc.terminal.CommandRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code torc sql} and its child process. */
-class SqlCommandTest {
+class SqlCommandTest extends WithShop {
     private static final Limits PATIENT = new Limits(300, 10, 1000, 10);
-    private static Shop shop;
-
-    @BeforeAll
-    static void start(@TempDir Path directory) throws IOException {
-        shop = new Shop(directory);
-    }
-
-    @AfterAll
-    static void stop() {
-        shop.close();
-    }
 
     @Test
     void aResultThatIsCutOffFailsTheCommand() {

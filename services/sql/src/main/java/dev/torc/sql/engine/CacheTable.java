@@ -25,7 +25,10 @@ abstract class CacheTable extends AbstractTable implements TranslatableTable {
     /** Returns what has to be read for the used columns of the rows that may meet the conditions. */
     abstract Selection selection(ImmutableBitSet used, Conditions conditions);
 
-    /** Returns a key's row, or null if the key is not in this table. Unused columns may be null. */
+    /**
+     * Returns a key's row, or null if the key is not in this table. Unused columns may be null.
+     * {@link KeyScan#withTexts} says what follows the table's own columns.
+     */
     abstract @Nullable Object @Nullable [] row(Entry entry, ImmutableBitSet used);
 
     @Override
@@ -33,6 +36,7 @@ abstract class CacheTable extends AbstractTable implements TranslatableTable {
         return new KeyScan(
                 context.getCluster(),
                 table,
+                table.getRowType(),
                 ImmutableBitSet.range(table.getRowType().getFieldCount()),
                 List.of());
     }

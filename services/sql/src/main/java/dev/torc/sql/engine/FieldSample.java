@@ -15,9 +15,6 @@ final class FieldSample {
         }
         isEmpty = false;
         candidates.removeIf(type -> !type.holds(value, isOfHash));
-        if (isOfHash) {
-            candidates.remove(FieldType.DOUBLE); // it would make 1.1 of the text 1.10
-        }
     }
 
     FieldType type() {

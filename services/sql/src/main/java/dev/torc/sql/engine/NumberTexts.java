@@ -27,11 +27,11 @@ import org.apache.calcite.sql.validate.SqlUserDefinedFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites a plan so that a number becomes the text that was stored; Calcite writes 0.50 as {@code .50}. Parameters get
+ * Rewrites a plan so that one function makes texts of numbers; Calcite would write 0.50 as {@code .50}. Parameters get
  * the rule of {@link TextCoercion}. The class is public because Calcite's generated code calls it.
  */
 public final class NumberTexts extends RexShuttle {
-    private static final SqlOperator TEXT = function("text", ReturnTypes.VARCHAR_NULLABLE);
+    static final SqlOperator TEXT = function("text", ReturnTypes.VARCHAR_NULLABLE);
     private static final SqlOperator MATCHES = function("matches", ReturnTypes.BOOLEAN_NULLABLE);
 
     private final RexBuilder builder;
@@ -66,7 +66,7 @@ public final class NumberTexts extends RexShuttle {
         if (call.isA(SqlKind.CAST) || call.isA(SqlKind.SAFE_CAST)) {
             RexNode number = call.operands.getFirst();
             if (SqlTypeUtil.isCharacter(call.type) && SqlTypeUtil.isNumeric(number.getType())) {
-                return call.clone(call.type, List.of(builder.makeCall(TEXT, number)));
+                return call.clone(call.type, List.of(textOf(number)));
             }
         } else if (call.isA(SqlKind.EQUALS) || call.isA(SqlKind.NOT_EQUALS)) {
             for (int side = 0; side < 2; side++) {
@@ -85,21 +85,32 @@ public final class NumberTexts extends RexShuttle {
     private RexNode matching(RexCall comparison, RexNode number, RexDynamicParam parameter) {
         RelDataType any = builder.getTypeFactory()
                 .createTypeWithNullability(builder.getTypeFactory().createSqlType(SqlTypeName.ANY), true);
-        RexNode matches = builder.makeCall(MATCHES, number, builder.makeDynamicParam(any, parameter.getIndex()));
+        RexNode matches =
+                builder.makeCall(MATCHES, number, textOf(number), builder.makeDynamicParam(any, parameter.getIndex()));
         return comparison.isA(SqlKind.EQUALS) ? matches : builder.makeCall(SqlStdOperatorTable.NOT, matches);
     }
 
-    public static @Nullable String text(@Nullable Object number) {
-        return number == null ? null : number instanceof BigDecimal exact ? exact.toPlainString() : number.toString();
+    private RexNode textOf(RexNode number) {
+        RelDataType text = builder.getTypeFactory().createSqlType(SqlTypeName.VARCHAR);
+        return builder.makeCall(TEXT, number, builder.makeNullLiteral(text));
+    }
+
+    /** @param stored is filled in by {@link StoredTexts}, and is null for a number that the query computed */
+    public static @Nullable String text(@Nullable Object number, @Nullable String stored) {
+        if (number == null) {
+            return null;
+        }
+        return stored != null ? stored : number instanceof BigDecimal exact ? exact.toPlainString() : number.toString();
     }
 
     /** Returns whether a number equals a parameter, or null if either is NULL. */
-    public static @Nullable Boolean matches(@Nullable Object number, @Nullable Object parameter) {
+    public static @Nullable Boolean matches(
+            @Nullable Object number, @Nullable String text, @Nullable Object parameter) {
         if (number == null || parameter == null) {
             return null;
         }
         if (!(parameter instanceof Number other)) {
-            return parameter.equals(text(number));
+            return parameter.equals(text);
         }
         return number instanceof Double approximate
                 ? approximate == other.doubleValue()

@@ -34,15 +34,6 @@ final class PatternTable extends CacheTable {
             .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
     private record Column(String name, String field, FieldType type) {
-        RelDataType sql(RelDataTypeFactory types) {
-            return type == FieldType.DECIMAL
-                    ? types.createSqlType(
-                            SqlTypeName.DECIMAL,
-                            FieldType.WHOLE_DIGITS_MAX + FieldType.PLACES_MAX,
-                            FieldType.PLACES_MAX)
-                    : types.createSqlType(SqlTypeName.valueOf(type.name()));
-        }
-
         Object convert(JsonNode value, Entry entry) {
             if (!type.holds(value, isHash(entry))) {
                 throw Execution.fail(new SQLDataException("the field " + field + " of " + entry.key()
@@ -101,7 +92,8 @@ final class PatternTable extends CacheTable {
     @Override
     public RelDataType getRowType(RelDataTypeFactory types) {
         RelDataTypeFactory.Builder row = types.builder().add("key", SqlTypeName.VARCHAR);
-        columns.forEach(column -> row.add(column.name, column.sql(types)).nullable(true));
+        columns.forEach(column ->
+                row.add(column.name, SqlTypeName.valueOf(column.type.name())).nullable(true));
         return row.build();
     }
 
@@ -119,12 +111,16 @@ final class PatternTable extends CacheTable {
         if (!object.isObject()) {
             return null;
         }
-        @Nullable Object[] row = new @Nullable Object[1 + columns.size()];
+        int width = 1 + columns.size();
+        @Nullable Object[] row = new @Nullable Object[2 * width];
         row[KEY] = entry.key();
         for (int index : used.clear(KEY)) {
-            Column column = columns.get(index - 1);
+            Column column = columns.get(index % width - 1);
             JsonNode value = object.path(column.field);
-            row[index] = value.isNull() || value.isMissingNode() ? null : column.convert(value, entry);
+            if (!value.isNull() && !value.isMissingNode()) {
+                Object cell = column.convert(value, entry);
+                row[index] = index < width ? cell : FieldType.VARCHAR.convert(value);
+            }
         }
         return row;
     }

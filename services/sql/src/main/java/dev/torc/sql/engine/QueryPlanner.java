@@ -109,9 +109,8 @@ final class QueryPlanner extends CalcitePrepareImpl {
                 CoreRules.FILTER_PROJECT_TRANSPOSE,
                 CoreRules.FILTER_MERGE);
         return Programs.sequence(
-                (_, plan, _, _, _) -> DecimalValues.in(plan),
                 Programs.subQuery(DefaultRelMetadataProvider.INSTANCE),
-                (_, plan, _, _, _) -> NumberTexts.in(plan),
+                (_, plan, _, _, _) -> StoredTexts.in(NumberTexts.in(plan)),
                 Programs.decorrelate(),
                 Programs.of(
                         HepProgram.builder().addRuleCollection(downward).build(),

@@ -1,5 +1,6 @@
 package dev.torc.sql.engine;
 
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how a text is compared with a number. They are equal only if the number is written as that text, so
- * {@code '1.10'} does not find 1.1. The text counts as a number where the query asks for an order, or has a number
- * without quotes.
+ * {@code '1.10'} does not find 1.1. The text counts as a number where the query asks for an order, has a number without
+ * quotes, or computes one.
  */
 final class TextCoercion extends TypeCoercionImpl {
     /** The decimal places of a text that a function, such as SUM, takes as a number. */
@@ -62,7 +63,10 @@ final class TextCoercion extends TypeCoercionImpl {
             case SqlNodeList list -> list.stream().allMatch(TextCoercion::isNumber);
             case SqlCall row
             when row.getKind() == SqlKind.ROW -> row.getOperandList().stream().allMatch(TextCoercion::isNumber);
-            default -> node instanceof SqlNumericLiteral;
+            default ->
+                node instanceof SqlNumericLiteral
+                        || node.isA(SqlKind.BINARY_ARITHMETIC)
+                        || node.isA(Set.of(SqlKind.SUM, SqlKind.AVG));
         };
     }
 
