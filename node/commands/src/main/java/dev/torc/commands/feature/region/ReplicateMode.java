@@ -187,7 +187,9 @@ final class ReplicateMode {
         changes.entrySet()
                 .removeIf(change -> change.getValue().equals(known.elements().get(change.getKey())));
         long record = values.find(partition, key, nowMs);
-        if (!values.changeElements(partition, key, record, merged.type(), changes, nowMs)) {
+        // A change in place keeps the tags that this region has, and an evicted collection has none.
+        if (!merged.extension().equals(known.extension())
+                || !values.changeElements(partition, key, record, merged.type(), changes, nowMs)) {
             Map<String, Element> all =
                     new HashMap<>(read(partition, key, nowMs, null).elements());
             all.putAll(changes);

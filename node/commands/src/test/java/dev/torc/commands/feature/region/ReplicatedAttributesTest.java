@@ -1,0 +1,75 @@
+package dev.torc.commands.feature.region;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An event has a form of its own, so each attribute of an entry needs a case here. */
+class ReplicatedAttributesTest {
+    private final Region eu = new Region("eu", "region-replicate", "*", "region-homes", "eu:* eu");
+    private final Region us = new Region("us", "region-replicate", "*", "region-homes", "eu:* eu");
+
+    @AfterEach
+    void close() {
+        eu.close();
+        us.close();
+    }
+
+    /** Runs commands in eu, and tells us after each. */
+    private void write(String commands) {
+        for (String command : commands.split("; ")) {
+            assertThat(eu.run(command)).as(command).doesNotStartWith("-");
+            eu.tell(us, "eu:k");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            hset eu:k a 1 b 2; hpexpire eu:k 5000 fields 1 a                        | hpttl eu:k fields 2 a b
+            hset eu:k a 1 b 2; hpexpire eu:k 5000 fields 2 a b; hpersist eu:k fields 1 a | hpttl eu:k fields 2 a b
+            xadd eu:k 1-1 f v; xgroup create eu:k g 0; xreadgroup group g c streams eu:k > | xinfo stream eu:k full
+            xgroup create eu:k g 0 mkstream                                         | xinfo groups eu:k
+            xadd eu:k 7-1 f v; xdel eu:k 7-1                                        | xinfo stream eu:k
+            rpush eu:k a; pexpire eu:k 5000; rpush eu:k b                           | pttl eu:k
+            """)
+    void anotherRegionGetsWhatBelongsToAValue(String commands, String read) {
+        write(commands);
+        assertThat(us.run(read)).isEqualTo(eu.run(read)).doesNotStartWith("-");
+    }
+
+    @Test
+    void aValueGetsStaleInAllRegions() {
+        write("set eu:k v fresh 1000");
+        assertThat(us.run("fetch eu:k")).endsWith("v\r\n$-1\r\n");
+        us.commands.advance(1_001);
+        assertThat(us.run("fetch eu:k")).as("with a lease").contains("v\r\n").doesNotContain("$-1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "incr eu:k",
+                "append eu:k a",
+                "rpush eu:k a",
+                "xadd eu:k * f v",
+                "sadd eu:k NEW",
+                "zadd eu:k 1 NEW",
+                "hset eu:k NEW v"
+            })
+    void tagsStayWithAValueThatChangesOrComesBack(String change) {
+        for (boolean isLostMeanwhile : new boolean[] {false, true}) {
+            write("del eu:k; " + change + "; tag eu:k t" + isLostMeanwhile);
+            if (isLostMeanwhile) {
+                us.run("flushall");
+            }
+            write(change.replace("NEW", "other"));
+            assertThat(us.run("exists eu:k")).isEqualTo(":1\r\n");
+            us.run("invalidate tag t" + isLostMeanwhile);
+            assertThat(us.run("exists eu:k")).as("lost: " + isLostMeanwhile).isEqualTo(":0\r\n");
+        }
+    }
+}
