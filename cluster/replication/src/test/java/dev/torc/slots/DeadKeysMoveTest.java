@@ -3,7 +3,6 @@ package dev.torc.slots;
 import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.feature.caching.Xxh3;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.server.RunningServer;
@@ -11,6 +10,7 @@ import dev.torc.server.TestClient;
 import dev.torc.server.TorcServer;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
+import dev.torc.store.Xxh3;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.torc.store.Change;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
-import dev.torc.store.Record;
+import dev.torc.store.types.ValueType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,8 @@ public final class Downgrade {
         if (db == Keyspace.HIDDEN) {
             return "the stamps of a key that regions replicate";
         }
-        return type == Record.STREAM ? "a stream" : type > Record.HASH ? "a hash whose fields expire" : null;
+        ValueType held = ValueType.exists(type) ? ValueType.of(type) : null; // effects without a value have no type
+        return held != null && held.formatLevel() > level ? held.description() : null;
     }
 
     /** Returns the words for a note that the server cannot hold, or null if it can. */

@@ -60,6 +60,10 @@ public final class MemoryRange {
         return Memory.toLatin1(start, Math.toIntExact(length));
     }
 
+    public byte[] toArray(long address, int bytes) {
+        return Memory.toArray(require(address, bytes), bytes);
+    }
+
     public void fill(long address, long bytes, int value) {
         Memory.fill(require(address, bytes), bytes, value);
     }

@@ -143,11 +143,10 @@ public final class ChangeReplay {
 
     private static void requireValue(Change change) {
         int type = change.type();
-        if (type < Record.STRING || type > Record.EXPIRING_HASH) {
-            throw new MisfitException("type " + type + " (expected: 1 to " + Record.EXPIRING_HASH + ")");
+        if (type != Record.STRING && !Kind.exists(type)) {
+            throw new MisfitException("type " + type + " (expected: one that this version knows)");
         }
-        if (type != Record.STRING
-                && !CollectionHead.isPacked(CollectionEditor.kind(type), change.value(), change.valueLength())) {
+        if (type != Record.STRING && !CollectionHead.isPacked(Kind.of(type), change.value(), change.valueLength())) {
             throw new MisfitException("value of " + change.valueLength() + " bytes (expected: a collection)");
         }
     }

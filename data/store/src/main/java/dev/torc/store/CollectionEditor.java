@@ -61,15 +61,7 @@ public final class CollectionEditor implements AutoCloseable {
 
     /** Returns the kind of collection that records of a type contain. */
     public static Kind kind(int type) {
-        return switch (type) {
-            case Record.LIST -> Kind.LIST;
-            case Record.SET -> Kind.SET;
-            case Record.SORTED_SET -> Kind.SORTED_SET;
-            case Record.HASH -> Kind.HASH;
-            case Record.STREAM -> Kind.STREAM;
-            case Record.EXPIRING_HASH -> Kind.EXPIRING_HASH;
-            default -> throw new IllegalArgumentException("type " + type + " (expected: a collection's)");
-        };
+        return Kind.of(type);
     }
 
     /** Returns the key that is open. */

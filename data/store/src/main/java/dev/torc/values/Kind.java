@@ -1,6 +1,6 @@
 package dev.torc.values;
 
-/** The kinds of collections and the form of their entries. */
+/** The kinds of collections and the form of their entries. Their order gives their numbers, so new ones go last. */
 public enum Kind {
     LIST(false, false, true, false, 128, 8 << 10),
     SET(true, false, false, false, 128, 8 << 10),
@@ -20,6 +20,11 @@ public enum Kind {
 
     /** The score of a field that does not expire. */
     public static final double NEVER = Double.POSITIVE_INFINITY;
+
+    /** The number of the first kind. The one before it stands for strings. */
+    private static final int FIRST_NUMBER = 2;
+
+    private static final Kind[] ALL = values();
 
     /** Whether entries have unique names by which they are found. */
     final boolean isNamed;
@@ -57,6 +62,25 @@ public enum Kind {
         this.form = new EntryForm(scoreBytes, hasValue);
         this.packedEntriesMax = packedEntriesMax;
         this.packedBytesMax = packedBytesMax;
+    }
+
+    /** Returns whether a number from a file or from the network stands for a kind. */
+    public static boolean exists(int number) {
+        return number >= FIRST_NUMBER && number < FIRST_NUMBER + ALL.length;
+    }
+
+    /** @throws IllegalArgumentException if no kind has this {@link #number} */
+    public static Kind of(int number) {
+        if (!exists(number)) {
+            throw new IllegalArgumentException("type " + number + " (expected: a collection's)");
+        }
+        return ALL[number - FIRST_NUMBER];
+    }
+
+    /** Returns the type that records and effects have for this kind. */
+    @SuppressWarnings("EnumOrdinal") // golden files hold the order
+    public int number() {
+        return FIRST_NUMBER + ordinal();
     }
 
     /** Whether entries are in the order of their scores, so that a second tree finds large ones by name. */

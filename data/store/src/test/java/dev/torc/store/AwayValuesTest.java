@@ -3,6 +3,7 @@ package dev.torc.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.types.ValueDigest;
 import dev.torc.tier.MemoryDrive;
 import dev.torc.tier.MemoryDrive.Fault;
 import dev.torc.tier.TierStats;
@@ -67,6 +68,26 @@ class AwayValuesTest {
         assertThat(tier.recordBytes()).isZero();
         assertThat(tier.valueBytes()).isZero();
         store.keyspace.check();
+    }
+
+    /** Regions keep a key whose digest equals that of another region's new value. */
+    @Test
+    void aValueHasTheSameDigestOnTheSsd() {
+        fill(1_000);
+        List<Long> away = digests(1_000);
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(store.get(0, name(i), NOW)).isNotNull();
+        }
+        assertThat(away).isEqualTo(digests(1_000)).doesNotHaveDuplicates();
+    }
+
+    private List<Long> digests(int keys) {
+        List<Long> digests = new ArrayList<>();
+        ValueDigest digest = new ValueDigest();
+        for (int i = 0; i < keys; i++) {
+            store.locked(name(i), (p, k) -> digests.add(digest.of(p, p.find(0, k, NOW, Partition.Access.OBSERVE))));
+        }
+        return digests;
     }
 
     @Test

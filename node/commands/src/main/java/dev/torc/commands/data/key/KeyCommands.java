@@ -7,7 +7,7 @@ import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.spec.SortOptions;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
-import dev.torc.store.Record;
+import dev.torc.store.types.ValueType;
 
 /** Attaches the commands on keys of any type, and runs the short ones. */
 public final class KeyCommands {
@@ -87,19 +87,6 @@ public final class KeyCommands {
 
     private static void type(Call call) {
         long record = call.findKey(call.key(), Access.INSPECT);
-        call.reply().simple(record == 0 ? "none" : typeName(record));
-    }
-
-    /** Returns the name of a record's type in TYPE and SCAN. */
-    static String typeName(long record) {
-        return switch (Record.plainType(record)) {
-            case Record.STRING -> "string";
-            case Record.LIST -> "list";
-            case Record.SET -> "set";
-            case Record.SORTED_SET -> "zset";
-            case Record.STREAM -> "stream";
-            case Record.HASH -> "hash";
-            default -> "unknown";
-        };
+        call.reply().simple(record == 0 ? "none" : ValueType.ofRecord(record).name());
     }
 }

@@ -8,6 +8,8 @@ import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.types.CollectionType;
+import dev.torc.store.types.ValueType;
 
 /** OBJECT: shows a value's encoding and its use. */
 public final class ObjectCommand {
@@ -27,16 +29,8 @@ public final class ObjectCommand {
 
     /** Returns Redis's name for the encoding of a value like this. */
     public static String encodingName(long record) {
-        if (Record.type(record) != Record.STRING) {
-            boolean isCompact = Record.encoding(record) == Record.COMPACT;
-            return switch (Record.type(record)) {
-                case Record.LIST -> "quicklist";
-                case Record.STREAM -> "stream";
-                case Record.SET -> isCompact ? "intset" : "hashtable";
-                case Record.EXPIRING_HASH -> isCompact ? "listpackex" : "hashtable";
-                case Record.SORTED_SET -> isCompact ? "listpack" : "skiplist";
-                default -> isCompact ? "listpack" : "hashtable";
-            };
+        if (ValueType.ofRecord(record) instanceof CollectionType type) {
+            return type.encodingName(Record.encoding(record) == Record.COMPACT);
         }
         long layout = Record.layout(record);
         int length = Record.stringLength(record);

@@ -11,6 +11,7 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.KeyspaceWalks;
 import dev.torc.store.Record;
 import dev.torc.store.Slots;
+import dev.torc.store.types.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -120,7 +121,7 @@ final class Walks {
                 return;
             }
             live++;
-            if (type == null || KeyCommands.typeName(record).equals(type)) {
+            if (type == null || ValueType.ofRecord(record).name().equals(type)) {
                 long layout = Record.layout(record);
                 byte[] key = Memory.toArray(Record.keyAddress(record, layout), Record.keyLength(layout));
                 keys.add(key);

@@ -5,6 +5,7 @@ import dev.torc.store.Extension;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.Xxh3;
 
 /**
  * Tags as arguments; TAG. Entries keep 32 bits of each tag's hash. Two tags with the same bits are invalidated

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.region;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.types.ValueDigest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 

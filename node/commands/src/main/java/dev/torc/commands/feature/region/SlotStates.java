@@ -1,7 +1,6 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.feature.caching.Xxh3;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.store.Key;
@@ -11,6 +10,8 @@ import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
+import dev.torc.store.Xxh3;
+import dev.torc.store.types.ValueDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,15 +1,14 @@
 package dev.torc.commands.feature.server;
 
+import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.text.Numbers;
-import dev.torc.store.CollectionView;
 import dev.torc.store.Keyspace;
-import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import dev.torc.values.Collection;
+import dev.torc.store.types.ValueType;
+import dev.torc.store.types.ValueVisitor;
 import dev.torc.values.Kind;
-import dev.torc.values.stream.Entry;
-import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -19,18 +18,17 @@ import java.util.HexFormat;
  * DEBUG DIGEST: 20 bytes that differ for different data, whatever the order of keys. Redis computes the same bytes for
  * the same data. Source: Redis's computeDatasetDigest.
  */
-public final class DataDigest {
+public final class DataDigest extends ValueVisitor {
     private static final int BYTES = 20;
-
-    /** Redis's number of the type. */
-    private static final int STREAM = 6;
 
     private static final byte[] EXPIRES = "!!expire!!".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] FIELD_EXPIRES = "!!hexpire!!".getBytes(StandardCharsets.US_ASCII);
 
     private final MessageDigest sha1;
-    private final CollectionView view = new CollectionView();
-    private final Stream stream = new Stream();
+    private final MemoryRange part = new MemoryRange();
+
+    /** The digest of the value that is being visited. */
+    private byte[] ofValue = new byte[BYTES];
 
     public DataDigest() {
         try {
@@ -72,58 +70,56 @@ public final class DataDigest {
     }
 
     private void mixValue(byte[] digest, Partition partition, long record) {
-        mix(
-                digest,
-                bigEndian(Record.type(record) == Record.STREAM ? STREAM : Record.plainType(record) - Record.STRING));
-        if (Record.type(record) == Record.STRING) {
-            byte[] value = PackedValue.string(partition, record);
-            mix(digest, value == null ? new byte[0] : value);
-        } else if (Record.type(record) == Record.STREAM) {
-            mixEntries(digest, stream.open(view.open(partition, record)));
-        } else {
-            mixElements(digest, view.open(partition, record));
-        }
+        ofValue = digest;
+        mix(digest, bigEndian(ValueType.ofRecord(record).redisNumber()));
+        visit(partition, record);
         if (Record.hasExpiry(record)) {
             xorInto(digest, sha1.digest(EXPIRES));
         }
     }
 
-    private void mixEntries(byte[] digest, Stream of) {
-        for (int i = of.first(); i < of.end(); i++) {
-            Entry entry = of.entry(i);
-            mix(digest, entry.id().toString().replace('-', '.').getBytes(StandardCharsets.US_ASCII));
-            while (entry.next()) {
-                mix(digest, entry.nameToArray());
-                mix(digest, entry.valueToArray());
-            }
-        }
+    @Override
+    protected void string(long bytes, int length) {
+        element(bytes, length);
     }
 
-    /** Adds a collection's elements to a digest. Their order counts only for lists. */
-    private void mixElements(byte[] digest, Collection of) {
-        for (int i = of.next(0); i >= 0; i = of.next(i + 1)) {
-            long entry = of.entry(i);
-            byte[] name = of.nameToArray(entry);
-            byte[] element = new byte[BYTES];
-            switch (of.kind()) {
-                case LIST -> mix(digest, name);
-                case SET -> xorInto(digest, sha1.digest(name));
-                case SORTED_SET -> {
-                    mix(element, name);
-                    mix(element, Numbers.toString(of.score(entry)).getBytes(StandardCharsets.US_ASCII));
-                    xorInto(digest, sha1.digest(element));
-                }
-                case HASH, EXPIRING_HASH -> {
-                    mix(element, name);
-                    mix(element, of.valueToArray(entry));
-                    if (of.kind() == Kind.EXPIRING_HASH && of.score(entry) != Kind.NEVER) {
-                        xorInto(element, sha1.digest(FIELD_EXPIRES));
-                    }
-                    xorInto(digest, sha1.digest(element));
-                }
-                case STREAM -> throw new IllegalArgumentException("rows of a stream");
-            }
+    @Override
+    protected void element(long bytes, int length) {
+        mix(ofValue, array(bytes, length));
+    }
+
+    @Override
+    protected void member(long name, int length) {
+        xorInto(ofValue, sha1.digest(array(name, length)));
+    }
+
+    @Override
+    protected void scored(long name, int length, double score) {
+        pair(array(name, length), Numbers.toString(score).getBytes(StandardCharsets.US_ASCII), false);
+    }
+
+    @Override
+    protected void field(long name, int length, long value, int valueLength, double expireAtMs) {
+        pair(array(name, length), array(value, valueLength), expireAtMs != Kind.NEVER);
+    }
+
+    @Override
+    protected void id(StreamId id) {
+        mix(ofValue, id.toString().replace('-', '.').getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private void pair(byte[] name, byte[] value, boolean expires) {
+        byte[] pair = new byte[BYTES];
+        mix(pair, name);
+        mix(pair, value);
+        if (expires) {
+            xorInto(pair, sha1.digest(FIELD_EXPIRES));
         }
+        xorInto(ofValue, sha1.digest(pair));
+    }
+
+    private byte[] array(long bytes, int length) {
+        return part.set(bytes, length).toArray(bytes, length);
     }
 
     private void mix(byte[] digest, byte[] data) {

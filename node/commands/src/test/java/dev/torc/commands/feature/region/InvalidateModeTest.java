@@ -2,13 +2,16 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.feature.caching.Xxh3;
+import dev.torc.store.Xxh3;
 import java.lang.foreign.Arena;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InvalidateModeTest {
@@ -59,6 +62,23 @@ class InvalidateModeTest {
         assertThat(eu.tell(us, "k")).isEqualTo("0");
         assertThat(us.tell(eu, "k")).isEqualTo("0");
         assertThat(us.run("exists k")).isEqualTo(":1\r\n");
+    }
+
+    /** The events of the first release with regions. Another digest would make mixed regions forget equal values. */
+    @ParameterizedTest
+    @CsvSource({
+        "set k v, 017e306c090918f509",
+        "rpush k a 2 c, 01f8349db28c97d830",
+        "sadd k 1 2 x, 0178759f43ab900cb5",
+        "zadd k 1 a 2.5 b, 01d4584e8a353a10b5",
+        "hset k f 1 g 2, 01fd6dd2055c4afa29",
+        "hsetex k ex 100 fields 2 f 1 g 2, 01fd6dd2055c4afa29",
+        "xadd k 1-2 f v g 3, 01c3718217aca5194a",
+    })
+    void digestsStayAsTheyWereReleased(String load, String event) {
+        eu.run(load);
+        assertThat(HexFormat.of().formatHex(eu.event("k").getBytes(StandardCharsets.ISO_8859_1)))
+                .isEqualTo(event);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.torc.commands.feature.caching;
+package dev.torc.store;
 
 import dev.torc.memory.Memory;
 

@@ -1,4 +1,4 @@
-package dev.torc.commands.feature.caching;
+package dev.torc.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,59 @@
+package dev.torc.store.types;
+
+import dev.torc.store.FormatLevel;
+import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import java.io.IOException;
+
+/** Sets of strings. */
+public final class SetType implements CollectionType {
+    public static final SetType TYPE = new SetType();
+
+    private SetType() {}
+
+    @Override
+    public Kind kind() {
+        return Kind.SET;
+    }
+
+    @Override
+    public String name() {
+        return "set";
+    }
+
+    @Override
+    public String description() {
+        return "a set";
+    }
+
+    @Override
+    public int formatLevel() {
+        return FormatLevel.FIRST;
+    }
+
+    @Override
+    public int redisNumber() {
+        return 2;
+    }
+
+    @Override
+    public String encodingName(boolean isCompact) {
+        return isCompact ? "intset" : "hashtable";
+    }
+
+    @Override
+    public void visit(Collection value, ValueVisitor visitor) {
+        for (int i = 0; i < value.count(); i++) {
+            long entry = value.entry(i);
+            visitor.member(value.name(entry), value.nameLength(entry));
+        }
+    }
+
+    @Override
+    public void build(Collection value, BuildCommands to) throws IOException {
+        for (int i = 0; i < value.count(); i++) {
+            long entry = value.entry(i);
+            to.add("SADD", value.nameToArray(entry));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.torc.store.types;
+
+import dev.torc.store.FormatLevel;
+import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import dev.torc.values.stream.Entry;
+import dev.torc.values.stream.Group;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamCheck;
+import dev.torc.values.stream.StreamId;
+import java.io.IOException;
+
+/** Streams, with their groups, consumers and pending entries. */
+public final class StreamType implements CollectionType {
+    public static final StreamType TYPE = new StreamType();
+
+    private StreamType() {}
+
+    @Override
+    public Kind kind() {
+        return Kind.STREAM;
+    }
+
+    @Override
+    public String name() {
+        return "stream";
+    }
+
+    @Override
+    public String description() {
+        return "a stream";
+    }
+
+    @Override
+    public int formatLevel() {
+        return FormatLevel.STREAMS;
+    }
+
+    @Override
+    public int redisNumber() {
+        return 6;
+    }
+
+    @Override
+    public String encodingName(boolean isCompact) {
+        return "stream";
+    }
+
+    @Override
+    public void visit(Collection value, ValueVisitor visitor) {
+        Stream stream = new Stream().open(value);
+        for (int i = stream.first(); i < stream.end(); i++) {
+            Entry entry = stream.entry(i);
+            visitor.id(entry.id());
+            while (entry.next()) {
+                visitor.element(entry.name(), entry.nameLength());
+                visitor.element(entry.value(), entry.valueLength());
+            }
+        }
+        visitor.detail(stream.lastId());
+        for (int i = Group.first(stream); i < Group.end(stream); i++) {
+            visitGroup(stream.group().open(i), i, visitor);
+        }
+    }
+
+    @Override
+    public void build(Collection value, BuildCommands to) throws IOException {
+        new StreamCommands(value, to).write();
+    }
+
+    /** Leaves out times and counters. Redis's replicas have other ones than their primary, and Redis 6 lacks some. */
+    private static void visitGroup(Group group, int position, ValueVisitor visitor) {
+        visitor.detail(group.nameAt(position), group.nameLengthAt(position));
+        visitor.detail(group.lastDelivered());
+        for (int i = group.firstConsumer(); i < group.endOfConsumers(); i++) {
+            long consumer = group.consumer(i);
+            int first = group.firstPendingOf(consumer, StreamId.MIN);
+            int end = group.endOfPendingOf(consumer);
+            if (first < end) {
+                visitor.detail(group.nameAt(i), group.nameLengthAt(i));
+            }
+            for (int at = first; at < end; at++) {
+                visitor.detail(group.idOfPendingOf(at));
+            }
+        }
+    }
+
+    @Override
+    public String problem(Collection value) {
+        return new StreamCheck().problem(value);
+    }
+}
