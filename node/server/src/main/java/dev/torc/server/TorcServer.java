@@ -5,7 +5,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
-import dev.torc.commands.feature.region.Regions;
+import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.PageHeap;
@@ -173,7 +173,7 @@ public final class TorcServer implements AutoCloseable {
         sessions.attend(transport);
         state.process(new RunningProcess(this, surroundings, network));
         new ServerWiring(state, eviction).connect();
-        String fault = Regions.of(state).fault();
+        String fault = LocalRegion.of(state).fault();
         if (fault != null) {
             throw new IOException("Settings of regions: " + fault);
         }

@@ -16,7 +16,7 @@ import dev.torc.commands.feature.interest.BlockedCommand;
 import dev.torc.commands.feature.interest.LockSet;
 import dev.torc.commands.feature.interest.ValueFetches;
 import dev.torc.commands.feature.interest.WaitQueue;
-import dev.torc.commands.feature.region.Regions;
+import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.WriteStamps;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.KeySampler;
@@ -61,7 +61,7 @@ final class Execution {
     private final Monitors monitors;
     private final WriteLog log;
     private final KeyWatch watch;
-    private final Regions regions;
+    private final LocalRegion regions;
     private final LockSet locks;
     private final ReadAhead ahead;
     private final ReadyKeys ready;
@@ -83,7 +83,7 @@ final class Execution {
         this.stats = stats;
         this.log = log;
         this.watch = KeyWatch.of(server);
-        this.regions = Regions.of(server);
+        this.regions = LocalRegion.of(server);
         this.sampler = stats.keys();
         this.latencies = LatencyMonitor.of(server);
         this.slowLog = SlowLog.of(server);

@@ -2,7 +2,7 @@ package dev.torc.server.session;
 
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.interest.Leases;
-import dev.torc.commands.feature.region.Regions;
+import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.StampTidying;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.stats.LatencyMonitor;
@@ -59,7 +59,7 @@ final class Housekeeping implements LoopTask {
         this.keyspace = context.server.keyspace();
         this.leases = Leases.of(context.server);
         this.patterns = PatternInvalidations.of(context.server);
-        this.stamps = Regions.of(context.server).tidying();
+        this.stamps = LocalRegion.of(context.server).tidying();
         this.activity = Activity.of(context.server);
         this.latencies = LatencyMonitor.of(context.server);
         this.loops = LoopStats.of(context.server);

@@ -15,9 +15,9 @@ final class HomeRegions {
     private static final KeyFlag[] WRITES = {KeyFlag.OW, KeyFlag.RM, KeyFlag.UPDATE, KeyFlag.INSERT, KeyFlag.DELETE};
     private static final int SHOWN_BYTES = 100;
 
-    private final Regions regions;
+    private final LocalRegion regions;
 
-    HomeRegions(Regions regions) {
+    HomeRegions(LocalRegion regions) {
         this.regions = regions;
     }
 

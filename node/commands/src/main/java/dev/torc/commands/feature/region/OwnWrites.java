@@ -17,28 +17,28 @@ final class OwnWrites implements ChangeSink {
     /** The writes of the command that a thread runs. */
     static final class OfThread {
         boolean isOpen;
-        private Map<String, Write> writes = new LinkedHashMap<>();
+        private Map<String, UnstampedWrite> writes = new LinkedHashMap<>();
 
-        private Write of(Change change) {
+        private UnstampedWrite of(Change change) {
             byte[] key = change.keyToArray();
-            return writes.computeIfAbsent(NativeText.latin1(key), _ -> new Write(key));
+            return writes.computeIfAbsent(NativeText.latin1(key), _ -> new UnstampedWrite(key));
         }
 
         /** Removes the writes and returns them, in the order in which their keys were first written. */
-        Iterable<Write> take() {
+        Iterable<UnstampedWrite> take() {
             if (writes.isEmpty()) {
                 return List.of();
             }
-            Iterable<Write> taken = writes.values();
+            Iterable<UnstampedWrite> taken = writes.values();
             writes = new LinkedHashMap<>(); // clearing would cost each later command the size of the largest table
             return taken;
         }
     }
 
     private final ThreadLocal<OfThread> threads = ThreadLocal.withInitial(OfThread::new);
-    private final Regions regions;
+    private final LocalRegion regions;
 
-    OwnWrites(Regions regions) {
+    OwnWrites(LocalRegion regions) {
         this.regions = regions;
     }
 
@@ -65,7 +65,7 @@ final class OwnWrites implements ChangeSink {
         }
     }
 
-    private static void edited(Write write, Change change) {
+    private static void edited(UnstampedWrite write, Change change) {
         int type = change.type() == Record.EXPIRING_HASH ? Record.HASH : change.type();
         write.type = type;
         write.isWhole |= !StampRecords.hasElements(type)

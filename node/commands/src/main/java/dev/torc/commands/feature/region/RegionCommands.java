@@ -18,13 +18,13 @@ public final class RegionCommands {
 
     private static final StateKey<Call, RegionCommands> KEY = new StateKey<>(RegionCommands::new);
 
-    private final Regions regions;
+    private final LocalRegion regions;
     private final InvalidateMode invalidated = new InvalidateMode();
     private final ReplicateMode replicated;
     private final SlotStates slots;
 
     private RegionCommands(Call call) {
-        this.regions = Regions.of(call.server());
+        this.regions = LocalRegion.of(call.server());
         this.replicated = new ReplicateMode(regions, call.keyspace());
         this.slots = new SlotStates(regions, replicated);
     }
@@ -32,7 +32,7 @@ public final class RegionCommands {
     public static void register(CommandRegistry.Builder commands) {
         commands.on("region|changed", call -> of(call).changed(call))
                 .on("region|merge", call -> of(call).merge(call))
-                .onAllShards("region|forget", Locking.ALL, Forgetting::forget)
+                .onAllShards("region|forget", Locking.ALL, ForgetCommand::forget)
                 .on("region|digest", Locking.NONE, call -> of(call).slots.digest(call))
                 .on("region|events", Locking.NONE, call -> of(call).slots.events(call))
                 .on("region|info", Locking.NONE, call -> of(call).info(call));
@@ -60,7 +60,7 @@ public final class RegionCommands {
 
     /** Replies with a key's state, if this region has contributed to it. */
     private void replyState(Call call, Key key) {
-        Told told = replicated.toTell(call.partition(key), key, call.nowMs(), ReplicateMode.WHOLE_BYTES);
+        StateEvent told = replicated.toTell(call.partition(key), key, call.nowMs(), ReplicateMode.WHOLE_BYTES);
         if (told == null || !told.state().isPartlyOf(regions.config().number())) {
             call.reply().nullValue();
         } else {
@@ -107,7 +107,7 @@ public final class RegionCommands {
     }
 
     private @Nullable String mergeState(Call call, Key key, byte[] bytes) {
-        Told event = isState(bytes) ? Told.read(bytes) : null;
+        StateEvent event = isState(bytes) ? StateEvent.read(bytes) : null;
         if (event == null) {
             return InvalidateMode.isEvent(bytes) ? RegionErrors.OTHER_MODE : RegionErrors.BAD_EVENT;
         }

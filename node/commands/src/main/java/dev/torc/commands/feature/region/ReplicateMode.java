@@ -25,21 +25,21 @@ final class ReplicateMode {
     /** Larger values stay in their region: relays could not send them. */
     static final int VALUE_BYTES_MAX = 12 << 20;
 
-    private final Regions regions;
+    private final LocalRegion regions;
     private final StampRecords stamps;
-    private final Values values;
+    private final ReplicatedValues values;
 
-    ReplicateMode(Regions regions, Keyspace keyspace) {
+    ReplicateMode(LocalRegion regions, Keyspace keyspace) {
         this.regions = regions;
         this.stamps = new StampRecords(keyspace);
-        this.values = new Values(keyspace);
+        this.values = new ReplicatedValues(keyspace);
     }
 
     StampRecords stamps() {
         return stamps;
     }
 
-    Values values() {
+    ReplicatedValues values() {
         return values;
     }
 
@@ -95,7 +95,7 @@ final class ReplicateMode {
     // ---- merging
 
     /** Applies another region's state. Returns whether it was news. */
-    boolean merge(Partition partition, Key key, Told told, long nowMs) {
+    boolean merge(Partition partition, Key key, StateEvent told, long nowMs) {
         KeyState event = told.state().since(Stamp.of(nowMs - regions.keptMs(), 0));
         if (told.isPart()) {
             KeyState head = read(partition, key, nowMs, Set.of());
@@ -221,7 +221,7 @@ final class ReplicateMode {
      * @param wholeMax bytes of a collection up to which all elements are told; of a larger one, only those that have
      *     changed lately
      */
-    @Nullable Told toTell(Partition partition, Key key, long nowMs, int wholeMax) {
+    @Nullable StateEvent toTell(Partition partition, Key key, long nowMs, int wholeMax) {
         long record = values.find(partition, key, nowMs);
         long bytes = record == 0 ? 0 : partition.memory().chunkBytes(record);
         boolean hasElements = record != 0 && StampRecords.hasElements(Record.plainType(record));
@@ -232,22 +232,22 @@ final class ReplicateMode {
             // Others forget what they have, since it is older.
             KeyState known = stamps.read(partition, key, nowMs, Set.of());
             regions.figures().tooLarge.increment();
-            return known == null ? null : new Told(known, false);
+            return known == null ? null : new StateEvent(known, false);
         }
         KeyState state = read(partition, key, nowMs, null);
         boolean isHere = !state.exists(nowMs)
                 || state.value() != null
                 || StampRecords.hasElements(state.type()) && !state.elements().isEmpty();
-        return isHere ? new Told(state, false) : null;
+        return isHere ? new StateEvent(state, false) : null;
     }
 
-    private @Nullable Told partToTell(Partition partition, Key key, long record, long nowMs) {
+    private @Nullable StateEvent partToTell(Partition partition, Key key, long record, long nowMs) {
         KeyState stamped = stamps.read(partition, key, nowMs, null);
         if (stamped == null) {
             return null;
         }
         KeyState state = read(partition, key, nowMs, stamped.elements().keySet());
         long there = state.elements().values().stream().filter(Element::isThere).count();
-        return new Told(state, there < values.count(partition, record));
+        return new StateEvent(state, there < values.count(partition, record));
     }
 }

@@ -28,19 +28,19 @@ final class SlotStates {
     /** Bytes of records that one reply of REGION EVENTS has, more or less. */
     private static final int SLICE_BYTES = 256 << 10;
 
-    private final Regions regions;
+    private final LocalRegion regions;
     private final ReplicateMode mode;
     private final ValueDigest digests = new ValueDigest();
     private final NativeText names = new NativeText();
     private final Key key = new Key();
 
-    SlotStates(Regions regions, ReplicateMode mode) {
+    SlotStates(LocalRegion regions, ReplicateMode mode) {
         this.regions = regions;
         this.mode = mode;
     }
 
     void digest(Call call) {
-        if (!Forgetting.isRange(call, 2, MOST_SLOTS)) {
+        if (!ForgetCommand.isRange(call, 2, MOST_SLOTS)) {
             call.reply().error(RegionErrors.BAD_SLOTS);
             return;
         }
@@ -120,7 +120,7 @@ final class SlotStates {
         }
 
         private void addEvent(Partition partition, String name, long nowMs) {
-            Told told = mode.toTell(partition, key, nowMs, ReplicateMode.VALUE_BYTES_MAX);
+            StateEvent told = mode.toTell(partition, key, nowMs, ReplicateMode.VALUE_BYTES_MAX);
             if (told != null && !told.state().equals(KeyState.UNKNOWN)) {
                 events.add(name.getBytes(StandardCharsets.ISO_8859_1));
                 events.add(told.toEvent());

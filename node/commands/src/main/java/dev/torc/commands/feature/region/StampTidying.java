@@ -23,7 +23,7 @@ public final class StampTidying {
     /** What an entry takes beside its key and value: its part of the index and its header. */
     private static final int ENTRY_BYTES = 24;
 
-    private final Regions regions;
+    private final LocalRegion regions;
     private final Keyspace keyspace;
     private final int hidden;
     private final Key key = new Key();
@@ -44,7 +44,7 @@ public final class StampTidying {
     /** Stamps of missing keys that are left for less time than this are forgotten now. */
     private long leastLeftMs;
 
-    StampTidying(Regions regions, Keyspace keyspace) {
+    StampTidying(LocalRegion regions, Keyspace keyspace) {
         this.regions = regions;
         this.keyspace = keyspace;
         this.hidden = keyspace.hidden();

@@ -23,15 +23,15 @@ import java.util.Set;
  */
 public final class WriteStamps {
     private static final StateKey<Call, WriteStamps> KEY =
-            new StateKey<>(call -> new WriteStamps(Regions.of(call.server()), call));
+            new StateKey<>(call -> new WriteStamps(LocalRegion.of(call.server()), call));
 
-    private final Regions regions;
+    private final LocalRegion regions;
     private final ReplicateMode mode;
     private final HomeRegions homes;
     private final NativeText name = new NativeText();
     private final Key key = new Key();
 
-    private WriteStamps(Regions regions, Call call) {
+    private WriteStamps(LocalRegion regions, Call call) {
         this.regions = regions;
         this.mode = new ReplicateMode(regions, call.keyspace());
         this.homes = new HomeRegions(regions);
@@ -64,12 +64,12 @@ public final class WriteStamps {
         }
     }
 
-    private void stamp(Call call, Write write) {
+    private void stamp(Call call, UnstampedWrite write) {
         key.set(name.of(write.key), write.key.length, call.keyspace().hasher());
         stamp(call, call.partition(key), write);
     }
 
-    private void stamp(Call call, Partition partition, Write write) {
+    private void stamp(Call call, Partition partition, UnstampedWrite write) {
         long nowMs = call.nowMs();
         long record = mode.values().find(partition, key, nowMs);
         int type = record == 0 ? write.type : Record.plainType(record);
@@ -103,7 +103,7 @@ public final class WriteStamps {
     }
 
     /** Returns what was known of the key, without its value. */
-    private KeyState before(Partition partition, long record, Write write, long nowMs) {
+    private KeyState before(Partition partition, long record, UnstampedWrite write, long nowMs) {
         KeyState known = mode.stamps().read(partition, key, nowMs, write.elements);
         if (known != null) {
             return known.current(nowMs);

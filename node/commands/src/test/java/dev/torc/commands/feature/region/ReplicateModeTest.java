@@ -376,7 +376,7 @@ class ReplicateModeTest {
         assertThat(us.run("scard s")).as("all are new").isEqualTo(":60000\r\n");
         for (Region region : new Region[] {eu, us}) {
             region.commands.advance(86_500_000);
-            while (Regions.of(region.commands.server()).tidying().run(region.commands.nowMs())) {}
+            while (LocalRegion.of(region.commands.server()).tidying().run(region.commands.nowMs())) {}
         }
         eu.run("sadd s new");
         eu.run("srem s a-member-that-is-not-short:7");

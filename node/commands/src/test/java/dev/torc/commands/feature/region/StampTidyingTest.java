@@ -11,7 +11,7 @@ class StampTidyingTest {
 
     private final Region eu = new Region("eu", "region-replicate", "*");
     private final Keyspace keyspace = eu.commands.keyspace();
-    private final Regions regions = Regions.of(eu.commands.server());
+    private final LocalRegion regions = LocalRegion.of(eu.commands.server());
 
     @AfterEach
     void check() {

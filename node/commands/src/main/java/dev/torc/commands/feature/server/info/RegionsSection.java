@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.server.info;
 
+import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.RegionFigures;
-import dev.torc.commands.feature.region.Regions;
 import dev.torc.commands.feature.stats.RegionClocks;
 
 /** INFO's section about other regions. Relays tell primaries, so only these have it. */
@@ -15,7 +15,7 @@ final class RegionsSection {
         }
         out.section("Regions");
         out.field("region", now.settings().regions.region.value());
-        RegionFigures figures = Regions.of(now.server()).figures();
+        RegionFigures figures = LocalRegion.of(now.server()).figures();
         out.field("region_events_applied", figures.applied());
         out.field("region_events_known", figures.known());
         out.field("region_events_refused", figures.refused());

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a server knows of the regions: the settings, and what came of the events of others. Any thread. */
-public final class Regions {
-    private static final StateKey<ServerState, Regions> KEY = new StateKey<>(Regions::new);
+public final class LocalRegion {
+    private static final StateKey<ServerState, LocalRegion> KEY = new StateKey<>(LocalRegion::new);
 
     private final RegionSettings settings;
     private final Keyspace keyspace;
@@ -28,7 +28,7 @@ public final class Regions {
     private final RegionFigures figures = new RegionFigures();
     private final StampTidying tidying;
 
-    private Regions(ServerState server) {
+    private LocalRegion(ServerState server) {
         this.settings = server.settings().regions;
         this.keyspace = server.keyspace();
         this.tidying = new StampTidying(this, keyspace);
@@ -39,7 +39,7 @@ public final class Regions {
                 .forEach(setting -> setting.onChange(listener));
     }
 
-    public static Regions of(ServerState server) {
+    public static LocalRegion of(ServerState server) {
         return server.states().get(KEY);
     }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Converts the values of database 0 to the texts and elements of a {@link KeyState}, and back. One thread uses an
  * object, with the key's partition locked.
  */
-final class Values {
+final class ReplicatedValues {
     private static final int DB = RegionCommands.DB;
 
     private final Keyspace keyspace;
@@ -40,7 +40,7 @@ final class Values {
     private final NativeText extensions = new NativeText();
     private final Extension extension = new Extension();
 
-    Values(Keyspace keyspace) {
+    ReplicatedValues(Keyspace keyspace) {
         this.keyspace = keyspace;
         this.editor = new CollectionEditor(keyspace);
     }

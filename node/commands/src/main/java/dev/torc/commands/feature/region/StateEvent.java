@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isPart whether a large collection has more elements than these, which have changed lately
  */
-record Told(KeyState state, boolean isPart) {
+record StateEvent(KeyState state, boolean isPart) {
     byte[] toEvent() {
         return StateFormat.write(state, isPart);
     }
 
     /** Reads an event. Returns null if the bytes are none. */
-    static @Nullable Told read(byte[] event) {
+    static @Nullable StateEvent read(byte[] event) {
         KeyState state = StateFormat.read(event);
-        return state == null ? null : new Told(state, StateFormat.isPart(event));
+        return state == null ? null : new StateEvent(state, StateFormat.isPart(event));
     }
 }

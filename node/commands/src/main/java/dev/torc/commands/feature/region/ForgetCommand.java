@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** REGION FORGET: drops values of which only their tag or their slot is known. All partitions are locked. */
-final class Forgetting {
+final class ForgetCommand {
     private static final int TAGS_AT_ONCE = Call.SCRATCH_BYTES / Integer.BYTES;
     private static final int MOST_SLOTS = 256;
     private static final long SLICE_BYTES = 1 << 20;
 
-    private Forgetting() {}
+    private ForgetCommand() {}
 
     static void forget(Call call) {
         if (call.is(2, "tag")) {
@@ -59,7 +59,7 @@ final class Forgetting {
             call.reply().error(RegionErrors.BAD_SLOTS);
             return;
         }
-        RegionConfig config = Regions.of(call.server()).config();
+        RegionConfig config = LocalRegion.of(call.server()).config();
         List<byte[]> names = new ArrayList<>();
         Keyspace keyspace = call.keyspace();
         forEach(keyspace, (int) call.integer(3), (int) call.integer(4), (db, hash, record) -> {

@@ -3,8 +3,8 @@ package dev.torc.commands.feature.region;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What a command has done to a key in replicate mode. */
-final class Write {
+/** What a command has done to a key in replicate mode, until {@link WriteStamps} gives it a stamp. */
+final class UnstampedWrite {
     final byte[] key;
 
     /** Whether the value was stored, deleted or changed as a whole. */
@@ -22,7 +22,7 @@ final class Write {
     /** Names of elements that were added, changed or removed. */
     Set<String> elements = Set.of();
 
-    Write(byte[] key) {
+    UnstampedWrite(byte[] key) {
         this.key = key;
     }
 
