@@ -39,6 +39,7 @@ record KafkaAccess(String brokers, Properties given) {
     private Properties with(Map<String, Object> defaults, Map<String, Object> musts) {
         Properties all = new Properties();
         all.putAll(Map.of("client.id", "torc-relay", "reconnect.backoff.max.ms", 2_000));
+        all.put("ssl.engine.factory.class", PemStores.class);
         all.putAll(defaults);
         all.putAll(given);
         all.putAll(musts);

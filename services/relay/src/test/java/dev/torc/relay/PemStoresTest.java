@@ -1,0 +1,73 @@
+package dev.torc.relay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.torc.peers.FreePort;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.Base64;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Kafka's clients load their stores when they are made, so these tests need no broker. */
+class PemStoresTest {
+    @TempDir
+    private Path directory;
+
+    private Admin client(String store, Path file) throws IOException {
+        String lines = "security.protocol=SSL\nssl.%1$s.type=PEM\nssl.%1$s.location=%2$s\n".formatted(store, file);
+        return KafkaAccess.of("127.0.0.1:" + FreePort.find(), Files.writeString(directory.resolve("kafka"), lines))
+                .admin();
+    }
+
+    /** Loading does not check that the two belong together, so one of the JDK's certificates will do. */
+    private static String keyAndCertificate() throws GeneralSecurityException {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init((KeyStore) null);
+        byte[] certificate = ((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()[0].getEncoded();
+        byte[] key = KeyPairGenerator.getInstance("EC")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
+        return pem("PRIVATE KEY", key) + pem("CERTIFICATE", certificate);
+    }
+
+    private static String pem(String type, byte[] der) {
+        String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+        return "-----BEGIN " + type + "-----\n" + body + "\n-----END " + type + "-----\n";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aStoreMayComeFromAnyEditor(String encoding) throws IOException, GeneralSecurityException {
+        String text = "\uFEFF" + keyAndCertificate();
+        Path file =
+                Files.writeString(directory.resolve("own.pem"), text.replace("\n", "\r\n"), Charset.forName(encoding));
+
+        for (String store : new String[] {"truststore", "keystore"}) {
+            Admin admin = client(store, file);
+            assertThat(admin.metrics()).isNotEmpty();
+            admin.close(Duration.ZERO);
+        }
+    }
+
+    @Test
+    void anErrorNamesTheFile() throws IOException {
+        Path missing = directory.resolve("missing.pem");
+        Path empty = Files.writeString(directory.resolve("empty.pem"), "no certificate");
+        assertThatThrownBy(() -> client("truststore", missing)).hasMessageContaining("missing.pem");
+        assertThatThrownBy(() -> client("keystore", empty)).hasMessageContaining("empty.pem");
+    }
+}
