@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * {@link IgnoredProperties} may be lost.
  *
  * <p>A class whose own {@code equals} finds no difference may lose data, such as a cached hash code. Below such an
- * object the comparison is <em>lenient</em>: it only looks for lost behaviour.
+ * object the comparison is <em>lenient</em>: it only looks for lost behaviour. It then does not look into a field that
+ * JSON has not read, which may hold a lazy collection.
  */
 final class Difference {
     private static final int TEXT_MAX = 100;
@@ -38,16 +39,24 @@ final class Difference {
     /** The steps from the root to the difference, added on the way back. */
     private final Deque<String> path = new ArrayDeque<>();
 
+    private final boolean writesAllFields;
+
     /** What the field that led here ignores in its value. */
     private IgnoredProperties ignored = IgnoredProperties.NONE;
 
     private String found = "";
 
-    private Difference() {}
+    private Difference(boolean writesAllFields) {
+        this.writesAllFields = writesAllFields;
+    }
 
-    /** Describes the first difference between two values, or returns null if there is none. */
-    static @Nullable String of(@Nullable Object was, @Nullable Object is) {
-        Difference difference = new Difference();
+    /**
+     * Describes the first difference between two values, or returns null if there is none.
+     *
+     * @param writesAllFields whether the codec also writes fields that have no getter
+     */
+    static @Nullable String of(@Nullable Object was, @Nullable Object is, boolean writesAllFields) {
+        Difference difference = new Difference(writesAllFields);
         if (!difference.differ(was, is, false)) {
             return null;
         }
@@ -139,7 +148,10 @@ final class Difference {
             Field field = kept.field();
             ignored = kept.inValue();
             try {
-                if (differAt(() -> "." + field.getName(), field.get(was), field.get(is), lenient)) {
+                Object value = field.get(was);
+                boolean isLeftAlone =
+                        lenient && kept.isHidden() && !writesAllFields && (value == null || !hasBehaviour(value));
+                if (!isLeftAlone && differAt(() -> "." + field.getName(), value, field.get(is), lenient)) {
                     return true;
                 }
             } catch (IllegalAccessException e) {

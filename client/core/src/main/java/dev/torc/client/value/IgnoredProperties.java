@@ -1,5 +1,7 @@
 package dev.torc.client.value;
 
+import com.fasterxml.jackson.annotation.JacksonAnnotation;
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
@@ -9,6 +11,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,12 +30,13 @@ record IgnoredProperties(List<String> names, @Nullable List<String> included) {
     static final IgnoredProperties NONE = new IgnoredProperties(List.of(), null);
 
     /**
-     * A field that JSON has.
+     * A field that no annotation ignores.
      *
      * @param name in JSON
      * @param inValue what the field's annotations ignore in its value, or in the elements of that
+     * @param isHidden whether JSON lacks it after all, unless the codec writes all fields
      */
-    record Kept(Field field, String name, IgnoredProperties inValue) {}
+    record Kept(Field field, String name, IgnoredProperties inValue, boolean isHidden) {}
 
     boolean has(String name) {
         return names.contains(name) || (included != null && !included.contains(name));
@@ -57,7 +61,36 @@ record IgnoredProperties(List<String> names, @Nullable List<String> included) {
                 || first(withParents(field.getType()), JsonIgnoreType.class)
                         .filter(JsonIgnoreType::value)
                         .isPresent();
-        return isIgnored ? Optional.empty() : Optional.of(new Kept(field, name, of(members)));
+        return isIgnored ? Optional.empty() : Optional.of(new Kept(field, name, of(members), isHidden(field, types)));
+    }
+
+    /** Returns whether a field is not public, and neither a getter nor an annotation can show it to Jackson. */
+    private static boolean isHidden(Field field, List<Class<?>> types) {
+        List<Field> fields = types.stream()
+                .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
+                .toList();
+        boolean hasGetter = types.stream()
+                .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+                .filter(method -> method.getParameterCount() == 0)
+                .anyMatch(method -> isAccessor(method, field)
+                        || (mayShow(method, field) && fields.stream().noneMatch(other -> isAccessor(method, other))));
+        return !hasGetter
+                && !Modifier.isPublic(field.getModifiers())
+                && !field.getDeclaringClass().isRecord()
+                && !isAnnotated(field)
+                && first(types, JsonAutoDetect.class).isEmpty();
+    }
+
+    /** A getter may have another name than its field. */
+    private static boolean mayShow(Method method, Field field) {
+        Class<?> result = method.getReturnType();
+        return (method.getName().startsWith("get") || isAnnotated(method))
+                && (result.isAssignableFrom(field.getType()) || field.getType().isAssignableFrom(result));
+    }
+
+    private static boolean isAnnotated(AnnotatedElement member) {
+        return Arrays.stream(member.getAnnotations())
+                .anyMatch(any -> any.annotationType().isAnnotationPresent(JacksonAnnotation.class));
     }
 
     private static IgnoredProperties of(List<? extends AnnotatedElement> places) {

@@ -10,9 +10,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoundTrip<V> implements ValueCodec<V> {
     private final ValueCodec<V> codec;
+    private final boolean writesAllFields;
 
     RoundTrip(ValueCodec<V> codec) {
         this.codec = codec;
+        writesAllFields = !(codec instanceof JsonCodec);
     }
 
     @Override
@@ -25,7 +27,7 @@ final class RoundTrip<V> implements ValueCodec<V> {
         }
         String difference;
         try {
-            difference = Difference.of(value, codec.decode(bytes));
+            difference = Difference.of(value, codec.decode(bytes), writesAllFields);
         } catch (RuntimeException | StackOverflowError e) {
             throw refused(value, "it cannot be read back: " + reason(e), e);
         }

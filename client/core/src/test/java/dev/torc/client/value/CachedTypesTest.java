@@ -51,7 +51,9 @@ class CachedTypesTest {
             return false;
         }
         Object back = made.decode(bytes);
-        assertThat(Difference.of(value, back)).as("%s became %s", value, back).isNull();
+        assertThat(Difference.of(value, back, true))
+                .as("%s became %s", value, back)
+                .isNull();
         return true;
     }
 

@@ -12,13 +12,16 @@ import dev.torc.client.error.ValueException;
 import java.lang.reflect.Type;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The check of a value does not touch what annotations keep out of JSON. */
+/** The check of a value does not touch what stays out of JSON. */
 class IgnoredFieldsTest {
     /** Fails like a lazy collection whose session has ended. */
     static final class Lazy extends AbstractList<String> {
@@ -109,6 +112,48 @@ class IgnoredFieldsTest {
                 new FieldJson(getClass().getClassLoader(), List.of("dev.torc.client.")).values(Object.class);
         assertThat(declared.decode(declared.encode(entity))).isEqualTo(entity);
         assertThat(named.decode(named.encode(entity))).isEqualTo(entity);
+    }
+
+    public static class Customer extends Entity {
+        private List<String> mNotes = new ArrayList<>();
+
+        public List<String> getNotes() {
+            return mNotes;
+        }
+
+        public void setNotes(List<String> notes) {
+            mNotes = notes;
+        }
+    }
+
+    public static class Visitor extends Entity {
+        private Collection<String> visits = new ArrayList<>();
+        private final Entity details = new Entity();
+    }
+
+    @Test
+    void aPrivateCollectionWithoutAGetterIsNotLoaded() {
+        Visitor visitor = new Visitor();
+        visitor.visits = new Lazy();
+        visitor.details.orders = new Lazy();
+        ValueCodec<Visitor> codec = ValueCodec.json(Visitor.class);
+        assertThat(codec.decode(codec.encode(visitor)).visits).isEmpty();
+
+        visitor.visits = new TreeSet<>(Comparator.reverseOrder());
+        assertThatThrownBy(() -> codec.encode(visitor)).hasMessageContaining("visits.comparator");
+    }
+
+    @Test
+    void aGetterOfAnotherNameKeepsItsFieldChecked() {
+        Customer customer = new Customer();
+        customer.setNotes(new ArrayList<>() {
+            @Override
+            public String toString() {
+                return "special";
+            }
+        });
+        assertThatThrownBy(() -> ValueCodec.json(Customer.class).encode(customer))
+                .hasMessageContaining("mNotes");
     }
 
     @Test
