@@ -1,35 +1,25 @@
 package dev.torc.relay;
 
-import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.ClusterClient;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Sends commands that concern no single key to all primaries of the own cluster. For one thread. */
 final class AllPrimaries implements AutoCloseable {
     private static final long KNOWN_NS = 1_000_000_000;
 
-    private final Home home;
-    private final Home.Directory directory;
-    private final Map<Node, NodeClient> clients = new HashMap<>();
-
-    /** When the primaries were asked for; 0: they have to be. */
-    private long askedNs;
+    private final ClusterClient client;
+    private long askedNs = System.nanoTime();
 
     AllPrimaries(Home home) {
-        this.home = home;
-        this.directory = home.directory();
+        this.client = home.calls(0);
     }
 
     /** Runs a command on any node, which has all shards run it. */
     void callOne(String... words) throws IOException {
         refresh();
-        run(directory.primaries().getFirst(), words);
+        client.atSlot(0, node -> node.call(words));
     }
 
     /**
@@ -40,60 +30,19 @@ final class AllPrimaries implements AutoCloseable {
      */
     List<RespValue> call(String... words) throws IOException {
         refresh();
-        List<Node> primaries = directory.primaries();
-        forgetAllBut(primaries);
-        List<RespValue> replies = new ArrayList<>();
-        for (Node primary : primaries) {
-            replies.add(run(primary, words));
-        }
-        return replies;
+        return client.atAll(node -> node.call(words));
     }
 
-    /** Asks who the primaries are, once a second and after a failure. */
-    private void refresh() throws IOException {
-        if (askedNs == 0 || System.nanoTime() - askedNs > KNOWN_NS) {
-            directory.now();
+    /** Asks who the primaries are once a second, since no error tells of a new shard. */
+    private void refresh() {
+        if (System.nanoTime() - askedNs > KNOWN_NS) {
+            client.cluster().forget();
             askedNs = System.nanoTime();
         }
     }
 
-    private RespValue run(Node node, String... words) throws IOException {
-        try {
-            NodeClient client = clients.get(node);
-            if (client == null) {
-                client = home.connect(node);
-                clients.put(node, client);
-            }
-            return client.call(words);
-        } catch (IOException e) {
-            askedNs = 0;
-            if (e instanceof RefusedException) {
-                throw e;
-            }
-            NodeClient broken = clients.remove(node);
-            if (broken != null) {
-                broken.close();
-            }
-            throw e;
-        }
-    }
-
-    private void forgetAllBut(List<Node> primaries) throws IOException {
-        for (Node node : List.copyOf(clients.keySet())) {
-            if (!primaries.contains(node)) {
-                NodeClient old = clients.remove(node);
-                if (old != null) {
-                    old.close();
-                }
-            }
-        }
-    }
-
     @Override
-    public void close() throws IOException {
-        for (NodeClient client : clients.values()) {
-            client.close();
-        }
-        clients.clear();
+    public void close() {
+        client.close();
     }
 }

@@ -96,8 +96,6 @@ final class HeardClocks extends Worker {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException e) {
-            LOG.debug("Closing connections failed", e);
         }
     }
 

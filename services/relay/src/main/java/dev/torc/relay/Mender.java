@@ -1,6 +1,7 @@
 package dev.torc.relay;
 
-import dev.torc.nodes.SlotCalls;
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.RateLimit;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class Mender extends Worker {
 
     private final EventSender sender;
     private final int partitions;
-    private final long bytesPerSecond;
+    private final RateLimit rate;
     private final Traffic traffic;
     private final BlockingQueue<Event.Digests> others = new ArrayBlockingQueue<>(WAITING_MAX);
     private final byte[] toDo = new byte[Slots.COUNT];
@@ -63,7 +64,7 @@ final class Mender extends Worker {
     /** Counts the calls of {@link #resend}. Guarded by {@code toDo}. */
     private long gaps;
 
-    private final SlotCalls calls;
+    private final ClusterClient calls;
     private boolean isFailing;
 
     /** @param bytesPerSecond that mending may send */
@@ -71,7 +72,7 @@ final class Mender extends Worker {
         super(Thread.ofVirtual().name("mender"));
         this.sender = sender;
         this.partitions = partitions;
-        this.bytesPerSecond = bytesPerSecond;
+        this.rate = new RateLimit(bytesPerSecond);
         this.traffic = traffic;
         this.calls = home.calls(PATIENCE_MS);
     }
@@ -134,7 +135,7 @@ final class Mender extends Worker {
 
     @Override
     void run() {
-        try (SlotCalls _ = calls) {
+        try (ClusterClient _ = calls) {
             Event.Digests digests = null; // stays over a failure, for the next attempt
             while (!isClosing()) {
                 try {
@@ -158,8 +159,6 @@ final class Mender extends Worker {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException e) {
-            LOG.debug("Closing connections failed", e);
         }
     }
 
@@ -195,10 +194,10 @@ final class Mender extends Worker {
 
     private List<String> digests(int firstSlot, int count) throws IOException {
         String[] digests = new String[count];
-        List<SlotCalls.Request> requests = new ArrayList<>();
+        List<ClusterClient.Request> requests = new ArrayList<>();
         for (int slot = firstSlot; slot < firstSlot + count; slot++) {
             byte[] text = ascii(Integer.toString(slot));
-            requests.add(new SlotCalls.Request(slot, ascii("REGION"), ascii("DIGEST"), text, text));
+            requests.add(new ClusterClient.Request(slot, ascii("REGION"), ascii("DIGEST"), text, text));
         }
         calls.call(
                 requests,
@@ -258,12 +257,11 @@ final class Mender extends Worker {
 
     /** Sends all events of some slots, and waits until Kafka has them. */
     private void sendEvents(List<Integer> slots) throws IOException, InterruptedException {
-        Deque<SlotCalls.Request> pages = new ArrayDeque<>();
+        Deque<ClusterClient.Request> pages = new ArrayDeque<>();
         slots.forEach(slot -> pages.add(page(slot, "0")));
         EventSender.Batch batch = sender.new Batch();
         while (!pages.isEmpty()) {
-            long startNs = System.nanoTime();
-            List<SlotCalls.Request> some = new ArrayList<>();
+            List<ClusterClient.Request> some = new ArrayList<>();
             while (some.size() < PAGES_AT_ONCE && !pages.isEmpty()) {
                 some.add(pages.remove());
             }
@@ -276,14 +274,13 @@ final class Mender extends Worker {
                 }
                 bytes[0] += send(slot, reply.item(1).items(), batch);
             });
-            long dueNs = (long) (bytes[0] * 1e9 / bytesPerSecond);
-            TimeUnit.NANOSECONDS.sleep(dueNs - (System.nanoTime() - startNs));
+            rate.take(bytes[0]);
         }
         batch.await();
     }
 
-    private static SlotCalls.Request page(int slot, String cursor) {
-        return new SlotCalls.Request(
+    private static ClusterClient.Request page(int slot, String cursor) {
+        return new ClusterClient.Request(
                 slot, ascii("REGION"), ascii("EVENTS"), ascii(Integer.toString(slot)), ascii(cursor));
     }
 

@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
+import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.RefusedException;
-import dev.torc.nodes.SlotCalls;
 import dev.torc.store.Slots;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ final class Receiver extends Worker {
 
     private final Consumer<byte[], byte[]> consumer;
     private final Topics topics;
-    private final SlotCalls calls;
+    private final ClusterClient calls;
     private final AllPrimaries primaries;
     private final HeardClocks clocks;
     private final Mender mender;
@@ -66,7 +66,7 @@ final class Receiver extends Worker {
     @Override
     void run() {
         try (Consumer<byte[], byte[]> _ = consumer;
-                SlotCalls _ = calls;
+                ClusterClient _ = calls;
                 AllPrimaries _ = primaries) {
             consumer.subscribe(topics.ofOthers());
             while (!isClosing()) {
@@ -88,7 +88,7 @@ final class Receiver extends Worker {
             LOG.debug("Leaving the group");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException | KafkaException e) {
+        } catch (KafkaException e) {
             LOG.error("Events of other regions are not read any more", e);
         }
     }
@@ -141,11 +141,11 @@ final class Receiver extends Worker {
     }
 
     private void apply(List<Received> events) throws IOException {
-        List<SlotCalls.Request> merges = new ArrayList<>();
+        List<ClusterClient.Request> merges = new ArrayList<>();
         for (Received received : events) {
             switch (received.event) {
                 case Event.Key key ->
-                    merges.add(new SlotCalls.Request(Slots.of(key.key()), REGION, MERGE, key.key(), key.state()));
+                    merges.add(new ClusterClient.Request(Slots.of(key.key()), REGION, MERGE, key.key(), key.state()));
                 case Event.Tags tags -> forgetTags(tags.hashes());
                 case Event.Forget slots -> forgetSlots(slots);
                 case Event.Clock _, Event.Digests _ -> {} // they speak of what is ahead of them

@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
-import dev.torc.nodes.NodeAccess;
-import dev.torc.nodes.Owners;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.SlotMap;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -73,7 +73,7 @@ public final class Relay implements AutoCloseable {
     public static Relay start(String region, String node, String brokers) throws IOException {
         return new Relay(
                 new Topics(region),
-                new Home(new NodeAccess(null, null), List.of(node)),
+                new Home(Cluster.at(node)),
                 KafkaAccess.of(brokers, null),
                 FEW_PARTITIONS,
                 MEND_RATE);
@@ -162,7 +162,7 @@ public final class Relay implements AutoCloseable {
             if (!isNew) {
                 LOG.warn("Some changes of shard {} are not known any more. Other regions forget its slots", shard);
             }
-            Owners.Table owners = home.directory().now();
+            SlotMap owners = home.cluster().now();
             int first = 0;
             for (int slot = 1; slot <= Slots.COUNT; slot++) {
                 boolean isMine = owners.primary(first).equals(primary);

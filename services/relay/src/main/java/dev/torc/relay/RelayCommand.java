@@ -1,13 +1,12 @@
 package dev.torc.relay;
 
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Option;
             "",
             "Run one or more in each region, all with the same Kafka. They have no state of their own, and share the",
             "work. docs/regions.md says what the nodes need. An example:",
-            "  torc relay --region eu --cluster 10.0.0.1:6379 --kafka broker1:9092,broker2:9092"
+            "  torc relay --region eu --server 10.0.0.1:6379 --kafka broker1:9092,broker2:9092"
         })
 public final class RelayCommand implements Callable<Integer> {
     private static final int PARTITIONS_MAX = 1_000;
@@ -33,14 +32,6 @@ public final class RelayCommand implements Callable<Integer> {
 
     @Option(names = "--region", required = true, paramLabel = "NAME", description = "the region of the cluster")
     private String region = "";
-
-    @Option(
-            names = "--cluster",
-            required = true,
-            split = ",",
-            paramLabel = "HOST:PORT",
-            description = "some nodes of the region's cluster, or its only server")
-    private List<String> cluster = List.of();
 
     @Option(
             names = "--kafka",
@@ -67,23 +58,8 @@ public final class RelayCommand implements Callable<Integer> {
             description = "to send in a second after a gap, to mend what was missed (default: ${DEFAULT-VALUE})")
     private String mendRate = "20mb";
 
-    @Option(names = "--user", paramLabel = "NAME", description = "of the nodes' ACL (default: the default user)")
-    private @Nullable String user;
-
-    @Option(names = "--password-file", paramLabel = "FILE", description = "its first line is the nodes' password")
-    private @Nullable Path passwordFile;
-
-    @Option(
-            names = "--tls-trusted",
-            paramLabel = "FILE",
-            description = "PEM file with the certificates to know the nodes by, for TLS")
-    private @Nullable Path tlsTrusted;
-
-    @Option(
-            names = "--tls-keys",
-            paramLabel = "FILE",
-            description = "PEM file with a certificate and its key, if the nodes want one")
-    private @Nullable Path tlsKeys;
+    @Mixin
+    private ServerOptions server = ServerOptions.server().alias("--cluster").required();
 
     @Mixin
     private Terminal terminal = new Terminal();
@@ -96,8 +72,7 @@ public final class RelayCommand implements Callable<Integer> {
         CountDownLatch end = new CountDownLatch(1);
         try (Interruption _ = new Interruption(end::countDown)) {
             Topics topics = new Topics(region);
-            NodeAccess access = NodeAccess.of(passwordFile, tlsKeys, tlsTrusted);
-            Home home = new Home(new NodeAccess(access.password(), access.tls(), user), cluster);
+            Home home = new Home(server.cluster());
             home.checkRegion(region);
             ProgressLine line = terminal.progress();
             try (Relay relay =

@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
+import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.SlotCalls;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
@@ -58,7 +58,7 @@ final class ShardPublisher extends Worker {
     private final EventSender sender;
     private final Traffic traffic;
     private final Listener listener;
-    private final SlotCalls calls;
+    private final ClusterClient calls;
     private volatile Node primary;
     private @Nullable NodeClient client;
     private @Nullable Node connected;
@@ -101,7 +101,7 @@ final class ShardPublisher extends Worker {
 
     @Override
     void run() {
-        try (SlotCalls _ = calls) {
+        try (ClusterClient _ = calls) {
             while (!isClosing()) {
                 try {
                     if (publish() < FEW_KEYS) {
@@ -125,8 +125,6 @@ final class ShardPublisher extends Worker {
             }
         } catch (InterruptedException | InterruptException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException e) {
-            LOG.debug("Closing connections failed", e);
         } finally {
             disconnect();
         }
@@ -167,11 +165,11 @@ final class ShardPublisher extends Worker {
     }
 
     private void sendKeys(List<RespValue> names, EventSender.Batch batch) throws IOException {
-        List<SlotCalls.Request> requests = new ArrayList<>(names.size());
+        List<ClusterClient.Request> requests = new ArrayList<>(names.size());
         for (RespValue name : names) {
             byte[] key = name.bytes();
             if (key != null) {
-                requests.add(new SlotCalls.Request(Slots.of(key), REGION, CHANGED, key));
+                requests.add(new ClusterClient.Request(Slots.of(key), REGION, CHANGED, key));
             }
         }
         calls.call(requests, (index, reply) -> {
@@ -181,7 +179,7 @@ final class ShardPublisher extends Worker {
             }
             byte[] state = reply.item(0).bytes();
             if (state != null) {
-                SlotCalls.Request request = requests.get(index);
+                ClusterClient.Request request = requests.get(index);
                 batch.send(request.slot(), new Event.Key(request.words()[2], state));
                 traffic.told();
             }

@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
 import dev.torc.links.SocketConnector;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.Cluster;
 import dev.torc.peers.FreePort;
 import dev.torc.replication.ReplicationNode;
 import dev.torc.server.RunningServer;
@@ -45,7 +45,7 @@ final class Region implements AutoCloseable {
     }
 
     Home home() {
-        return new Home(new NodeAccess(null, null), List.of("127.0.0.1:" + port));
+        return new Home(Cluster.at("127.0.0.1:" + port));
     }
 
     Relay startRelay() throws IOException {

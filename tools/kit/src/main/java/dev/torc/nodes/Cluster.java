@@ -50,6 +50,12 @@ public final class Cluster implements Owners {
         this.lookup = lookup;
     }
 
+    /** Creates the cluster at an address without TLS. */
+    public static Cluster at(String address) {
+        ServerAddress parsed = ServerAddress.parse(address);
+        return new Cluster(parsed, new NodeAccess(parsed.password(), null, parsed.user()));
+    }
+
     /** Creates a cluster of which these nodes are known. */
     public static Cluster of(NodeAccess access, List<Node> nodes) {
         List<ServerAddress.Host> hosts = nodes.stream()
@@ -76,11 +82,11 @@ public final class Cluster implements Owners {
     }
 
     /** Returns the nodes that can be asked: the last known primaries, those of the address, and known replicas. */
-    public List<Node> nodes() throws IOException {
+    public List<Node> nodes() {
         SlotMap known = address.group() == null ? last : null;
         Set<Node> nodes = new LinkedHashSet<>(known == null ? List.of() : known.primaries());
         for (ServerAddress.Host host : address.hosts()) {
-            nodes.add(access.node(host.name(), host.port()));
+            nodes.add(NodeAccess.node(host, access.tls() != null));
         }
         if (known != null) {
             known.primaries().forEach(primary -> nodes.addAll(known.replicas(primary)));

@@ -77,10 +77,14 @@ public record NodeAccess(
             throw new IOException(host + ": port " + port + " (expected: 0 to 65535)");
         }
         try {
-            return new Node("server", 1, host, isEncrypted ? 0 : (int) port, isEncrypted ? (int) port : 0, "", "");
+            return node(new ServerAddress.Host(host, (int) port), isEncrypted);
         } catch (MalformedException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    static Node node(ServerAddress.Host host, boolean isEncrypted) {
+        return new Node("server", 1, host.name(), isEncrypted ? 0 : host.port(), isEncrypted ? host.port() : 0, "", "");
     }
 
     /** Returns a node's address as {@code host:port}. */
