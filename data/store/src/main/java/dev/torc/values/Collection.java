@@ -98,6 +98,23 @@ public final class Collection extends CollectionCursor {
 
     // ---- by name
 
+    /**
+     * Adds an entry to a collection of any kind, or changes the one with this name. A list gets it at its end. The
+     * score and the value count only if the kind has them. Returns true if the entry is new.
+     */
+    public boolean addEntry(long name, int length, double score, long value, int valueLength) {
+        if (!kind.isNamed) {
+            insert(count(), name, length);
+            return true;
+        }
+        if (kind.hasValue) {
+            return kind.isScored()
+                    ? put(name, length, score, value, valueLength)
+                    : put(name, length, value, valueLength);
+        }
+        return kind.isScored() ? put(name, length, score) : add(name, length);
+    }
+
     /** Adds a member to a set. Returns false if the set has it already. */
     public boolean add(long member, int length) {
         if (contains(member, length)) {

@@ -83,8 +83,12 @@ public enum Kind {
         return FIRST_NUMBER + ordinal();
     }
 
+    public boolean hasValue() {
+        return hasValue;
+    }
+
     /** Whether entries are in the order of their scores, so that a second tree finds large ones by name. */
-    boolean isScored() {
+    public boolean isScored() {
         return scoreBytes > 0;
     }
 

@@ -32,6 +32,10 @@ public record Dialect(Product product, int version) {
         return found.find() ? Integer.parseInt(found.group(1)) * 100 + Integer.parseInt(found.group(2)) : 0;
     }
 
+    public boolean isTorc() {
+        return product == Product.TORC;
+    }
+
     /** Returns whether the fields of a hash can expire. */
     public boolean hasFieldExpiry() {
         return switch (product) {

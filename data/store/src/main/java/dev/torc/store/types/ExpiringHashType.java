@@ -9,6 +9,9 @@ import java.io.IOException;
 public final class ExpiringHashType implements CollectionType {
     public static final ExpiringHashType TYPE = new ExpiringHashType();
 
+    /** The words for what a server without such hashes does not get. */
+    public static final String TIMES = "the expiry times of a hash's fields";
+
     private ExpiringHashType() {}
 
     @Override
@@ -59,7 +62,7 @@ public final class ExpiringHashType implements CollectionType {
         HashType.TYPE.build(value, to);
         for (int i = 0; i < value.count() && value.score(value.entry(i)) != Kind.NEVER; i++) {
             if (!to.dialect().hasFieldExpiry()) {
-                to.leaveOut("the expiry times of a hash's fields");
+                to.leaveOut(TIMES);
                 return;
             }
             long entry = value.entry(i);
