@@ -53,6 +53,9 @@
     <!-- JVMs that run a module's test classes side by side: 2 where tests mostly wait, for servers, disks and
          time-outs. -->
     <torc.test.jvms>1</torc.test.jvms>
+    <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
+         modules of a request's path take 4: their tests compute much, and some count allocations. -->
+    <torc.test.compiler>1</torc.test.compiler>
   </properties>
 
   <dependencyManagement>
@@ -134,7 +137,7 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${torc.test.jvms}</forkCount>
-            <argLine>${torc.jvm.flags} -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>${torc.jvm.flags} -XX:TieredStopAtLevel=${torc.test.compiler} -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Servers that tests start inherit the checked mode. -->
             <environmentVariables><TORC_CHECKED>true</TORC_CHECKED></environmentVariables>

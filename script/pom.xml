@@ -4,6 +4,7 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>torc-script</artifactId>
   <name>Torc script</name>
+  <properties><torc.test.compiler>4</torc.test.compiler></properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>

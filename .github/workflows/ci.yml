@@ -55,6 +55,9 @@ jobs:
           - module: tests/acceptance
             test: RollingUpgradeTest,ReleasedServersTest
             options: -Dtorc.releases=true
+          - module: tests/interleavings
+            test: InterleavingsTest
+            options: -Dtorc.jcstress.mode=default
           - module: client/core
             test: StalenessTest
             options: -Dtorc.staleness.seconds=600 -Dtorc.seed=${{ github.run_number }}

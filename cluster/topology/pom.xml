@@ -4,6 +4,7 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-topology</artifactId>
   <name>Torc topology</name>
+  <properties><torc.test.compiler>4</torc.test.compiler></properties>
   <dependencies>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>

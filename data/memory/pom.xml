@@ -4,6 +4,7 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-memory</artifactId>
   <name>Torc memory</name>
+  <properties><torc.test.compiler>4</torc.test.compiler></properties>
   <dependencies>
   </dependencies>
 </project>

@@ -4,6 +4,7 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-store</artifactId>
   <name>Torc store</name>
+  <properties><torc.test.compiler>4</torc.test.compiler></properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-memory</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>

@@ -4,7 +4,7 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-transport</artifactId>
   <name>Torc transport</name>
-  <properties><torc.test.jvms>2</torc.test.jvms></properties>
+  <properties><torc.test.jvms>2</torc.test.jvms><torc.test.compiler>4</torc.test.compiler></properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-files</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-memory</artifactId><version>${project.version}</version></dependency>

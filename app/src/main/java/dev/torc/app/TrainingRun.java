@@ -101,6 +101,7 @@ public final class TrainingRun {
     private void visit() {
         try (RespClient client = connect()) {
             awaitLoaded(client);
+            client.call("CONFIG", "SET", "save", ""); // on a busy machine, a snapshot would be due before BGSAVE
             evict(client);
             comeAndGo();
             fillCollections(client);

@@ -20,6 +20,8 @@ class LongRepliesTest {
     /** Most bytes that a client's own buffer and the pieces that it reads from may take. */
     private static final long BUFFERS_MAX = 1 << 20;
 
+    private static final Set<String> ALL = new HashSet<>(elements(0, ELEMENTS));
+
     private static String element(int i) {
         return "element:" + (1_000_000 + i);
     }
@@ -164,7 +166,8 @@ class LongRepliesTest {
             fill(client);
             client.send(
                     "SRANDMEMBER set 39999\r\nHRANDFIELD hash 30000 WITHVALUES\r\nZRANDMEMBER scores 100000\r\nFLUSHALL\r\n");
-            assertThat(new HashSet<>(array(client))).hasSize(39_999).isSubsetOf(elements(0, ELEMENTS));
+            Set<String> members = new HashSet<>(array(client));
+            assertThat(members).hasSize(39_999).allMatch(ALL::contains);
             List<String> pairs = array(client);
             Set<String> fields = new HashSet<>();
             for (int i = 0; i < pairs.size(); i += 2) {
@@ -195,7 +198,7 @@ class LongRepliesTest {
             for (int i = 0; i < 200_000; i++) {
                 seen.add(reader.reply());
             }
-            assertThat(seen).isSubsetOf(elements(0, ELEMENTS)).hasSizeGreaterThan(1);
+            assertThat(seen).allMatch(ALL::contains).hasSizeGreaterThan(1);
             assertThat(Long.parseLong(control.info("mem_clients_normal")) - before)
                     .isLessThan(BUFFERS_MAX);
         }

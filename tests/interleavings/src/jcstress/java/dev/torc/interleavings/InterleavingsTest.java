@@ -14,6 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class InterleavingsTest {
     private static final String MODE = System.getProperty("torc.jcstress.mode", "quick");
+
+    /** The short form compiles both threads alike. The long forms also try each pair of compilers. */
+    private static final boolean IS_SHORT = MODE.equals("quick");
+
     private static final String FLAGS = "--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC";
 
     @Test
@@ -25,6 +29,10 @@ class InterleavingsTest {
                         "org.openjdk.jcstress.Main",
                         "-m",
                         MODE,
+                        "-iters",
+                        IS_SHORT ? "2" : "5",
+                        "-sc",
+                        Boolean.toString(!IS_SHORT),
                         "-t",
                         "dev.torc",
                         "-jvmArgs",

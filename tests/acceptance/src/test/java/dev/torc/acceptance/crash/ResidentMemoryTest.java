@@ -51,7 +51,7 @@ class ResidentMemoryTest {
     void theProcessStaysWithinWhatIsStated() throws IOException {
         List<String> settings =
                 List.of("--maxmemory", MAXMEMORY_MB + "mb", "--maxmemory-policy", "allkeys-lru", "--save", "");
-        try (TorcProcess server = new TorcProcess(directory, directory.resolve("log"), settings).awaitServing();
+        try (TorcProcess server = new TorcProcess(directory, directory.resolve("log"), settings, "").awaitServing();
                 RespConnection client = server.connect()) {
             Path status = Path.of("/proc", field(client, "server", "process_id"), "status");
             long most = 0;

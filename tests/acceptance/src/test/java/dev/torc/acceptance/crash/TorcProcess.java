@@ -19,16 +19,22 @@ final class TorcProcess implements AutoCloseable {
     private final Path log;
     private final Process process;
 
-    /** Starts it, and does not wait for anything. */
+    /** Starts a server that lives for seconds, with the JVM's first compiler alone. Does not wait for anything. */
     TorcProcess(Path directory, Path log, List<String> settings) throws IOException {
+        this(directory, log, settings, "-XX:TieredStopAtLevel=1");
+    }
+
+    /** @param flags for the JVM, after the launcher's own */
+    TorcProcess(Path directory, Path log, List<String> settings, String flags) throws IOException {
         this.port = FreePort.find();
         this.log = log;
         List<String> line = new ArrayList<>(List.of("server"));
         line.addAll(List.of("--bind", HOST, "--port", Integer.toString(port), "--dir", directory.toString()));
         line.addAll(List.of("--event-loops", "2", "--enable-debug-command", "yes"));
         line.addAll(settings);
-        process = Launcher.prepare(line)
-                .redirectErrorStream(true)
+        ProcessBuilder builder = Launcher.prepare(line);
+        builder.environment().put("TORC_JAVA_OPTS", flags);
+        process = builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
