@@ -1,6 +1,7 @@
 package dev.torc.journal;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.Extension;
@@ -132,6 +133,14 @@ public final class Effects {
         Memory.copy(extension, to + HEADER + keyLength + valueLength, extensionLength);
     }
 
+    /** Returns the bytes that {@link #write} writes. */
+    public static byte[] toArray(Change change) {
+        try (NativeBuffer buffer = NativeBuffer.confined(size(change))) {
+            write(change, buffer.address());
+            return buffer.toArray();
+        }
+    }
+
     /** Returns {@link Change#sizeBefore} as the upper half of an argument, in which 0 means unknown. */
     private static long sizeBefore(Change change) {
         return (long) change.sizeBefore() - Change.UNKNOWN << 32;
@@ -248,7 +257,7 @@ public final class Effects {
     }
 
     /** Returns the problem with the next effect, or an empty string. */
-    String problem() {
+    public String problem() {
         long left = end - at;
         if (left < HEADER) {
             return "effect of " + left + " bytes (expected: at least " + HEADER + ")";

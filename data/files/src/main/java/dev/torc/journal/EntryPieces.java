@@ -3,6 +3,7 @@ package dev.torc.journal;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Change;
+import dev.torc.store.CollectionView;
 import dev.torc.store.Cut;
 import dev.torc.store.Extension;
 import dev.torc.store.FrozenCollection;
@@ -10,8 +11,11 @@ import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.Slots;
+import dev.torc.values.BufferSpace;
 import dev.torc.values.Collection;
+import dev.torc.values.Kind;
 import dev.torc.values.Operations;
+import dev.torc.values.stream.Rows;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *                      then EXTEND if it has memcached's unique number, which SET_RANGE clears
  * a large collection   SET of its first entries, then an EDIT for each further piece
  * </pre>
+ *
+ * <p>The value is a valid one after each piece, so the target may save it at any moment. A hash whose fields expire
+ * begins with the last of them, so that its key lives until the last piece.
  *
  * <p>The object serves one entry after another: open it, and call {@link #next} until it returns false.
  */
@@ -58,6 +65,9 @@ public final class EntryPieces implements AutoCloseable {
     /** Number of a string's bytes or a collection's entries that were handed out. */
     private int done;
 
+    /** Number of entries that the target has. It is ahead of {@link #done} in a stream, see {@link Rows#add}. */
+    private int size;
+
     public EntryPieces(PageHeap pages) {
         this.pages = pages;
         this.value = new PackedValue(pages);
@@ -84,7 +94,7 @@ public final class EntryPieces implements AutoCloseable {
         closeEntries();
         if (isLargeCollection(record)) {
             begin(db, record, 0, 0);
-            entries = FrozenCollection.locked(partition, record, pages);
+            entries = FrozenCollection.locked(partition, record, isBackwards(), pages);
             return true;
         }
         value.of(partition, record);
@@ -99,7 +109,7 @@ public final class EntryPieces implements AutoCloseable {
         }
         closeEntries();
         begin(large.db(), large.record(), 0, 0);
-        entries = FrozenCollection.of(large, false, pages);
+        entries = FrozenCollection.of(large, isBackwards(), pages);
         return true;
     }
 
@@ -114,8 +124,13 @@ public final class EntryPieces implements AutoCloseable {
         byte[] extension = Extension.toArray(whole.extension());
         kept = NativeBuffer.automatic(key.length + extension.length).put(0, key).put(key.length, extension);
         whole.key(kept.address(), key.length).extension(extension.length == 0 ? 0 : kept.address() + key.length);
-        entries = new FrozenCollection(partition, record, pages);
+        Collection all = new CollectionView().open(partition, record);
+        entries = new FrozenCollection(partition, all, 0, all.count(), isBackwards(), pages);
         return this;
+    }
+
+    private boolean isBackwards() {
+        return whole.type() == Record.EXPIRING_HASH;
     }
 
     private void begin(int db, long record, long address, int length) {
@@ -127,6 +142,7 @@ public final class EntryPieces implements AutoCloseable {
                 .expireAtMs(Record.expireAtMs(record, layout))
                 .extension(Record.extension(record, layout));
         done = 0;
+        size = 0;
     }
 
     /** Returns how many bytes of a long string were handed out. */
@@ -145,7 +161,15 @@ public final class EntryPieces implements AutoCloseable {
         return whole.type() == Record.STRING && offset < whole.valueLength();
     }
 
-    /** Hands out the effects of the next piece, one or two. Returns whether another piece follows. */
+    /** Hands out all effects. */
+    public <E extends Exception> void all(Taker<E> to) throws E {
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = next(to);
+        }
+    }
+
+    /** Hands out the effects of the next piece, up to two. Returns whether another piece follows. */
     public <E extends Exception> boolean next(Taker<E> to) throws E {
         if (entries != null) {
             return nextEntries(entries, to);
@@ -174,19 +198,30 @@ public final class EntryPieces implements AutoCloseable {
 
     private <E extends Exception> boolean nextEntries(FrozenCollection from, Taker<E> to) throws E {
         Collection some = Objects.requireNonNull(from.next(Math.max(COLLECTION_PIECE, whole.keyLength())));
-        if (done == 0) {
-            to.take(first().value(
-                            whole.type(),
-                            whole.encoding(),
-                            some.space().base(),
-                            some.space().length()));
-        } else {
-            operations.clear();
-            operations.add(some, done);
+        operations.clear();
+        int added = some.count();
+        if (some.kind() == Kind.STREAM) {
+            added = Rows.add(some, operations);
+        } else if (size > 0) {
+            operations.add(some, size);
+        }
+        if (size == 0) {
+            try (BufferSpace space = new BufferSpace(pages)) {
+                if (some.kind() == Kind.STREAM) {
+                    Collection rows = new Collection(space, 0).open(Kind.STREAM, null);
+                    Operations.apply(rows, operations.address(), (int) operations.length());
+                    value.of(rows);
+                } else {
+                    value.of(some);
+                }
+                to.take(first().value(whole.type(), whole.encoding(), value.address(), value.length()));
+            }
+        } else if (added > 0) {
             to.take(effect(Change.Effect.EDIT)
                     .value(whole.type(), 0, operations.address(), (int) operations.length())
-                    .sizeBefore(done));
+                    .sizeBefore(size));
         }
+        size += added;
         done += some.count();
         return done < from.count();
     }

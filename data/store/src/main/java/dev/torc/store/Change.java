@@ -135,6 +135,11 @@ public final class Change {
         }
     }
 
+    public Change db(int db) {
+        this.db = db;
+        return this;
+    }
+
     public Change key(long address, int length) {
         key = address;
         keyLength = length;

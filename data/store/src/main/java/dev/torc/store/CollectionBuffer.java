@@ -60,6 +60,12 @@ public final class CollectionBuffer implements AutoCloseable {
         partition.setCollection(db, key, type, encoding, collection, expireAtMs, extension, nowMs);
     }
 
+    /** Stores a copy of the collection with the expiry time and extension of a SET. A large encoding stays so. */
+    public void store(int db, Key key, Partition partition, Change set, long nowMs) {
+        int encoding = collection.exceeds(limits) ? Record.LARGE : set.encoding();
+        partition.setCollection(db, key, type, encoding, collection, set.expireAtMs(), set.extension(), nowMs);
+    }
+
     /** Empties the buffer and frees its memory, except for a small part. */
     public void clear() {
         begin(type == 0 ? Record.SET : type);

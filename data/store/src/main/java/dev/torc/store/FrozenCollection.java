@@ -83,8 +83,8 @@ public final class FrozenCollection implements AutoCloseable {
     }
 
     /** Reads a collection whose partition the caller keeps locked until the last piece. Nothing is locked again. */
-    public static FrozenCollection locked(Partition partition, long record, PageHeap pages) {
-        return inPlace(partition, record, Nodes.LIVE, false, pages);
+    public static FrozenCollection locked(Partition partition, long record, boolean backwards, PageHeap pages) {
+        return inPlace(partition, record, Nodes.LIVE, backwards, pages);
     }
 
     private static FrozenCollection inPlace(

@@ -7,7 +7,7 @@ package dev.torc.store;
 public final class MisfitException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
-    MisfitException(String reason) {
+    public MisfitException(String reason) {
         super(reason);
     }
 }

@@ -30,6 +30,15 @@ public final class Operations implements AutoCloseable {
     /** Maximum size in bytes of an operation's code and two numbers. */
     private static final int HEAD = 1 + 5 + 5;
 
+    /** The length of the value that a {@link Visitor} gets for an entry that is removed. */
+    public static final int REMOVED = -1;
+
+    /** Receives the operations that name an entry. A score or value that the kind does not have is 0. */
+    @FunctionalInterface
+    public interface Visitor {
+        void entry(double score, long name, int nameLength, long value, int valueLength);
+    }
+
     private final PageHeap pages;
     private long address;
     private long capacity;
@@ -123,14 +132,18 @@ public final class Operations implements AutoCloseable {
         for (int i = 0; i < entries.count(); i++) {
             long from = entries.entry(i);
             double score = kind.scoreBytes > 0 ? entries.score(from) : 0;
-            int length = entries.nameLength(from);
             long value = kind.hasValue ? entries.value(from) : 0;
             int valueLength = kind.hasValue ? entries.valueLength(from) : 0;
-            int size = (int) kind.form.sizeFor(length, valueLength);
-            reserve(size);
-            long to = entry(kind == Kind.LIST ? INSERT : PUT, before + i, size);
-            kind.form.write(to, score, entries.name(from), length, value, valueLength);
+            put(kind, before + i, score, entries.name(from), entries.nameLength(from), value, valueLength);
         }
+    }
+
+    /** Records that an entry is added. Only lists use the position. */
+    public void put(Kind kind, int position, double score, long name, int length, long value, int valueLength) {
+        int size = (int) kind.form.sizeFor(length, valueLength);
+        reserve(size);
+        kind.form.write(
+                entry(kind == Kind.LIST ? INSERT : PUT, position, size), score, name, length, value, valueLength);
     }
 
     // ---- reading
@@ -141,7 +154,16 @@ public final class Operations implements AutoCloseable {
      * @throws IllegalArgumentException if they do not fit the collection; some may have been applied then
      */
     public static void apply(Collection to, long address, int length) {
-        run(to.kind(), to, address, length);
+        run(to.kind(), to, null, address, length);
+    }
+
+    /**
+     * Visits all operations that put or remove an entry by its name.
+     *
+     * @throws IllegalArgumentException if the operations are not well formed
+     */
+    public static void visit(Kind kind, long address, int length, Visitor visitor) {
+        run(kind, null, visitor, address, length);
     }
 
     /**
@@ -172,7 +194,7 @@ public final class Operations implements AutoCloseable {
      */
     public static boolean areWellFormed(Kind kind, long address, int length) {
         try {
-            run(kind, null, address, length);
+            run(kind, null, null, address, length);
             return true;
         } catch (IllegalArgumentException e) {
             return false;
@@ -181,11 +203,12 @@ public final class Operations implements AutoCloseable {
 
     /** Returns whether well-formed operations remove any entry. */
     public static boolean removeAny(Kind kind, long address, int length) {
-        return run(kind, null, address, length);
+        return run(kind, null, null, address, length);
     }
 
     /** Returns whether one of the operations removes entries. */
-    private static boolean run(Kind kind, @Nullable Collection to, long address, int length) {
+    private static boolean run(
+            Kind kind, @Nullable Collection to, @Nullable Visitor visitor, long address, int length) {
         boolean removes = false;
         Input in = new Input(address, address + length);
         while (in.at < in.end) {
@@ -204,12 +227,18 @@ public final class Operations implements AutoCloseable {
                     long name = in.string();
                     int nameLength = in.length;
                     long value = kind.hasValue ? in.string() : 0;
+                    if (visitor != null) {
+                        visitor.entry(score, name, nameLength, value, kind.hasValue ? in.length : 0);
+                    }
                     if (to != null) {
                         put(to, score, name, nameLength, value, in.length);
                     }
                 }
                 case REMOVE -> {
                     long name = in.string();
+                    if (visitor != null) {
+                        visitor.entry(0, name, in.length, 0, REMOVED);
+                    }
                     if (to != null && !to.remove(name, in.length)) {
                         throw new IllegalArgumentException("no entry to remove (expected: one with that name)");
                     }

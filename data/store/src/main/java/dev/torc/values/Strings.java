@@ -47,7 +47,7 @@ public final class Strings {
     }
 
     /** Returns the address behind an unchecked string, or one behind {@code limit} if there is no such string. */
-    static long endWithin(long string, long limit, boolean mayBeNumber) {
+    public static long endWithin(long string, long limit, boolean mayBeNumber) {
         long last = string;
         while (last < limit && Memory.getByte(last) < 0) {
             last++;

@@ -57,4 +57,11 @@ final class Facts {
         value.begin().number(base).id(last).id(deleted).number(removed).number(given);
         rows.put(name.address(), name.length(), value.address(), value.length());
     }
+
+    /** Returns the last number that a stream has given to a group or consumer. */
+    static long given(Collection rows) {
+        Facts facts = new Facts();
+        facts.read(rows);
+        return facts.given;
+    }
 }

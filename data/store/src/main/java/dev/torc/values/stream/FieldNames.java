@@ -15,7 +15,7 @@ final class FieldNames {
     /** Maximum size of a set in bytes. Entries with longer field names store them themselves. */
     private static final int BYTES_MAX = 4096;
 
-    private static final int KIND = 1;
+    static final int KIND = 1;
 
     /** Address of each set of field names, by its number; 0 before it is looked up. */
     private final long[] addresses = new long[NUMBER_MAX + 1];

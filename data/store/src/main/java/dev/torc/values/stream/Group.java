@@ -15,11 +15,11 @@ public final class Group {
     /** Stands for a missing consumer. Real consumers have numbers from 1 on. */
     public static final long NOBODY = 0;
 
-    private static final int KIND = 2;
-    private static final int CONSUMER = 3;
-    private static final int CONSUMER_NAME = 4;
-    private static final int PENDING = 5;
-    private static final int PENDING_OF = 6;
+    static final int KIND = 2;
+    static final int CONSUMER = 3;
+    static final int CONSUMER_NAME = 4;
+    static final int PENDING = 5;
+    static final int PENDING_OF = 6;
 
     private final Stream stream;
     private long number;

@@ -41,4 +41,10 @@ final class Numbers {
     static int size(long at) {
         return Memory.getUnsignedByte(at) >>> 4;
     }
+
+    /** Returns whether a number has the bytes that {@link #put} gives it. */
+    static boolean isShortest(long at) {
+        int bytes = (Long.SIZE - Long.numberOfLeadingZeros(get(at)) + 3) / Byte.SIZE;
+        return size(at) == bytes + 1 && (bytes < Long.BYTES || (Memory.getByte(at) & 15) == 0);
+    }
 }

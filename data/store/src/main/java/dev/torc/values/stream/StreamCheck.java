@@ -2,13 +2,19 @@ package dev.torc.values.stream;
 
 import dev.torc.memory.Memory;
 import dev.torc.values.Collection;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Checks that the rows of a stream belong together. Rows name each other by numbers, so changes that were made for
  * another copy of the same stream may leave rows that contradict each other.
  */
 public final class StreamCheck {
+    /** A stream may have given so many numbers to groups and consumers. More would overflow one day. */
+    private static final long GIVEN_MAX = 1L << 62;
+
     private final Stream stream = new Stream();
+    private final Facts facts = new Facts();
 
     /** Returns whether the first row holds the stream's {@link Facts}. */
     public static boolean hasFacts(Collection rows) {
@@ -23,43 +29,85 @@ public final class StreamCheck {
     /** Reads all rows. Returns the first contradiction, or an empty string. */
     public String problem(Collection rows) {
         try {
-            stream.open(rows).lastId();
+            head(rows);
             for (int i = stream.first(); i < stream.end(); i++) {
-                Entry entry = stream.entry(i);
-                while (entry.fields() > 0) {
-                    entry.next();
-                }
+                entry(i);
             }
-            int end = Group.end(stream);
-            int rowsOfGroups = 0;
-            for (int i = Group.first(stream); i < end; i++) {
-                rowsOfGroups += rowsOf(stream.group().open(i));
-            }
-            if (Group.first(stream) + rowsOfGroups != stream.first()) {
-                throw broken("consumers or pending entries belong to no group");
-            }
+            groups(true);
             return "";
         } catch (IllegalStateException e) {
             return String.valueOf(e.getMessage());
         }
     }
 
+    /** Opens a stream, and checks its facts, the numbers of its field names, and its first and last id. */
+    void head(Collection rows) {
+        facts.read(rows);
+        stream.open(rows);
+        if (facts.given < 0 || facts.given > GIVEN_MAX) {
+            throw broken("it has given too many numbers");
+        }
+        int names = Group.first(stream) - 1;
+        if (names > 0 && Memory.getByte(rows.name(rows.entry(names)) + 1) != names) {
+            throw broken("some field names are missing");
+        }
+        if (stream.length() > 0
+                && (stream.firstId().equals(StreamId.MIN)
+                        || Long.compareUnsigned(stream.topId().ms(), facts.base) < 0)) {
+            throw broken("an entry has no valid id");
+        }
+    }
+
+    /** Checks the entry in the row at a position. */
+    void entry(int position) {
+        Entry entry = stream.entry(position);
+        while (entry.fields() > 0) {
+            entry.next();
+        }
+    }
+
+    /** Checks groups and consumers. Pending entries are counted, and compared only if {@code withPending} is true. */
+    void groups(boolean withPending) {
+        Set<Long> numbers = new HashSet<>();
+        int end = Group.end(stream);
+        int rowsOfGroups = 0;
+        for (int i = Group.first(stream); i < end; i++) {
+            requireNew(Numbers.get(stream.rows().value(stream.rows().entry(i))), numbers);
+            rowsOfGroups += rowsOf(stream.group().open(i), numbers, withPending);
+        }
+        if (Group.first(stream) + rowsOfGroups != stream.first()) {
+            throw broken("consumers or pending entries belong to no group");
+        }
+    }
+
+    private void requireNew(long number, Set<Long> numbers) {
+        if (number < 1 || number > facts.given || !numbers.add(number)) {
+            throw broken("a group or consumer has no number of its own");
+        }
+    }
+
     /** Checks a group, and returns the number of rows that belong to it. */
-    private static int rowsOf(Group group) {
+    private int rowsOf(Group group, Set<Long> numbers, boolean withPending) {
         int pending = 0;
         int first = group.firstConsumer();
         int end = group.endOfConsumers();
         for (int i = first; i < end; i++) {
             long consumer = group.consumer(i);
-            group.nameOf(consumer);
+            requireNew(consumer, numbers);
+            long row = group.nameOf(consumer);
+            int length = group.nameLength(row);
+            if (length != group.nameLengthAt(i) || !Memory.equal(group.name(row), group.nameAt(i), length)) {
+                throw broken("a consumer has two names");
+            }
+            int from = group.firstPendingOf(consumer, StreamId.MIN);
             int last = group.endOfPendingOf(consumer);
-            for (int at = group.firstPendingOf(consumer, StreamId.MIN); at < last; at++) {
+            for (int at = from; withPending && at < last; at++) {
                 Pending entry = group.pending(group.idOfPendingOf(at));
                 if (entry == null || entry.consumer() != consumer) {
                     throw broken("a consumer has a pending entry that its group does not give it");
                 }
-                pending++;
             }
+            pending += last - from;
         }
         if (pending != group.endOfPending() - group.firstPending(StreamId.MIN)) {
             throw broken("a pending entry belongs to no consumer");

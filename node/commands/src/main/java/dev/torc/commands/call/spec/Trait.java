@@ -29,6 +29,8 @@ public enum Trait {
     CHANGES_USERS,
     /** The command's third argument is a payload of DUMP, which may be of any type. */
     HAS_PAYLOAD,
+    /** The command's third argument is effects of the journal, which may be of any type. */
+    HAS_EFFECTS,
 
     /** The command's first argument is a channel to which it sends a message. */
     PUBLISHES,

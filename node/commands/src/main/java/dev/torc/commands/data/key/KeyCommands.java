@@ -35,6 +35,8 @@ public final class KeyCommands {
                 .onCollections("dump", Dumps::dump)
                 .on("restore", Locking.KEY, Dumps::memoryNeed, CommandHandler.onCollections(Dumps::restore))
                 .on("restore-asking", Locking.KEY, Dumps::memoryNeed, CommandHandler.onCollections(Dumps::restore))
+                .on("entry|get", Entries::get)
+                .on("entry|apply", Locking.KEYS, Entries::memoryNeed, CommandHandler.onCollections(Entries::apply))
                 .on("scan", Locking.NONE, Walks::scan)
                 .on("keys", Locking.NONE, Walks::keys)
                 .on("randomkey", Locking.NONE, Walks::randomKey)

@@ -81,7 +81,7 @@ public final class StringCommands {
     }
 
     /** Returns the longest string that Redis's setting and the store's record header allow. */
-    static long maxLength(Call call) {
+    public static long maxLength(Call call) {
         return Math.min(call.server().settings().network.maxBulkLength.longValue(), Record.VALUE_MAX);
     }
 }

@@ -8,12 +8,14 @@ import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.journal.Effects;
 import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.text.Glob;
 import dev.torc.settings.RegionSettings;
 import dev.torc.snapshot.rdb.PayloadTypes;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Record;
+import dev.torc.store.types.ValueType;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +69,21 @@ public final class FormatCheck implements AdmissionCheck {
         if (spec.has(Trait.CHANGES_USERS) && server.cluster() != null) {
             return "a cluster's users";
         }
+        if (spec.has(Trait.HAS_EFFECTS)) {
+            return appliedBy(arguments);
+        }
         return spec.has(Trait.HAS_PAYLOAD) ? restoredBy(arguments) : null;
+    }
+
+    private static @Nullable String appliedBy(Arguments arguments) {
+        Effects effects = new Effects().of(arguments.address(PAYLOAD), arguments.length(PAYLOAD));
+        while (effects.problem().isEmpty()) {
+            int type = effects.next().type();
+            if (ValueType.exists(type) && ValueType.of(type).formatLevel() >= FormatLevel.STREAMS) {
+                return ValueType.of(type).description();
+            }
+        }
+        return null;
     }
 
     private static @Nullable String restoredBy(Arguments arguments) {

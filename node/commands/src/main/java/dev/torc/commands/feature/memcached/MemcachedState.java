@@ -20,6 +20,9 @@ public final class MemcachedState {
     /** The greatest Unix time in seconds that fits in milliseconds with room to spare. */
     private static final long SECONDS_MAX = 1L << 40;
 
+    /** Unique numbers count microseconds, and reach this in the year 2112. */
+    private static final long CLOCK_UNIQUE_MAX = 1L << 52;
+
     private static final long NO_FLUSH = Long.MAX_VALUE;
 
     /** Counters of "stats", under their names there. */
@@ -78,6 +81,13 @@ public final class MemcachedState {
      */
     public long nextUnique(long nowMs) {
         return lastUnique.updateAndGet(last -> Math.max(last + 1, nowMs * 1000));
+    }
+
+    /** Learns the number of a value from another server. A client's own number, far beyond all clocks, is ignored. */
+    public void sawUnique(long unique) {
+        if (unique < CLOCK_UNIQUE_MAX) {
+            lastUnique.accumulateAndGet(unique, Math::max);
+        }
     }
 
     /** Whether a number may have been given out, because it is not above all so far. */

@@ -1,0 +1,167 @@
+package dev.torc.values.stream;
+
+import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import dev.torc.values.Operations;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks that operations from a client leave a valid stream valid. Adding entries, trimming, delivering and
+ * acknowledging cost only the rows that they name. A new group or consumer costs all groups and consumers. Other
+ * changes are rare, and get a whole {@link StreamCheck}.
+ *
+ * <p>Create the object before the operations are applied, and ask it afterwards. Their bytes must stay where they are.
+ */
+public final class StreamEditCheck {
+    private static final long ABSENT = -1;
+
+    /**
+     * A row that an operation names, and that is no entry.
+     *
+     * @param before what {@link #numberIn} returned before the operations
+     */
+    private record Named(long name, int length, long before) {}
+
+    /** A consumer's pending entry. */
+    private record Held(long consumer, StreamId id) {}
+
+    private final StreamCheck check = new StreamCheck();
+    private final Stream stream = new Stream();
+    private final RowBytes scratch = new RowBytes(null);
+    private final List<Named> named = new ArrayList<>();
+    private final long operations;
+    private final int length;
+    private final int firstBefore;
+
+    /** @param rows a valid stream; the operations' rows are {@link Rows#isWellFormed well formed} */
+    public StreamEditCheck(Collection rows, long operations, int length) {
+        this.operations = operations;
+        this.length = length;
+        this.firstBefore = stream.open(rows).first();
+        Set<String> seen = new HashSet<>();
+        Operations.visit(Kind.STREAM, operations, length, (_, name, nameLength, _, _) -> {
+            if (nameLength > 0 && kind(name) < Entry.KIND && seen.add(Memory.toLatin1(name, nameLength))) {
+                named.add(new Named(name, nameLength, numberIn(rows, name, nameLength)));
+            }
+        });
+    }
+
+    private static int kind(long name) {
+        return Memory.getUnsignedByte(name);
+    }
+
+    /** Returns the number by which a row names a group or consumer, 0 if it has none, or {@link #ABSENT}. */
+    private static long numberIn(Collection rows, long name, int length) {
+        long row = rows.find(name, length);
+        if (row == 0) {
+            return ABSENT;
+        }
+        return switch (kind(name)) {
+            case Facts.KIND -> Facts.given(rows) & Long.MAX_VALUE;
+            case Group.KIND, Group.CONSUMER, Group.PENDING -> Numbers.get(rows.value(row)) & Long.MAX_VALUE;
+            default -> 0;
+        };
+    }
+
+    /** Returns the first contradiction in the changed stream, or an empty string. */
+    public String problem(Collection rows) {
+        if (!StreamCheck.hasFacts(rows)) {
+            return check.problem(rows);
+        }
+        int first = firstBefore;
+        boolean changesGroups = false;
+        for (Named row : named) {
+            long after = numberIn(rows, row.name, row.length);
+            first += (after == ABSENT ? 0 : 1) - (row.before == ABSENT ? 0 : 1);
+            int kind = kind(row.name);
+            boolean isRare = switch (kind) {
+                case Facts.KIND -> after < row.before;
+                case FieldNames.KIND -> row.before != ABSENT;
+                case Group.KIND, Group.CONSUMER -> row.before != ABSENT && after != row.before;
+                default -> false;
+            };
+            if (isRare) {
+                return check.problem(rows);
+            }
+            boolean isGroup = kind == Group.KIND || kind == Group.CONSUMER;
+            changesGroups |= kind == Group.CONSUMER_NAME || isGroup && !isKnown(rows, row);
+        }
+        if (stream.open(rows).first() != first) {
+            return check.problem(rows); // a CUT has removed more than entries
+        }
+        try {
+            check.head(rows);
+            if (changesGroups) {
+                check.groups(false);
+            }
+            entries(rows);
+            pending(rows);
+            return "";
+        } catch (IllegalStateException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    /** Returns whether the row of a group or consumer has the number that it had before. */
+    private static boolean isKnown(Collection rows, Named row) {
+        return row.before != ABSENT && Numbers.get(rows.value(rows.find(row.name, row.length))) == row.before;
+    }
+
+    private void entries(Collection rows) {
+        Operations.visit(Kind.STREAM, operations, length, (_, name, nameLength, _, _) -> {
+            if (nameLength > 0 && kind(name) >= Entry.KIND && rows.find(name, nameLength) != 0) {
+                check.entry(rows.rank(0, name, nameLength));
+            }
+        });
+    }
+
+    /** Checks that the two rows of each pending entry have changed together. */
+    private void pending(Collection rows) {
+        Map<Held, Integer> balance = new HashMap<>();
+        for (Named row : named) {
+            int kind = kind(row.name);
+            long found = rows.find(row.name, row.length);
+            if (kind != Group.PENDING && kind != Group.PENDING_OF || found == 0 && row.before == ABSENT) {
+                continue;
+            }
+            long owner = Numbers.get(row.name + 1);
+            StreamId id = Entry.id(row.name + 1 + Numbers.size(row.name + 1));
+            if (row.before != ABSENT) {
+                balance.merge(new Held(kind == Group.PENDING ? row.before : owner, id), sign(kind), Integer::sum);
+            }
+            if (found != 0) {
+                long consumer = kind == Group.PENDING ? Numbers.get(rows.value(found)) : owner;
+                balance.merge(new Held(consumer, id), -sign(kind), Integer::sum);
+                if (kind == Group.PENDING) {
+                    requireMember(rows, owner, consumer);
+                }
+            }
+        }
+        if (balance.values().stream().anyMatch(sum -> sum != 0)) {
+            throw StreamCheck.broken("a pending entry belongs to no consumer");
+        }
+    }
+
+    private static int sign(int kind) {
+        return kind == Group.PENDING ? 1 : -1;
+    }
+
+    private void requireMember(Collection rows, long group, long consumer) {
+        long nameRow = stream.group().nameOf(consumer);
+        scratch.begin(Group.CONSUMER).number(group);
+        byte[] name = rows.valueToArray(nameRow);
+        try (NativeBuffer whole = NativeBuffer.confined(scratch.length() + name.length)) {
+            whole.put(0, Memory.toArray(scratch.address(), scratch.length())).put(scratch.length(), name);
+            if (numberIn(rows, whole.address(), (int) whole.size()) != consumer) {
+                throw StreamCheck.broken("a pending entry belongs to a consumer of another group");
+            }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.torc.commands.data.key;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.MemoryNeed;
+import dev.torc.commands.data.string.StringCommands;
+import dev.torc.journal.Effects;
+import dev.torc.journal.EntryCheck;
+import dev.torc.journal.EntryPieces;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Change;
+import dev.torc.store.ChangeReplay;
+import dev.torc.store.CollectionBuffer;
+import dev.torc.store.MisfitException;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.values.Collection;
+import org.jspecify.annotations.Nullable;
+
+/** ENTRY GET and ENTRY APPLY: entries in Torc's own form, with all that belongs to them. */
+final class Entries {
+    private static final int KEY = 2;
+    private static final int EFFECTS = 3;
+
+    /** How many times larger than its effects a collection may be in memory, with its trees. */
+    private static final int COLLECTION_GROWTH_MAX = 4;
+
+    /** A low estimate of the bytes that a collection's entry takes in an effect. */
+    private static final int BYTES_AN_ENTRY = 8;
+
+    private final Call call;
+    private int replied;
+
+    private Entries(Call call) {
+        this.call = call;
+    }
+
+    /** ENTRY GET key: replies with an array of effects. */
+    static void get(Call call) {
+        long record = call.find(call.key(), Access.READ);
+        if (record == 0) {
+            call.reply().nullValue();
+            return;
+        }
+        try (EntryPieces pieces = new EntryPieces(call.keyspace().pages())) {
+            pieces.open(call.partition(call.key()), call.db(), record);
+            Entries entry = new Entries(call);
+            long array = call.reply().beginDeferred();
+            pieces.all(entry::reply);
+            call.reply().endArray(array, entry.replied);
+        }
+    }
+
+    private void reply(Change effect) {
+        int size = Math.toIntExact(Effects.size(effect));
+        try (NativeBuffer buffer = size <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(size)) {
+            long address = buffer == null ? call.scratch() : buffer.address();
+            Effects.write(effect, address);
+            call.reply().bulk(address, size);
+        }
+        replied++;
+    }
+
+    /** ENTRY APPLY key effects [NX]. */
+    static void apply(Call call) {
+        boolean onlyIfMissing = call.count() == EFFECTS + 2 && call.is(EFFECTS + 1, "nx");
+        if (call.count() > EFFECTS + 1 && !onlyIfMissing) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        if (onlyIfMissing && call.findKey(call.key(KEY), Access.PEEK) != 0) {
+            call.reply().nullValue();
+            return;
+        }
+        CollectionBuffer last = call.build(new Collection[0], call.length(EFFECTS) / BYTES_AN_ENTRY, _ -> check(call));
+        if (last == null) {
+            return;
+        }
+        try {
+            new EntryChanges(call, call.key(KEY), last).apply(call.address(EFFECTS), call.length(EFFECTS));
+            call.reply().ok();
+        } catch (MisfitException e) {
+            call.reply().error("MISFIT " + e.getMessage());
+        }
+    }
+
+    /** Checks all effects. Returns a buffer with the collection of the last SET, or null after an error reply. */
+    private static @Nullable CollectionBuffer check(Call call) {
+        CollectionBuffer buffer = call.newCollection();
+        Effects effects = effects(call);
+        try (EntryCheck check = new EntryCheck(call.keyspace().pages(), buffer)) {
+            do {
+                if (!effects.problem().isEmpty()) {
+                    throw new IllegalArgumentException(effects.problem());
+                }
+                Change effect = effects.next();
+                if (ChangeReplay.concernsAllKeys(effect)) {
+                    throw new IllegalArgumentException(effect.effect() + " (expected: an effect of one key)");
+                }
+                check.check(effect);
+                if (endOfRange(effect) > StringCommands.maxLength(call)) {
+                    throw new IllegalArgumentException(
+                            "string of " + endOfRange(effect) + " bytes (expected: within proto-max-bulk-len)");
+                }
+            } while (effects.hasNext());
+            return buffer;
+        } catch (IllegalArgumentException e) {
+            call.reply().error("ERR bad effects, " + e.getMessage());
+            return null;
+        }
+    }
+
+    private static Effects effects(Call call) {
+        return new Effects().of(call.address(EFFECTS), call.length(EFFECTS));
+    }
+
+    private static long endOfRange(Change effect) {
+        return effect.effect() == Change.Effect.SET_RANGE ? (long) effect.offset() + effect.valueLength() : 0;
+    }
+
+    /** Returns how many bytes the effects may add beyond their own. */
+    static long memoryNeed(Call call) {
+        long need = 0;
+        boolean stores = false;
+        for (Effects effects = effects(call); effects.problem().isEmpty(); ) {
+            Change effect = effects.next();
+            stores |= effect.effect() != Change.Effect.DELETE;
+            need += Math.clamp(
+                    endOfRange(effect) - Math.max(0, effect.sizeBefore()), 0, StringCommands.maxLength(call));
+            need += effect.type() > Record.STRING ? (COLLECTION_GROWTH_MAX - 1L) * effect.valueLength() : 0;
+        }
+        return stores ? need : MemoryNeed.NOTHING;
+    }
+}

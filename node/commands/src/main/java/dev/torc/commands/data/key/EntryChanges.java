@@ -1,0 +1,176 @@
+package dev.torc.commands.data.key;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.memcached.MemcachedState;
+import dev.torc.journal.Effects;
+import dev.torc.store.Change;
+import dev.torc.store.ChangeReplay;
+import dev.torc.store.CollectionBuffer;
+import dev.torc.store.CollectionView;
+import dev.torc.store.Extension;
+import dev.torc.store.Key;
+import dev.torc.store.MisfitException;
+import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+import dev.torc.store.types.ValueType;
+import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import dev.torc.values.Operations;
+import dev.torc.values.stream.StreamCheck;
+import dev.torc.values.stream.StreamEditCheck;
+
+/**
+ * Applies the checked effects of one ENTRY APPLY to its key. If one fails after the key was changed, the key is
+ * deleted: a miss is better than half a value.
+ */
+final class EntryChanges {
+    private final Call call;
+    private final Key key;
+    private final Partition partition;
+    private final CollectionBuffer last;
+    private final CollectionView view = new CollectionView();
+    private boolean isChanged;
+
+    /** @param last has the collection of the last SET */
+    EntryChanges(Call call, Key key, CollectionBuffer last) {
+        this.call = call;
+        this.key = key;
+        this.partition = call.partition(key);
+        this.last = last;
+    }
+
+    /** @throws MisfitException if an effect does not fit the key's value */
+    void apply(long address, int length) {
+        Effects effects = new Effects().of(address, length);
+        long from = address;
+        boolean replaces = false;
+        while (effects.hasNext()) {
+            long at = effects.address();
+            Change.Effect effect = effects.next().effect();
+            if (effect == Change.Effect.SET || effect == Change.Effect.DELETE) {
+                from = at; // what comes before has no consequence
+                replaces = true;
+            }
+        }
+        long record = replaces ? call.findKey(key, Access.WRITE) : call.find(key, Access.WRITE);
+        try {
+            for (effects.of(from, address + length - from); effects.hasNext(); ) {
+                apply(effects.next().db(call.db()).key(key.address(), key.length()), record);
+                record = partition.findDeadOrAlive(call.db(), key);
+            }
+        } catch (RuntimeException e) {
+            if (isChanged) {
+                partition.delete(call.db(), key);
+            }
+            throw e;
+        }
+        if (record != 0
+                && Record.hasExpiry(record)
+                && Record.expireAtMs(record, Record.layout(record)) < call.nowMs()) {
+            partition.delete(call.db(), key);
+        }
+    }
+
+    private void apply(Change effect, long record) {
+        effect.extension(adopted(effect.extension()));
+        switch (effect.effect()) {
+            case SET -> {
+                if (effect.type() != Record.STRING) {
+                    isChanged = true;
+                    last.store(call.db(), key, partition, effect, call.nowMs());
+                    return;
+                }
+            }
+            case DELETE -> partition.outdate(call.db(), key);
+            case EXPIRE_AT, EXTEND -> {
+                if (record == 0) {
+                    throw new MisfitException("no key (expected: a value)");
+                }
+            }
+            case SET_RANGE -> fit(effect, record, Record.STRING);
+            case EDIT -> {
+                edit(effect, record);
+                return;
+            }
+            case FLUSH, SWAP, INVALIDATE, NOTE -> throw new IllegalArgumentException("not an effect of one key");
+        }
+        replay(effect);
+    }
+
+    private void replay(Change effect) {
+        isChanged = true;
+        ChangeReplay.applyLocked(call.keyspace(), effect, new Key(), call.nowMs());
+    }
+
+    /** Returns an extension whose tags count from now. Later values of this server get higher unique numbers. */
+    private long adopted(long extension) {
+        if (extension == 0) {
+            return 0;
+        }
+        Extension own = new Extension().read(extension);
+        own.retag(call.keyspace().invalidations().last());
+        if (own.unique() != 0) {
+            MemcachedState.of(call.server()).sawUnique(own.unique());
+        }
+        return own.write(call.scratch());
+    }
+
+    /** Compares the key with what an effect expects, and makes the effect expect exactly that. */
+    private void fit(Change effect, long record, int type) {
+        if (record == 0 || effect.sizeBefore() == Change.MISSING) {
+            effect.requireSizeBefore(Change.MISSING);
+            effect.sizeBefore(Change.MISSING);
+        } else if (!ValueType.ofRecord(record).plain().equals(ValueType.of(type).plain())) {
+            throw new MisfitException(ValueType.ofRecord(record).description() + " (expected: "
+                    + ValueType.of(type).description() + ")");
+        } else {
+            effect.requireSizeBefore(
+                    type == Record.STRING
+                            ? Record.stringLength(record)
+                            : open(record).count());
+        }
+    }
+
+    private Collection open(long record) {
+        return view.open(partition, record);
+    }
+
+    private void edit(Change effect, long record) {
+        if (effect.type() == Record.EXPIRING_HASH && effect.sizeBefore() > 0 && !removesAny(effect)) {
+            // Fields expire here by this server's clock, so the hash may have become smaller, or be gone.
+            if (record == 0 && !hasLivingField(effect)) {
+                return;
+            }
+            if (record != 0 && Record.type(record) == effect.type()) {
+                effect.sizeBefore(Math.min(effect.sizeBefore(), open(record).count()));
+            }
+        }
+        fit(effect, record, effect.type());
+        StreamEditCheck check = effect.type() == Record.STREAM && effect.sizeBefore() != Change.MISSING
+                ? new StreamEditCheck(open(record), effect.value(), effect.valueLength())
+                : null;
+        replay(effect);
+        long after = effect.type() == Record.STREAM ? partition.findDeadOrAlive(call.db(), key) : 0;
+        if (after != 0) {
+            String problem = check == null ? new StreamCheck().problem(open(after)) : check.problem(open(after));
+            if (!problem.isEmpty()) {
+                throw new MisfitException(problem);
+            }
+        }
+    }
+
+    private static boolean removesAny(Change edit) {
+        return Operations.removeAny(Kind.EXPIRING_HASH, edit.value(), edit.valueLength());
+    }
+
+    private boolean hasLivingField(Change edit) {
+        boolean[] lives = {false};
+        Operations.visit(
+                Kind.EXPIRING_HASH,
+                edit.value(),
+                edit.valueLength(),
+                (expireAtMs, _, _, _, _) -> lives[0] |= expireAtMs >= call.nowMs());
+        return lives[0];
+    }
+}
