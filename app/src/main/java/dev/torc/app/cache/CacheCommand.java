@@ -1,7 +1,7 @@
 package dev.torc.app.cache;
 
-import dev.torc.app.server.ServerOptions;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.TextTable;
@@ -45,7 +45,7 @@ public final class CacheCommand implements Callable<Integer> {
     /** A command that talks to a server and prints policies. */
     abstract static class Showing implements Callable<Integer> {
         @Mixin
-        private ServerOptions server = new ServerOptions();
+        private ServerOptions server = ServerOptions.server().withDatabase();
 
         @Option(names = "--json", description = "for programs")
         private boolean json;
@@ -55,9 +55,8 @@ public final class CacheCommand implements Callable<Integer> {
 
         @Override
         public Integer call() {
-            try {
-                NodeAccess access = server.access();
-                Map<String, Policy> shown = run(new StoredPolicies(access, server.owners(access, terminal)));
+            try (ClusterClient client = new ClusterClient(server.cluster(), StoredPolicies.PATIENCE)) {
+                Map<String, Policy> shown = run(new StoredPolicies(client));
                 terminal.out().println(json ? json(shown) : text(shown));
                 terminal.out().flush();
                 return ExitCode.OK;

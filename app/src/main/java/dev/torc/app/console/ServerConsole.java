@@ -5,7 +5,9 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.torc.app.cluster.ConsoleControl;
 import dev.torc.console.Console;
 import dev.torc.console.users.Trusted;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.ServerAddress;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.storage.FileNames;
@@ -49,8 +51,9 @@ public final class ServerConsole implements HttpHandler, AutoCloseable {
             boolean isAny = Set.of("*", "0.0.0.0", "::", "::*").contains(host);
             long port = isPlain ? server.port() : settings.tls.port.longValue();
             known = new Console(new Console.Options(
-                    List.of((isAny ? "127.0.0.1" : host) + ":" + port),
-                    new NodeAccess(null, isPlain ? null : TlsClient.sockets(server.outgoingTls())),
+                    new Cluster(
+                            ServerAddress.parse((isAny ? "127.0.0.1" : host) + ":" + port),
+                            new NodeAccess(null, isPlain ? null : TlsClient.sockets(server.outgoingTls()))),
                     new HashSet<>(List.of(
                             settings.network.adminBind.value().toLowerCase(Locale.ROOT),
                             settings.cluster.announceHostname.value().toLowerCase(Locale.ROOT))),

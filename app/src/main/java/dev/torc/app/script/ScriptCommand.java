@@ -2,10 +2,10 @@ package dev.torc.app.script;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.torc.app.server.ServerOptions;
-import dev.torc.nodes.AskedOwners;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.ServerOptions;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
 import dev.torc.terminal.Terminal;
@@ -13,6 +13,7 @@ import dev.torc.topology.Node;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ public final class ScriptCommand implements Callable<Integer> {
     private List<String> words = List.of();
 
     @Mixin
-    private ServerOptions server = new ServerOptions();
+    private ServerOptions server = ServerOptions.server().withDatabase();
 
     @Option(
             names = "--no-raw",
@@ -112,20 +113,21 @@ public final class ScriptCommand implements Callable<Integer> {
     }
 
     private RespValue run(ScriptFile script, List<String> keys, List<String> arguments) throws IOException {
-        NodeAccess access = server.access();
-        AskedOwners owners = server.owners(access, terminal);
-        Node node = keys.isEmpty()
-                ? owners.primaries().getFirst()
-                : owners.now().primary(Slots.of(keys.getFirst().getBytes(UTF_8)));
-        List<byte[]> request = new ArrayList<>();
-        request.add("EVAL".getBytes(UTF_8));
-        request.add(script.text());
-        request.add(Integer.toString(keys.size()).getBytes(UTF_8));
-        keys.forEach(key -> request.add(key.getBytes(UTF_8)));
-        arguments.forEach(argument -> request.add(argument.getBytes(UTF_8)));
-        try (NodeClient client = access.connect(node)) {
-            client.send(request.toArray(byte[][]::new));
-            return client.receive();
+        List<Object> request = new ArrayList<>(List.of("EVAL", script.text(), keys.size()));
+        request.addAll(keys);
+        request.addAll(arguments);
+        Cluster cluster = server.cluster();
+        Node node = keys.isEmpty() && cluster.address().group() == null
+                ? cluster.nodes().getFirst()
+                : cluster.now()
+                        .primary(keys.isEmpty() ? 0 : Slots.of(keys.getFirst().getBytes(UTF_8)));
+        try (ClusterClient client = new ClusterClient(cluster, Duration.ZERO)) {
+            return client.at(
+                    node,
+                    connection -> { // only once, since a script may do harm if it runs twice
+                        connection.send(NodeClient.words(request.toArray()));
+                        return connection.receive();
+                    });
         }
     }
 }

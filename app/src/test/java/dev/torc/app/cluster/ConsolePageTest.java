@@ -9,7 +9,7 @@ import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
 import dev.torc.console.users.Trusted;
 import dev.torc.manager.ClusterObserver;
-import dev.torc.nodes.AskedOwners;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
@@ -56,7 +56,7 @@ class ConsolePageTest {
 
     private static TryCluster cluster;
     private static ConsoleServer console;
-    private static AskedOwners owners;
+    private static Cluster owners;
     private static int opened;
 
     private Browser browser;
@@ -67,7 +67,7 @@ class ConsolePageTest {
         TryPlan plan = TryPlan.of(2, 1, 0, TryClusterTest.freePorts(), directory.resolve("cluster"));
         cluster = TryCluster.start(plan, false, news -> {});
         String node = "127.0.0.1:" + plan.port();
-        owners = AskedOwners.at(ACCESS, node);
+        owners = Cluster.at(node);
         try (ClusterObserver observer = ManagerAccess.observe(plan)) {
             TryClusterTest.awaitComplete(observer);
         }
@@ -79,8 +79,7 @@ class ConsolePageTest {
                 "127.0.0.1",
                 0,
                 new Console(new Console.Options(
-                        List.of(node),
-                        ACCESS,
+                        Cluster.at(node),
                         Set.of(),
                         false,
                         () -> Trusted.THIS_MACHINE,

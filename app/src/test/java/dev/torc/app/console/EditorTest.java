@@ -7,6 +7,7 @@ import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
 import dev.torc.console.users.Trusted;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
@@ -63,8 +64,7 @@ class EditorTest {
                 "127.0.0.1",
                 0,
                 new Console(new Console.Options(
-                        List.of("127.0.0.1:" + of.port()),
-                        LocalServers.ACCESS,
+                        Cluster.at("127.0.0.1:" + of.port()),
                         Set.of(),
                         false,
                         () -> Trusted.THIS_MACHINE,

@@ -26,8 +26,7 @@ import dev.torc.console.users.Logins;
 import dev.torc.console.users.Right;
 import dev.torc.console.users.Trusted;
 import dev.torc.console.users.User;
-import dev.torc.nodes.AskedOwners;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.RefusedException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -57,8 +56,7 @@ public final class Console implements HttpHandler, AutoCloseable {
     /**
      * What the console is for.
      *
-     * @param nodes addresses of a server, of a proxy, or of any nodes of a cluster, {@code HOST:PORT}
-     * @param access how the console itself reaches them. Users log in with their own names
+     * @param cluster a server, a proxy or a cluster, with the console's own login. Users log in with their own names
      * @param names by which browsers reach the console, besides addresses and localhost
      * @param isReadOnly whether nobody may change anything
      * @param trusted says at each request who needs no password where the servers have none
@@ -67,8 +65,7 @@ public final class Console implements HttpHandler, AutoCloseable {
      * @param backups where new backups get a folder: a folder of this machine, or s3://BUCKET/FOLDER
      */
     public record Options(
-            List<String> nodes,
-            NodeAccess access,
+            Cluster cluster,
             Set<String> names,
             boolean isReadOnly,
             Supplier<Trusted> trusted,
@@ -88,20 +85,14 @@ public final class Console implements HttpHandler, AutoCloseable {
     private final ScheduledExecutorService cleaner = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("console-cleaner").factory());
 
-    /** @throws IllegalArgumentException if an address of a node is not {@code HOST:PORT} */
     public Console(Options options) {
         this.options = options;
         this.guard = new Guard(options.names);
-        this.logins = new Logins(options.nodes, options.access, options.isReadOnly, options.trusted);
+        this.logins = new Logins(options.cluster, options.isReadOnly, options.trusted);
         ShellApi shell = new ShellApi();
-        this.watcher = new Watcher(
-                options.nodes.stream()
-                        .map(node ->
-                                AskedOwners.at(options.access, node).primaries().getFirst())
-                        .toList(),
-                logins);
+        this.watcher = new Watcher(options.cluster.nodes(), logins);
         this.managers = new Managers(watcher, options.managers);
-        this.sql = new SqlApi(options.nodes);
+        this.sql = new SqlApi();
         LiveApi live = new LiveApi(watcher, managers::knowledge);
         ActionsApi actions = new ActionsApi(managers, options.backups);
         this.gate = new Gate(
@@ -198,7 +189,9 @@ public final class Console implements HttpHandler, AutoCloseable {
         data.put("inspect", user.may(Right.INSPECT));
         data.put("operate", !user.isReadOnly() && user.may(Right.OPERATE));
         data.put("environment", options.environment);
-        data.put("nodes", options.nodes);
+        data.put(
+                "nodes",
+                options.cluster.address().hosts().stream().map(String::valueOf).toList());
         exchange.reply(200, data);
     }
 

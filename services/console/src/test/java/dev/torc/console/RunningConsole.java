@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.console.http.JsonReader;
 import dev.torc.console.users.Trusted;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
@@ -19,7 +20,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +48,7 @@ final class RunningConsole implements AutoCloseable {
         this.servers = servers;
         node = other != null ? other : servers.start();
         handler = new Console(new Console.Options(
-                List.of("127.0.0.1:" + node.port()),
-                new NodeAccess(null, null),
+                Cluster.at("127.0.0.1:" + node.port()),
                 Set.of(),
                 isReadOnly,
                 () -> Trusted.THIS_MACHINE,

@@ -1,6 +1,6 @@
 package dev.torc.sql;
 
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.ServerOptions;
 import dev.torc.sql.keys.Limits;
 import dev.torc.sql.keys.ShardReader;
 import dev.torc.sql.keys.Shards;
@@ -11,7 +11,6 @@ import dev.torc.terminal.Quantity;
 import dev.torc.terminal.Terminal;
 import dev.torc.text.TextFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "",
             "The table keys has key, type, ttl, bytes and value. A pattern in double quotes is a table too:",
             "its columns are the fields of the hashes and JSON objects that match. Examples:",
-            "  torc sql --nodes localhost:7000 \"select count(*) from keys where key like 'user:%%'\"",
+            "  torc sql --server localhost:7000 \"select count(*) from keys where key like 'user:%%'\"",
             "  torc sql 'select prefix(key), sum(bytes) from keys group by 1 order by 2 desc'",
             "  torc sql 'select city, avg(age) from \"user:*\" group by city'",
             "docs/sql.md has more."
@@ -43,13 +42,6 @@ public final class SqlCommand implements Callable<Integer> {
             arity = "1..*",
             description = "a SELECT statement; - reads one from standard input")
     private List<String> queries = List.of();
-
-    @Option(
-            names = "--nodes",
-            paramLabel = "LIST",
-            split = ",",
-            description = "a server, a proxy, or any nodes of a cluster, HOST:PORT,... (default: 127.0.0.1:6379)")
-    private List<String> nodes = List.of("127.0.0.1:6379");
 
     @Option(names = "--format", paramLabel = "NAME", description = "table, csv or json (default: ${DEFAULT-VALUE})")
     private String format = "table";
@@ -85,29 +77,11 @@ public final class SqlCommand implements Callable<Integer> {
             description = "keys that are read to find a pattern's columns (default: ${DEFAULT-VALUE})")
     private int sample = Limits.DEFAULT.sample();
 
-    @Option(names = "--database", paramLabel = "N", description = "the database to read (default: 0)")
-    private int database;
+    @Option(names = "--database", paramLabel = "N", description = "the database to read (default: the address's, or 0)")
+    private @Nullable Integer database;
 
-    @Option(names = "--user", paramLabel = "NAME", description = "log in as this user")
-    private @Nullable String user;
-
-    @Option(
-            names = "--password-file",
-            paramLabel = "FILE",
-            description = "its first line is the password (default: REDISCLI_AUTH)")
-    private @Nullable Path password;
-
-    @Option(
-            names = "--tls-trusted",
-            paramLabel = "FILE",
-            description = "reach the nodes by TLS; this PEM file has the certificates to know them by")
-    private @Nullable Path trusted;
-
-    @Option(
-            names = "--tls-keys",
-            paramLabel = "FILE",
-            description = "PEM file with a certificate and its key, if the nodes want one")
-    private @Nullable Path keys;
+    @Mixin
+    private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
 
     @Mixin
     private Terminal terminal = new Terminal();
@@ -116,7 +90,7 @@ public final class SqlCommand implements Callable<Integer> {
     public Integer call() {
         Format printer = printer();
         Limits limits = limits();
-        try (Shards shards = shards();
+        try (Shards shards = new Shards(server.cluster(), prefersReplicas, database);
                 SqlProcess process = new SqlProcess(heapMegabytes())) {
             shards.owners(); // reports a wrong address or password at once
             for (String query : queries) {
@@ -176,15 +150,5 @@ public final class SqlCommand implements Callable<Integer> {
                     "--memory " + Quantity.written(memoryBytes) + " (expected: " + HEAP_MEGABYTES_MIN + "mb or more)");
         }
         return megabytes;
-    }
-
-    private Shards shards() throws IOException {
-        NodeAccess access = NodeAccess.of(password, keys, trusted);
-        String secret = password == null ? System.getenv("REDISCLI_AUTH") : access.password();
-        try {
-            return new Shards(new NodeAccess(secret, access.tls(), user), nodes, prefersReplicas, database);
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption("--nodes " + e.getMessage());
-        }
     }
 }

@@ -2,13 +2,14 @@ package dev.torc.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.ServerAddress;
 import dev.torc.sql.engine.Engine;
 import dev.torc.sql.keys.Limits;
 import dev.torc.sql.keys.ShardReader;
 import dev.torc.sql.keys.Shards;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -61,24 +62,15 @@ public final class TorcDriver implements Driver {
                     Integer.MAX_VALUE,
                     number(options, "rate", Limits.DEFAULT.keysPerSecond()),
                     number(options, "sample", Limits.DEFAULT.sample()));
+            ServerAddress address = ServerAddress.parse("redis://" + parts[0]);
             Shards shards = new Shards(
-                    access(options),
-                    List.of(parts[0].split(",", -1)),
+                    new Cluster(address, access(options, address)),
                     flag(options, "replicas"),
-                    number(options, "database", 0));
+                    text(options, "database") == null ? null : number(options, "database", 0));
             shards.owners(); // reports a wrong address or password at once
-            return Engine.connect(
-                    PREFIX + parts[0], () -> new ShardReader(shards, limits), limits, () -> close(shards));
+            return Engine.connect(PREFIX + address, () -> new ShardReader(shards, limits), limits, shards::close);
         } catch (IOException | RuntimeException e) {
             throw new SQLException(e.getMessage(), CANNOT_CONNECT, e);
-        }
-    }
-
-    private static void close(Shards shards) {
-        try {
-            shards.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -96,9 +88,12 @@ public final class TorcDriver implements Driver {
         return options;
     }
 
-    private static NodeAccess access(Properties options) throws IOException {
+    private static NodeAccess access(Properties options, ServerAddress address) throws IOException {
         NodeAccess files = NodeAccess.of(null, path(options, "tlsKeys"), path(options, "tlsTrusted"));
-        return new NodeAccess(text(options, "password"), files.tls(), text(options, "user"));
+        String password = text(options, "password");
+        String user = text(options, "user");
+        return new NodeAccess(
+                password != null ? password : address.password(), files.tls(), user != null ? user : address.user());
     }
 
     private static @Nullable String text(Properties options, String name) {

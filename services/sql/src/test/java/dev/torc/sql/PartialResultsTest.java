@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.torc.nodes.LocalServers;
+import dev.torc.nodes.Cluster;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.sql.keys.Entry;
 import dev.torc.sql.keys.KeySource;
@@ -31,7 +31,7 @@ class PartialResultsTest {
     @BeforeEach
     void start() throws IOException {
         node = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"));
-        shards = new Shards(LocalServers.ACCESS, List.of("127.0.0.1:" + node.getLocalPort()), false, 0);
+        shards = new Shards(Cluster.at("127.0.0.1:" + node.getLocalPort()), false, 0);
         Thread.startVirtualThread(this::serve);
     }
 

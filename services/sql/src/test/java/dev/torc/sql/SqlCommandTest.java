@@ -3,7 +3,7 @@ package dev.torc.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.torc.nodes.LocalServers;
+import dev.torc.nodes.Cluster;
 import dev.torc.sql.keys.Limits;
 import dev.torc.sql.keys.QueryException;
 import dev.torc.sql.keys.ShardReader;
@@ -40,7 +40,7 @@ class SqlCommandTest extends WithShop {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--rows=0", "--format=xml", "--nodes=noport", "--memory=1mb"})
+    @ValueSource(strings = {"--rows=0", "--format=xml", "--nodes=127.0.0.1:port", "--memory=1mb"})
     void aWrongOptionSaysWhatIsExpected(String option) {
         CommandRunner run = CommandRunner.run(new SqlCommand(), "--nodes", shop.address(), option, "select 1");
         assertThat(run.exitCode()).isEqualTo(2);
@@ -89,7 +89,7 @@ class SqlCommandTest extends WithShop {
     }
 
     private static Result run(SqlProcess process, String sql, Limits limits) throws IOException {
-        try (Shards shards = new Shards(LocalServers.ACCESS, List.of(shop.address()), false, 0)) {
+        try (Shards shards = new Shards(Cluster.at(shop.address()), false, 0)) {
             return process.run(sql, new ShardReader(shards, limits), limits, keys -> {});
         }
     }

@@ -32,6 +32,7 @@ public final class ServerOptions {
     private @Nullable String variable;
     private boolean isRequired;
     private boolean takesDatabase;
+    private boolean takesSentinel = true;
 
     @SuppressWarnings("NullAway.Init")
     private CommandSpec command;
@@ -77,6 +78,12 @@ public final class ServerOptions {
     /** Accepts an address that names a database. The command must then heed {@link Cluster#database}. */
     public ServerOptions withDatabase() {
         takesDatabase = true;
+        return this;
+    }
+
+    /** Refuses the address of a Sentinel's group, for a command that talks to the named hosts themselves. */
+    public ServerOptions withoutSentinel() {
+        takesSentinel = false;
         return this;
     }
 
@@ -165,6 +172,9 @@ public final class ServerOptions {
         }
         if (!takesDatabase && address.database() != null && address.database() != 0) {
             throw wrong(option + " names database " + address.database() + " (expected: none, for this command)");
+        }
+        if (!takesSentinel && address.group() != null) {
+            throw wrong(option + " names a Sentinel (expected: a server's own address, for this command)");
         }
         return address;
     }

@@ -6,6 +6,8 @@ import dev.torc.backup.Sources;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.User;
+import dev.torc.nodes.AskedOwners;
+import dev.torc.nodes.NodeAccess;
 import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
@@ -117,7 +119,12 @@ public final class ActionsApi {
             Backup.Result result = new Backup(user.access(), folder)
                     .take(
                             "console",
-                            Sources.asked(user.access(), user.commands().asked()),
+                            Sources.asked(
+                                    user.access(),
+                                    AskedOwners.at(
+                                            user.access(),
+                                            NodeAccess.address(
+                                                    user.commands().primaries().getFirst()))),
                             progress);
             return List.of(String.format(
                     Locale.ROOT,

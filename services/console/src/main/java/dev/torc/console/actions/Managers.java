@@ -1,7 +1,7 @@
 package dev.torc.console.actions;
 
 import static dev.torc.console.users.Commands.checked;
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Problem;
 import dev.torc.console.live.Knowledge;
@@ -83,7 +83,7 @@ public final class Managers implements AutoCloseable {
 
     private Map<String, String> settings() throws IOException {
         List<RespValue> pairs =
-                checked(watcher.ask(command("CONFIG", "GET", "cluster-*"))).items();
+                checked(watcher.ask(words("CONFIG", "GET", "cluster-*"))).items();
         Map<String, String> settings = new HashMap<>();
         for (int i = 0; i + 1 < pairs.size(); i += 2) {
             settings.put(pairs.get(i).text(), pairs.get(i + 1).text());

@@ -1,11 +1,12 @@
 package dev.torc.console.keys;
 
 import static dev.torc.console.users.Commands.checked;
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.Commands;
+import dev.torc.nodes.KeyScan;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class Invalidation {
         words.add("INVALIDATE");
         words.add(tags.isEmpty() ? "MATCH" : "TAG");
         words.addAll(tags.isEmpty() ? List.of(pattern) : tags);
-        checked(commands.at(node, List.<byte[][]>of(command(words.toArray()))).getFirst());
+        commands.runAt(node, words(words.toArray()));
         return Map.of(
                 "invalidated",
                 tags.isEmpty()
@@ -87,11 +88,9 @@ final class Invalidation {
         List<Node> primaries = commands.primaries();
         for (int shard = 0; shard < primaries.size(); shard++) {
             Node node = primaries.get(shard);
-            long keys = checked(commands.at(node, List.<byte[][]>of(command("DBSIZE")))
-                            .getFirst())
-                    .integer();
+            long keys = commands.runAt(node, words("DBSIZE")).integer();
             long end = System.nanoTime() + Math.max(0, deadline - System.nanoTime()) / (primaries.size() - shard);
-            Walk walk = new Walk(commands, pattern, shard + "-0");
+            KeyScan walk = new KeyScan(List.of(node), pattern, commands::runAt);
             long seen = 0;
             long here = 0;
             do {
@@ -108,8 +107,8 @@ final class Invalidation {
                 if (examples.size() == shown) { // nothing of this piece is kept
                     commands.allowance().giveBack(commands.allowance().held() - held);
                 }
-            } while (!walk.isDone() && walk.node().equals(node) && System.nanoTime() < end);
-            boolean isComplete = walk.isDone() || !walk.node().equals(node);
+            } while (!walk.isDone() && System.nanoTime() < end);
+            boolean isComplete = walk.isDone();
             isExact &= isComplete;
             found += here;
             estimated += isComplete ? here : Math.max(here, (double) here * keys / seen);
@@ -129,7 +128,7 @@ final class Invalidation {
         for (byte[] key : keys) {
             List<Object> words = new ArrayList<>(List.of("TORC", "TAGS", key));
             words.addAll(tags);
-            questions.add(command(words.toArray()));
+            questions.add(words(words.toArray()));
         }
         List<RespValue> answers = commands.at(node, questions);
         List<byte[]> tagged = new ArrayList<>();

@@ -1,10 +1,11 @@
 package dev.torc.console.keys;
 
 import static dev.torc.console.users.Commands.checked;
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
 import dev.torc.console.users.Commands;
+import dev.torc.nodes.KeyScan;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Says which kinds of keys there are, from a random sample of each shard. It costs the same for any number of keys. */
 final class Prefixes {
@@ -28,9 +30,7 @@ final class Prefixes {
         List<Node> primaries = commands.primaries();
         List<Long> sizes = new ArrayList<>();
         for (Node node : primaries) {
-            sizes.add(checked(commands.at(node, List.<byte[][]>of(command("DBSIZE")))
-                            .getFirst())
-                    .integer());
+            sizes.add(commands.runAt(node, words("DBSIZE")).integer());
         }
         long keys = sizes.stream().mapToLong(Long::longValue).sum();
         List<PrefixTree.Sample> found = new ArrayList<>();
@@ -52,8 +52,12 @@ final class Prefixes {
     private List<PrefixTree.Sample> sample(Node node, int wanted) throws IOException {
         List<PrefixTree.Sample> found = new ArrayList<>();
         for (int done = 0; done < wanted; done += PIECE) {
-            List<byte[][]> draws = Collections.nCopies(Math.min(PIECE, wanted - done), command("RANDOMKEY"));
-            found.addAll(measure(node, commands.at(node, draws)));
+            List<byte[][]> draws = Collections.nCopies(Math.min(PIECE, wanted - done), words("RANDOMKEY"));
+            List<byte[]> keys = new ArrayList<>();
+            for (RespValue drawn : commands.at(node, draws)) {
+                Optional.ofNullable(checked(drawn).bytes()).ifPresent(keys::add);
+            }
+            found.addAll(measure(node, keys));
         }
         return found;
     }
@@ -61,27 +65,19 @@ final class Prefixes {
     /** Reads each key of a small shard once. Random draws would miss a third of them. */
     private List<PrefixTree.Sample> all(Node node, int size) throws IOException {
         List<PrefixTree.Sample> found = new ArrayList<>();
-        String cursor = "0";
-        do {
-            RespValue reply = checked(commands.at(node, List.<byte[][]>of(command("SCAN", cursor, "COUNT", PIECE)))
-                    .getFirst());
-            cursor = reply.item(0).text();
-            found.addAll(measure(node, reply.item(1).items()));
-        } while (!cursor.equals("0") && found.size() < size);
+        KeyScan scan = new KeyScan(List.of(node), null, commands::runAt);
+        while (!scan.isDone() && found.size() < size) {
+            found.addAll(measure(node, scan.next(PIECE)));
+        }
         return found;
     }
 
-    private List<PrefixTree.Sample> measure(Node node, List<RespValue> names) throws IOException {
+    private List<PrefixTree.Sample> measure(Node node, List<byte[]> keys) throws IOException {
         List<PrefixTree.Sample> found = new ArrayList<>();
-        List<byte[]> keys = new ArrayList<>();
         List<byte[][]> questions = new ArrayList<>();
-        for (RespValue drawn : names) {
-            byte[] key = checked(drawn).bytes();
-            if (key != null) {
-                keys.add(key);
-                questions.add(command("PTTL", key));
-                questions.add(command("MEMORY", "USAGE", key));
-            }
+        for (byte[] key : keys) {
+            questions.add(words("PTTL", key));
+            questions.add(words("MEMORY", "USAGE", key));
         }
         List<RespValue> answers = keys.isEmpty() ? List.of() : commands.at(node, questions);
         for (int i = 0; i < keys.size(); i++) {

@@ -1,9 +1,10 @@
 package dev.torc.console.keys;
 
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
 import dev.torc.console.users.Commands;
+import dev.torc.nodes.KeyScan;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -31,7 +32,10 @@ final class Search {
      * be empty while others are not: the search ends after two seconds.
      */
     Map<String, Object> find(byte[] pattern, String from, int count) throws IOException {
-        Walk walk = new Walk(commands, pattern, from);
+        // A position is SHARD-CURSOR. Anything else begins a new search.
+        String[] position = (from.matches("[0-9]{1,4}-[0-9]{1,20}") ? from : "0-0").split("-", 2);
+        KeyScan walk = new KeyScan(commands.primaries(), pattern, commands::runAt)
+                .from(Integer.parseInt(position[0]), position[1]);
         long deadline = System.nanoTime() + PATIENCE_NS;
         int step = pattern.length == 1 && pattern[0] == '*' ? count : Math.max(count, LOOKED_AT);
         List<Object> found = new ArrayList<>();
@@ -42,7 +46,7 @@ final class Search {
         Map<String, Object> page = new LinkedHashMap<>();
         page.put("keys", found);
         if (!walk.isDone()) {
-            page.put("next", walk.position());
+            page.put("next", walk.index() + "-" + walk.cursor());
         }
         return page;
     }
@@ -50,9 +54,9 @@ final class Search {
     private void describe(Node node, List<byte[]> keys, List<Object> into) throws IOException {
         List<byte[][]> questions = new ArrayList<>();
         for (byte[] key : keys) {
-            questions.add(command("TYPE", key));
-            questions.add(command("PTTL", key));
-            questions.add(command("MEMORY", "USAGE", key));
+            questions.add(words("TYPE", key));
+            questions.add(words("PTTL", key));
+            questions.add(words("MEMORY", "USAGE", key));
         }
         List<RespValue> answers = keys.isEmpty() ? List.of() : commands.at(node, questions);
         for (int i = 0; i < keys.size(); i++) {

@@ -1,7 +1,7 @@
 package dev.torc.console.keys;
 
 import static dev.torc.console.users.Commands.checked;
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Problem;
@@ -49,10 +49,10 @@ final class ValueReader {
         List<RespValue> about = commands.together(
                 key,
                 List.of(
-                        command("TYPE", key),
-                        command("PTTL", key),
-                        command("MEMORY", "USAGE", key),
-                        command("TORC", "TAGS", key)));
+                        words("TYPE", key),
+                        words("PTTL", key),
+                        words("MEMORY", "USAGE", key),
+                        words("TORC", "TAGS", key)));
         String type = checked(about.get(0)).text();
         if (type.equals("none")) {
             throw new Problem(Problem.NOT_FOUND, "there is no such key");

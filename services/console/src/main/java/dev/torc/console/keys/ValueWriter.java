@@ -1,7 +1,7 @@
 package dev.torc.console.keys;
 
 import static dev.torc.console.users.Commands.checked;
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Problem;
@@ -82,7 +82,7 @@ final class ValueWriter {
             return;
         }
         List<byte[][]> all = new ArrayList<>();
-        all.add(command("DEL", key));
+        all.add(words("DEL", key));
         switch (wanted) {
             case "list" -> add(all, "RPUSH", key, strings(value), 1);
             case "set" -> add(all, "SADD", key, strings(value), 1);
@@ -93,12 +93,12 @@ final class ValueWriter {
                 throw Problem.badRequest("type " + wanted + " (expected: string, list, set, hash, zset or stream)");
         }
         if (options.ttlMillis > 0) {
-            all.add(command("PEXPIRE", key, options.ttlMillis));
+            all.add(words("PEXPIRE", key, options.ttlMillis));
         }
         if (!options.tags.isEmpty()) {
             List<Object> words = new ArrayList<>(List.of("TAG", key));
             words.addAll(options.tags);
-            all.add(command(words.toArray()));
+            all.add(words(words.toArray()));
         }
         List<RespValue> replies = commands.atOnce(key, all);
         for (RespValue reply : replies) {
@@ -116,7 +116,7 @@ final class ValueWriter {
         for (int i = 0; i < words.size(); i += PIECE * step) {
             List<Object> command = new ArrayList<>(Arrays.asList(name, key));
             command.addAll(words.subList(i, Math.min(words.size(), i + PIECE * step)));
-            all.add(command(command.toArray()));
+            all.add(words(command.toArray()));
         }
     }
 

@@ -1,10 +1,11 @@
 package dev.torc.console.live;
 
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
 import dev.torc.console.users.Commands;
 import dev.torc.nodes.LoadMeter;
+import dev.torc.nodes.NodeAccess;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -92,7 +93,7 @@ final class Activity {
     private static Lists ask(Commands commands, Members.Member member, Watcher.View view) {
         Lists lists = new Lists();
         Node node = member.node();
-        String address = Commands.address(node);
+        String address = NodeAccess.address(node);
         NodeWatch watch = view.watches().get(node);
         Figures figures = watch == null ? null : watch.newest();
         boolean hasMany = figures != null && figures.clients() > CLIENTS_MAX;
@@ -100,10 +101,10 @@ final class Activity {
             List<RespValue> replies = commands.at(
                     node,
                     List.of(
-                            command("SLOWLOG", "GET", A_NODE),
-                            command("TORC", "HOTKEYS", "COUNT", A_NODE, "MIN", HOT),
-                            command("TORC", "BIGKEYS", "COUNT", A_NODE),
-                            hasMany ? command("PING") : command("CLIENT", "LIST")));
+                            words("SLOWLOG", "GET", A_NODE),
+                            words("TORC", "HOTKEYS", "COUNT", A_NODE, "MIN", HOT),
+                            words("TORC", "BIGKEYS", "COUNT", A_NODE),
+                            hasMany ? words("PING") : words("CLIENT", "LIST")));
             for (RespValue reply : replies) {
                 if (reply.isError() && !reply.text().startsWith("ERR unknown")) { // Redis has no TORC
                     lists.problems.add(address + ": " + reply.text());

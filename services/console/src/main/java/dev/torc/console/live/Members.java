@@ -51,7 +51,7 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
             return new Members(true, shards, spares, false);
         } catch (RefusedException e) {
             String info = client.call("INFO", "server", "replication", "proxy").text();
-            if (e.isUnready() && info.contains("_mode:cluster")) {
+            if (e.isForTheMoment() && info.contains("_mode:cluster")) {
                 throw e;
             }
             return info.contains("torc_role:proxy") ? behind(access, asked, info) : alone(access, asked, info);

@@ -1,6 +1,6 @@
 package dev.torc.console.live;
 
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
 import dev.torc.nodes.NodeAccess;
@@ -27,7 +27,7 @@ final class NodeWatch implements AutoCloseable {
 
     /** Only sections that cost little: this runs every two seconds. */
     private static final byte[][] INFO =
-            command("INFO", "server", "clients", "memory", "stats", "replication", "keyspace", "objectives");
+            words("INFO", "server", "clients", "memory", "stats", "replication", "keyspace", "objectives");
 
     /** @param key as JSON, see {@link Bytes} */
     record HotKey(Object key, long perSecond) {}
@@ -59,9 +59,9 @@ final class NodeWatch implements AutoCloseable {
                 client = open;
             }
             open.send(INFO);
-            open.send(command("LATENCY", "HISTOGRAM"));
+            open.send(words("LATENCY", "HISTOGRAM"));
             if (isPrimary) {
-                open.send(command("TORC", "HOTKEYS", "COUNT", HOT_KEYS));
+                open.send(words("TORC", "HOTKEYS", "COUNT", HOT_KEYS));
             }
             long nanos = System.nanoTime();
             RespValue info = open.answer();

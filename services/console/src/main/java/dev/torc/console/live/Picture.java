@@ -3,7 +3,7 @@ package dev.torc.console.live;
 import dev.torc.console.live.Members.Member;
 import dev.torc.console.live.Members.Shard;
 import dev.torc.console.live.NodeWatch.HotKey;
-import dev.torc.console.users.Commands;
+import dev.torc.nodes.NodeAccess;
 import dev.torc.topology.Node;
 import dev.torc.topology.load.Outlier;
 import dev.torc.topology.load.ShardLoad;
@@ -61,7 +61,7 @@ final class Picture {
         data.put(
                 "spares",
                 members.spares().stream()
-                        .map(member -> Map.of("id", member.node().id(), "address", Commands.address(member.node())))
+                        .map(member -> Map.of("id", member.node().id(), "address", NodeAccess.address(member.node())))
                         .toList());
         data.put(
                 "objectives",
@@ -141,7 +141,7 @@ final class Picture {
         NodeWatch watch = watches.get(member.node());
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("id", member.node().id());
-        data.put("address", Commands.address(member.node()));
+        data.put("address", NodeAccess.address(member.node()));
         data.put("role", member.isPrimary() ? "primary" : "replica");
         data.put("zone", member.node().zone());
         String problem = watch == null ? "not asked yet" : watch.problem();

@@ -1,7 +1,7 @@
 package dev.torc.console.shell;
 
 import static dev.torc.console.users.Commands.checked;
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.users.Commands;
 import dev.torc.protocol.client.RespValue;
@@ -22,7 +22,7 @@ final class CommandDocs {
     static List<Object> read(Commands commands) throws IOException {
         CommandDocs docs = new CommandDocs();
         docs.add(checked(
-                commands.anywhere(List.<byte[][]>of(command("COMMAND", "DOCS"))).getFirst()));
+                commands.anywhere(List.<byte[][]>of(words("COMMAND", "DOCS"))).getFirst()));
         return docs.all;
     }
 

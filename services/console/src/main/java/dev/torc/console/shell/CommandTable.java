@@ -1,7 +1,7 @@
 package dev.torc.console.shell;
 
 import static dev.torc.console.users.Commands.checked;
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.Commands;
@@ -140,7 +140,7 @@ final class CommandTable {
     }
 
     private Info ask(Commands commands, String name, String both) throws IOException {
-        RespValue reply = checked(commands.anywhere(List.<byte[][]>of(command("COMMAND", "INFO", name)))
+        RespValue reply = checked(commands.anywhere(List.<byte[][]>of(words("COMMAND", "INFO", name)))
                 .getFirst());
         if (reply.items().isEmpty() || reply.item(0).isNull()) {
             throw Problem.badRequest("unknown command '" + name + "'");

@@ -1,6 +1,6 @@
 package dev.torc.console.shell;
 
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.torc.console.http.Problem;
@@ -30,7 +30,7 @@ final class LocalOnly {
             return;
         }
         RespValue reply = user.commands()
-                .at(node, List.<byte[][]>of(command("CONFIG", "GET", setting)))
+                .at(node, List.<byte[][]>of(words("CONFIG", "GET", setting)))
                 .getFirst();
         if (reply.isError()
                 || reply.items().size() != 2

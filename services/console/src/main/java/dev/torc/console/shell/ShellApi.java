@@ -1,13 +1,14 @@
 package dev.torc.console.shell;
 
 import static dev.torc.console.users.Commands.checked;
-import static dev.torc.console.users.Commands.command;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.User;
+import dev.torc.nodes.NodeAccess;
 import dev.torc.protocol.client.RespType;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
@@ -75,7 +76,7 @@ public final class ShellApi {
         }
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
         data.put("reply", json(checked(reply), isTyped));
-        data.put("node", Commands.address(node));
+        data.put("node", NodeAccess.address(node));
         return data;
     }
 
@@ -84,7 +85,7 @@ public final class ShellApi {
         if (info.flags().contains("movablekeys")) {
             List<Object> question = new ArrayList<>(List.of("COMMAND", "GETKEYS"));
             question.addAll(words);
-            RespValue keys = commands.anywhere(List.<byte[][]>of(command(question.toArray())))
+            RespValue keys = commands.anywhere(List.<byte[][]>of(words(question.toArray())))
                     .getFirst();
             return keys.isError() || keys.items().isEmpty()
                     ? null
@@ -96,7 +97,7 @@ public final class ShellApi {
     /** Only nodes of the cluster are asked, since a request must not make the console connect to other machines. */
     private static Node named(Commands commands, String address) throws IOException {
         for (Node node : commands.primaries()) {
-            if (address.equals(Commands.address(node))) {
+            if (address.equals(NodeAccess.address(node))) {
                 return node;
             }
         }

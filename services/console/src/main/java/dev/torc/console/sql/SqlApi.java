@@ -14,7 +14,6 @@ import dev.torc.sql.process.SqlProcess;
 import dev.torc.terminal.Json;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -34,15 +33,9 @@ public final class SqlApi implements AutoCloseable {
     /** Heap that a query takes at most: a reply of a node, and the longest result. */
     private static final int QUERY_BYTES = 96 << 20;
 
-    private final List<String> nodes;
     private final SqlProcess process = new SqlProcess(SqlProcess.DEFAULT_HEAP_MEGABYTES);
     private final Semaphore turn = new Semaphore(1, true);
     private long usedNanos = System.nanoTime();
-
-    /** @param nodes addresses of any nodes, {@code HOST:PORT} */
-    public SqlApi(List<String> nodes) {
-        this.nodes = nodes;
-    }
 
     public void serve(Exchange exchange, User user) throws IOException {
         Map<String, @Nullable Object> request = exchange.json();
@@ -75,7 +68,7 @@ public final class SqlApi implements AutoCloseable {
 
     private Result run(String sql, User user, Limits limits, boolean prefersReplicas) throws IOException {
         awaitTurn();
-        try (Shards shards = new Shards(user.access(), nodes, prefersReplicas, 0)) {
+        try (Shards shards = new Shards(user.commands().cluster(), prefersReplicas, null)) {
             user.commands().allowance().take(QUERY_BYTES);
             return process.run(sql, new ShardReader(shards, limits), limits, _ -> {});
         } catch (QueryException e) {

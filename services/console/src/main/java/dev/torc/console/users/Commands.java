@@ -1,10 +1,10 @@
 package dev.torc.console.users;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Allowance;
 import dev.torc.console.http.Problem;
-import dev.torc.nodes.AskedOwners;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
@@ -13,8 +13,8 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -22,8 +22,7 @@ import java.util.List;
  * asks who has them now and sends the commands again, as the old primary has not executed them.
  */
 public final class Commands {
-    private static final int ATTEMPTS = 20;
-    private static final long PAUSE_MS = 50;
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     /** Heap that a byte of a reply takes at worst: as it is read, and as text for JSON. */
     private static final int TEXT_WEIGHT = 6;
@@ -58,35 +57,22 @@ public final class Commands {
     }
 
     NodeAccess access() {
-        return nodes.access();
-    }
-
-    /** A command as bytes. */
-    public static byte[][] command(Object... words) {
-        return Arrays.stream(words)
-                .map(word ->
-                        word instanceof byte[] bytes ? bytes : word.toString().getBytes(UTF_8))
-                .toArray(byte[][]::new);
-    }
-
-    /** Returns a node's address as text, at the port that is used. */
-    public static String address(Node node) {
-        return node.host() + ":" + (node.port() != 0 ? node.port() : node.tlsPort());
+        return cluster().access();
     }
 
     /** Returns the primaries of all slots. */
     public List<Node> primaries() throws IOException {
-        return nodes.asked().primaries();
+        return cluster().map().primaries();
     }
 
-    /** Returns who tells which node has which slot. */
-    public AskedOwners asked() throws IOException {
-        return nodes.asked();
+    /** Returns the cluster with this user's login. */
+    public Cluster cluster() {
+        return nodes.cluster();
     }
 
     /** Returns the node that has a key. */
     public Node primaryOf(byte[] key) throws IOException {
-        return nodes.owners().primary(Slots.of(key));
+        return cluster().map().primary(Slots.of(key));
     }
 
     /**
@@ -95,7 +81,7 @@ public final class Commands {
      * @throws Problem if the reply is an error
      */
     public RespValue run(byte[] key, Object... words) throws IOException {
-        return checked(together(key, List.<byte[][]>of(command(words))).getFirst());
+        return checked(together(key, List.<byte[][]>of(words(words))).getFirst());
     }
 
     /** Runs commands on keys of one slot, and returns their replies, which may be errors. */
@@ -106,12 +92,12 @@ public final class Commands {
     /** Runs commands on keys of one slot between MULTI and EXEC. Returns the replies to them and to EXEC. */
     public List<RespValue> atOnce(byte[] key, List<byte[][]> commands) throws IOException {
         List<byte[][]> all = new ArrayList<>(commands);
-        all.add(command("EXEC"));
+        all.add(words("EXEC"));
         return following(
                 key,
                 primary -> on(primary, false, client -> {
                     // If MULTI is refused, commands that were sent with it would run one by one.
-                    List<RespValue> begun = exchange(client, List.<byte[][]>of(command("MULTI")));
+                    List<RespValue> begun = exchange(client, List.<byte[][]>of(words("MULTI")));
                     return begun.getFirst().isError() ? begun : exchange(client, all);
                 }));
     }
@@ -121,25 +107,28 @@ public final class Commands {
     }
 
     private List<RespValue> following(byte[] key, Step<Node> step) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            Node primary = primaryOf(key);
-            List<RespValue> replies;
-            try {
-                replies = step.run(primary);
-            } catch (IOException e) {
-                nodes.forgetOwners();
-                throw e;
-            }
-            if (attempt == ATTEMPTS || replies.stream().noneMatch(Commands::isMoved)) {
+        try {
+            return cluster().retry(PATIENCE, e -> e instanceof RefusedException r && r.isMoved(), map -> {
+                List<RespValue> replies = step.run(map.primary(Slots.of(key)));
+                for (RespValue reply : replies) {
+                    if (reply.isError() && reply.text().startsWith("MOVED ")) {
+                        throw new RefusedException("the slot", reply.text());
+                    }
+                }
                 return replies;
-            }
-            nodes.refresh();
-            pause();
+            });
+        } catch (RefusedException e) {
+            throw e.isMoved() ? problem(e.error()) : e;
         }
     }
 
-    private static boolean isMoved(RespValue reply) {
-        return reply.isError() && reply.toString().startsWith("-MOVED");
+    /**
+     * Runs a command at a node and returns its reply.
+     *
+     * @throws Problem if the reply is an error
+     */
+    public RespValue runAt(Node node, byte[]... words) throws IOException {
+        return checked(at(node, List.<byte[][]>of(words)).getFirst());
     }
 
     /** Runs commands at a node, and returns their replies, which may be errors. */
@@ -203,7 +192,7 @@ public final class Commands {
                 nodes.answered(node);
                 return replies;
             } catch (IOException e) {
-                if (e instanceof Problem || e instanceof RefusedException refused && isWrongLogin(refused.error())) {
+                if (e instanceof Problem || e instanceof RefusedException refused && refused.isWrongLogin()) {
                     throw e; // a node that is behind must not overrule one that says no
                 }
                 problem = e;
@@ -222,12 +211,12 @@ public final class Commands {
         try {
             reply = anywhere(this::logInAgain).getLast();
         } catch (RefusedException e) {
-            if (isWrongLogin(e.error())) {
+            if (e.isWrongLogin()) {
                 return false;
             }
             throw e;
         }
-        if (reply.isError() && isWrongLogin(reply.text())) {
+        if (reply.isError() && RefusedException.isWrongLogin(reply.text())) {
             return false;
         }
         checked(reply);
@@ -244,8 +233,8 @@ public final class Commands {
         String name = access().user();
         String password = access().password();
         List<byte[][]> login = password == null
-                ? List.of(command("RESET"), command("HELLO", "2"))
-                : List.<byte[][]>of(name == null ? command("AUTH", password) : command("AUTH", name, password));
+                ? List.of(words("RESET"), words("HELLO", "2"))
+                : List.<byte[][]>of(name == null ? words("AUTH", password) : words("AUTH", name, password));
         if (connections.has(access(), node)) {
             try {
                 List<RespValue> replies = at(node, login);
@@ -258,10 +247,6 @@ public final class Commands {
             connections.closeOf(access());
         }
         return at(node, login);
-    }
-
-    private static boolean isWrongLogin(String error) {
-        return error.startsWith("WRONGPASS") || error.startsWith("NOAUTH") || error.startsWith("ERR AUTH");
     }
 
     /** Returns a reply, or throws it if it is an error. */
@@ -280,19 +265,9 @@ public final class Commands {
             case "NOPERM" -> Problem.FORBIDDEN;
             case "QUOTA" -> Problem.TOO_MANY;
             case "WRONGTYPE", "BUSYKEY" -> Problem.CONFLICT;
-            case "MOVED", "CLUSTERDOWN", "LOADING", "READONLY", "TRYAGAIN", "NOREPLICAS", "UNCERTAIN", "OOM", "BUSY" ->
-                Problem.UNAVAILABLE;
-            default -> Problem.BAD_REQUEST;
+            case "OOM" -> Problem.UNAVAILABLE;
+            default -> RefusedException.isForTheMoment(error) ? Problem.UNAVAILABLE : Problem.BAD_REQUEST;
         };
         return new Problem(status, error);
-    }
-
-    private static void pause() throws IOException {
-        try {
-            Thread.sleep(PAUSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
     }
 }

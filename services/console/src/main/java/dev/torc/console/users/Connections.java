@@ -34,7 +34,7 @@ final class Connections implements AutoCloseable {
 
     private record Idle(NodeAccess access, Node node, NodeClient client, long sinceNanos) {
         boolean isFor(NodeAccess login, Node at) {
-            return access.equals(login) && Commands.address(node).equals(Commands.address(at));
+            return access.equals(login) && NodeAccess.address(node).equals(NodeAccess.address(at));
         }
     }
 
@@ -60,7 +60,7 @@ final class Connections implements AutoCloseable {
     /** Asks by HELLO, which needs no right and does not count against the user's max-requests. */
     private static boolean answers(NodeClient client) {
         try {
-            client.send(Commands.command("HELLO", "2"));
+            client.send(NodeClient.words("HELLO", "2"));
             client.receive();
             return true;
         } catch (IOException e) {

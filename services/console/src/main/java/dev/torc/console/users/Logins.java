@@ -2,7 +2,9 @@ package dev.torc.console.users;
 
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.ServerAddress;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -32,7 +34,7 @@ public final class Logins implements AutoCloseable {
     private static final long PENALTY_MS = 500;
     private static final long TRIAL_WAIT_S = 10;
 
-    private final List<String> seeds;
+    private final ServerAddress seeds;
     private final NodeAccess own;
     private final boolean isReadOnly;
     private final Supplier<Trusted> trusted;
@@ -50,17 +52,16 @@ public final class Logins implements AutoCloseable {
     /**
      * Creates the table of users.
      *
-     * @param seeds addresses of any nodes
-     * @param own how the console itself reaches the nodes; without a password it watches them as the first user who may
+     * @param cluster with the console's own login; without a password it watches the nodes as the first user who may
      * @param isReadOnly whether nobody may change anything
      */
-    public Logins(List<String> seeds, NodeAccess own, boolean isReadOnly, Supplier<Trusted> trusted) {
+    public Logins(Cluster cluster, boolean isReadOnly, Supplier<Trusted> trusted) {
         this.trusted = trusted;
-        this.seeds = List.copyOf(seeds);
-        this.own = own;
+        this.seeds = cluster.address();
+        this.own = cluster.access();
         this.isReadOnly = isReadOnly;
         this.watching = own.password() == null ? null : own;
-        this.ofNobody = new KnownNodes(new NodeAccess(null, own.tls()), seeds, () -> watched);
+        this.ofNobody = new KnownNodes(new Cluster(seeds, new NodeAccess(null, own.tls())), () -> watched);
     }
 
     /** Returns the user whom a request's headers name. */
@@ -112,7 +113,8 @@ public final class Logins implements AutoCloseable {
         boolean isNew = nodes == null;
         if (nodes == null) {
             String name = credentials.name().isEmpty() ? null : credentials.name();
-            nodes = new KnownNodes(new NodeAccess(credentials.password(), own.tls(), name), seeds, () -> watched);
+            nodes = new KnownNodes(
+                    new Cluster(seeds, new NodeAccess(credentials.password(), own.tls(), name)), () -> watched);
         }
         Commands commands = new Commands(nodes, connections, exchange.allowance());
         boolean isAccepted = isNew ? isAcceptedInTurn(commands) : commands.isAccepted();
@@ -127,7 +129,7 @@ public final class Logins implements AutoCloseable {
             known.remove(credentials);
         }
         tokens.endAll(credentials);
-        connections.closeOf(nodes.access());
+        connections.closeOf(commands.access());
         throw new Problem(Problem.UNAUTHORIZED, "the server refuses this name and password");
     }
 

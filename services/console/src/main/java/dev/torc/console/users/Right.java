@@ -1,5 +1,6 @@
 package dev.torc.console.users;
 
+import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 
@@ -29,7 +30,7 @@ public enum Right {
     }
 
     byte[][] command() {
-        return Commands.command((Object[]) probe.split(" ", -1));
+        return NodeClient.words((Object[]) probe.split(" ", -1));
     }
 
     boolean isGrantedBy(RespValue reply) throws IOException {

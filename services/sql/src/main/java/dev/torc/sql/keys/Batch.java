@@ -2,6 +2,7 @@ package dev.torc.sql.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.sql.keys.Selection.Detail;
 import dev.torc.topology.Node;
@@ -59,19 +60,19 @@ final class Batch {
         names.stream().map(Key::new).filter(key -> selection.matches(key.text)).forEach(left::add);
         boolean mayBeMissing = selection.names() != null;
         if (needsValues || mayBeMissing || types != null || details.contains(Detail.TYPE)) {
-            ask(left, key -> Shards.command("TYPE", key.name), (key, reply) -> {
+            ask(left, key -> NodeClient.words("TYPE", key.name), (key, reply) -> {
                 key.type = reply.text();
                 return !key.type.equals("none") && (types == null || types.contains(key.type));
             });
         }
         if (details.contains(Detail.TTL)) {
-            ask(left, key -> Shards.command("TTL", key.name), (key, reply) -> {
+            ask(left, key -> NodeClient.words("TTL", key.name), (key, reply) -> {
                 key.ttlSeconds = reply.integer() < 0 ? null : reply.integer();
                 return reply.integer() != TTL_OF_MISSING_KEY;
             });
         }
         if (details.contains(Detail.BYTES)) {
-            ask(left, key -> Shards.command("MEMORY", "USAGE", key.name), (key, reply) -> {
+            ask(left, key -> NodeClient.words("MEMORY", "USAGE", key.name), (key, reply) -> {
                 key.bytes = reply.isNull() ? null : reply.integer();
                 return !reply.isNull();
             });

@@ -1,23 +1,19 @@
 package dev.torc.sql.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
+import dev.torc.nodes.KeyScan;
+import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.RefusedException;
-import dev.torc.protocol.client.RespValue;
+import dev.torc.nodes.SlotMap;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the keys of one query, one shard after the other. It pauses to keep the query's rate. */
@@ -26,14 +22,13 @@ public final class ShardReader implements KeySource {
     private static final int BATCHES_PER_SECOND_MIN = 10;
 
     private final Shards shards;
-    private final int keysPerSecond;
+    private final RateLimit rate;
     private final int batchSize;
-    private long nextBatchNanos = System.nanoTime();
 
     public ShardReader(Shards shards, Limits limits) {
         this.shards = shards;
-        this.keysPerSecond = limits.keysPerSecond();
-        this.batchSize = Math.clamp(keysPerSecond / BATCHES_PER_SECOND_MIN, 1, BATCH_MAX);
+        this.rate = new RateLimit(limits.keysPerSecond());
+        this.batchSize = Math.clamp(limits.keysPerSecond() / BATCHES_PER_SECOND_MIN, 1, BATCH_MAX);
     }
 
     @Override
@@ -41,40 +36,29 @@ public final class ShardReader implements KeySource {
         return new Walk(selection, shards.owners());
     }
 
-    private void awaitTurn(int keys) throws InterruptedIOException {
-        try {
-            TimeUnit.NANOSECONDS.sleep(nextBatchNanos - System.nanoTime());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        }
-        nextBatchNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(keys) / keysPerSecond;
-    }
-
     private final class Walk implements Cursor {
         private final Selection selection;
-        private final List<Node> owners;
-        private final Deque<Node> shardsLeft = new ArrayDeque<>();
-        private final Map<Node, List<byte[]>> namesLeft = new LinkedHashMap<>();
-        private String position = "0";
+        private final SlotMap owners;
+        private final KeyScan scan;
+        private final SequencedMap<Node, List<byte[]>> namesLeft = new LinkedHashMap<>();
         private @Nullable Batch batch;
 
-        Walk(Selection selection, List<Node> owners) {
+        Walk(Selection selection, SlotMap owners) {
             this.selection = selection;
             this.owners = owners;
             Set<String> names = selection.names();
-            if (names == null) {
-                int slot = selection.narrowest().slot();
-                shardsLeft.addAll(slot < 0 ? new LinkedHashSet<>(owners) : Set.of(owners.get(slot)));
-                return;
-            }
-            for (String name : names) {
+            int slot = selection.narrowest().slot();
+            List<Node> scanned = slot < 0 ? owners.primaries() : List.of(owners.primary(slot));
+            scan = new KeyScan(
+                    names == null ? scanned : List.of(),
+                    selection.narrowest().glob().getBytes(UTF_8),
+                    shards::call);
+            for (String name : names == null ? Set.<String>of() : names) {
                 byte[] key = name.getBytes(UTF_8);
                 namesLeft
-                        .computeIfAbsent(owners.get(Slots.of(key)), _ -> new ArrayList<>())
+                        .computeIfAbsent(owners.primary(Slots.of(key)), _ -> new ArrayList<>())
                         .add(key);
             }
-            shardsLeft.addAll(namesLeft.keySet());
         }
 
         @Override
@@ -88,20 +72,21 @@ public final class ShardReader implements KeySource {
 
         private @Nullable List<Entry> read() throws IOException {
             if (batch == null || batch.isDone()) {
-                Node shard = shardsLeft.peekFirst();
-                if (shard == null) {
+                if (scan.isDone() && namesLeft.isEmpty()) {
                     requireSameOwners();
                     return null;
                 }
+                Node shard = scan.isDone() ? namesLeft.firstEntry().getKey() : scan.node();
                 List<byte[]> names = namesLeft.get(shard);
-                batch = new Batch(shards, shard, selection, names == null ? scan(shard) : take(names));
+                rate.take(names == null ? batchSize : Math.min(batchSize, names.size()));
+                batch = new Batch(shards, shard, selection, names == null ? scan.next(batchSize) : take(names));
             }
             return batch.next();
         }
 
         /** A scan may miss the keys of a slot that has moved, or see them twice. */
         private void requireSameOwners() throws IOException {
-            if (selection.names() == null && !owners.equals(shards.owners())) {
+            if (selection.names() == null && !owners.hasSamePrimaries(shards.owners())) {
                 throw new IOException("slots changed their primary while they were read: run the query again");
             }
         }
@@ -111,26 +96,9 @@ public final class ShardReader implements KeySource {
             List<byte[]> taken = List.copyOf(first);
             first.clear();
             if (names.isEmpty()) {
-                shardsLeft.removeFirst();
+                namesLeft.pollFirstEntry();
             }
-            awaitTurn(taken.size());
             return taken;
-        }
-
-        private List<byte[]> scan(Node shard) throws IOException {
-            awaitTurn(batchSize);
-            byte[][] scan = Shards.command(
-                    "SCAN", position, "MATCH", selection.narrowest().glob(), "COUNT", batchSize);
-            RespValue reply = shards.run(shard, List.<byte[][]>of(scan)).getFirst();
-            position = reply.item(0).text();
-            if (position.equals("0")) {
-                shardsLeft.removeFirst();
-            }
-            List<byte[]> keys = new ArrayList<>();
-            for (RespValue key : reply.item(1).items()) {
-                keys.add(requireNonNull(key.bytes()));
-            }
-            return keys;
         }
     }
 }

@@ -1,165 +1,94 @@
 package dev.torc.sql.keys;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.torc.nodes.AskedOwners;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Connections to one node of each shard. A server without a cluster, or a proxy, is one shard. For one thread. */
 public final class Shards implements AutoCloseable {
     private static final int ANSWER_MS = 10_000;
     private static final long REPLY_BYTES_MAX = 32 << 20;
 
-    private final NodeAccess access;
-    private final List<AskedOwners> seeds;
+    private final Cluster cluster;
+    private final ClusterClient client;
     private final boolean prefersReplicas;
-    private final int database;
-    private final Map<Node, NodeClient> clients = new HashMap<>();
-    private boolean isCluster;
 
     /**
      * Opens no connection yet.
      *
      * @param prefersReplicas whether a cluster's shards are read at a replica, if one answers
-     * @throws IllegalArgumentException if an address is not {@code HOST:PORT}
+     * @param database null for that of the cluster's address
      */
-    public Shards(NodeAccess access, List<String> addresses, boolean prefersReplicas, int database) {
-        this.access = access;
-        this.seeds = addresses.stream()
-                .map(address -> AskedOwners.at(access, address))
-                .toList();
+    public Shards(Cluster cluster, boolean prefersReplicas, @Nullable Integer database) {
+        this.cluster = cluster;
+        this.client = new ClusterClient(cluster, Duration.ZERO, this::connect);
         this.prefersReplicas = prefersReplicas;
-        this.database = database;
-    }
-
-    /** Asks for the primary of each slot. The list's index is the slot. */
-    public List<Node> owners() throws IOException {
-        IOException problem = new IOException("no node is known");
-        for (AskedOwners seed : seeds) {
-            try {
-                List<Node> owners = IntStream.range(0, Slots.COUNT)
-                        .mapToObj(seed.now()::primary)
-                        .toList();
-                isCluster = seed.isCluster();
-                if (!isCluster) {
-                    requireNoCluster(owners.getFirst());
-                }
-                return owners;
-            } catch (IOException e) {
-                problem = e;
-            }
-        }
-        throw problem;
-    }
-
-    /** A user who may not run CLUSTER SLOTS must not get one shard's keys as if they were all. */
-    private void requireNoCluster(Node node) throws IOException {
-        try (NodeClient client = access.connect(node, ANSWER_MS)) {
-            client.send(command("HELLO", 2));
-            RespValue hello = client.receive();
-            if (hello.isError() && hello.text().startsWith("NOAUTH")) {
-                throw new IOException(client.address() + ": NOAUTH the server wants a password");
-            }
-            RespValue mode = hello.isError() ? null : hello.get("mode");
-            if (mode != null && mode.text().equals("cluster")) {
-                client.call("CLUSTER", "SLOTS");
-            }
+        if (database != null) {
+            client.select(database);
         }
     }
 
-    static byte[][] command(Object... words) {
-        return Arrays.stream(words)
-                .map(word ->
-                        word instanceof byte[] bytes ? bytes : word.toString().getBytes(UTF_8))
-                .toArray(byte[][]::new);
+    /** Asks for the primary of each slot. */
+    public SlotMap owners() throws IOException {
+        return cluster.now();
+    }
+
+    /** Runs a command at the shard of a primary. Throws if the reply is an error. */
+    RespValue call(Node primary, byte[]... words) throws IOException {
+        return client.callAt(primary, words);
     }
 
     /** Runs commands in one pipeline at the shard of a primary. Throws if any reply is an error. */
     List<RespValue> run(Node primary, List<byte[][]> commands) throws IOException {
-        NodeClient known = clients.remove(primary);
-        NodeClient client = known != null ? known : connect(primary);
-        List<RespValue> replies = new ArrayList<>(commands.size());
-        try {
+        return client.at(primary, node -> {
             for (byte[][] command : commands) {
-                client.send(command);
+                node.send(command);
             }
+            List<RespValue> replies = new ArrayList<>(commands.size());
             while (replies.size() < commands.size()) {
-                replies.add(client.answer());
+                replies.add(node.answer());
             }
-        } catch (IOException e) {
-            client.close(); // unread replies would be taken for those of later commands
-            throw e;
-        }
-        clients.put(primary, client);
-        return replies;
+            return replies;
+        });
     }
 
     private NodeClient connect(Node primary) throws IOException {
-        if (prefersReplicas && isCluster) {
-            for (Node replica : replicasOf(primary)) {
-                try {
-                    return open(replica, true);
-                } catch (IOException _) {
-                    // The next replica or the primary has the same keys.
-                }
+        for (Node replica : prefersReplicas ? cluster.map().replicas(primary) : List.<Node>of()) {
+            try {
+                return open(replica, true);
+            } catch (IOException _) {
+                // The next replica or the primary has the same keys.
             }
         }
         return open(primary, false);
     }
 
-    private List<Node> replicasOf(Node primary) throws IOException {
-        try (NodeClient client = access.connect(primary, ANSWER_MS)) {
-            for (RespValue range : client.call("CLUSTER", "SLOTS").items()) {
-                List<Node> nodes = new ArrayList<>();
-                for (RespValue node : range.items().subList(2, range.items().size())) {
-                    String host = node.item(0).isNull() ? "" : node.item(0).text();
-                    nodes.addAll(new AskedOwners(access, host.isEmpty() ? primary.host() : host, (int)
-                                    node.item(1).integer())
-                            .primaries());
-                }
-                if (nodes.removeFirst().equals(primary)) {
-                    return nodes;
-                }
-            }
-            return List.of();
-        }
-    }
-
     private NodeClient open(Node node, boolean isReplica) throws IOException {
-        NodeClient client = access.connect(node, ANSWER_MS, REPLY_BYTES_MAX);
+        NodeClient opened = cluster.access().connect(node, ANSWER_MS, REPLY_BYTES_MAX);
         try {
             // A query must not save keys from eviction. Servers that refuse NO-TOUCH are read all the same.
-            client.send(command("CLIENT", "NO-TOUCH", "ON"));
-            client.receive();
+            opened.send(NodeClient.words("CLIENT", "NO-TOUCH", "ON"));
+            opened.receive();
             if (isReplica) {
-                client.call("READONLY");
+                opened.call("READONLY");
             }
-            if (database != 0) {
-                client.select(database);
-            }
-            return client;
+            return opened;
         } catch (IOException e) {
-            client.close();
+            opened.close();
             throw e;
         }
     }
 
     @Override
-    public void close() throws IOException {
-        for (NodeClient client : clients.values()) {
-            client.close();
-        }
-        clients.clear();
+    public void close() {
+        client.close();
     }
 }

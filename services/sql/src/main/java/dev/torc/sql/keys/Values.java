@@ -1,5 +1,6 @@
 package dev.torc.sql.keys;
 
+import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.terminal.Json;
 import java.io.IOException;
@@ -13,17 +14,17 @@ final class Values {
 
     static byte[][] sizeCommand(String type, byte[] key) {
         // MEMORY USAGE would not count a string that lies on an SSD.
-        return type.equals("string") ? Shards.command("STRLEN", key) : Shards.command("MEMORY", "USAGE", key);
+        return type.equals("string") ? NodeClient.words("STRLEN", key) : NodeClient.words("MEMORY", "USAGE", key);
     }
 
     static byte[][] readCommand(String type, byte[] key) {
         return switch (type) {
-            case "hash" -> Shards.command("HGETALL", key);
-            case "list" -> Shards.command("LRANGE", key, 0, -1);
-            case "set" -> Shards.command("SMEMBERS", key);
-            case "zset" -> Shards.command("ZRANGE", key, 0, -1, "WITHSCORES");
-            case "stream" -> Shards.command("XRANGE", key, "-", "+");
-            default -> Shards.command("GET", key);
+            case "hash" -> NodeClient.words("HGETALL", key);
+            case "list" -> NodeClient.words("LRANGE", key, 0, -1);
+            case "set" -> NodeClient.words("SMEMBERS", key);
+            case "zset" -> NodeClient.words("ZRANGE", key, 0, -1, "WITHSCORES");
+            case "stream" -> NodeClient.words("XRANGE", key, "-", "+");
+            default -> NodeClient.words("GET", key);
         };
     }
 
