@@ -21,8 +21,14 @@ class ReleasedServersTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
 
-    private static void follow(Program replica, Program primary) throws IOException {
+    /** A release answers before its start has ended, and would make two links for a REPLICAOF in that time. */
+    private static void replicaOf(Program replica, Program primary) throws IOException {
+        await("the end of the start").until(() -> replica.log().contains("Ready to accept connections"));
         replica.call("REPLICAOF", HOST, Integer.toString(primary.port));
+    }
+
+    private static void follow(Program replica, Program primary) throws IOException {
+        replicaOf(replica, primary);
         awaitFollows(replica, primary);
     }
 
@@ -80,7 +86,7 @@ class ReleasedServersTest {
                 Program old = Program.server(home, "old").start(FIRST)) {
             today.call("XADD", "stream", "1-1", "f", "v");
             old.call("SET", "own", "1");
-            old.call("REPLICAOF", HOST, Integer.toString(today.port));
+            replicaOf(old, today);
 
             await("a refusal").until(() -> old.info("master_link_problem").contains("cannot hold a stream"));
             assertThat(old.call("GET", "own").text()).isEqualTo("1");
