@@ -1,6 +1,7 @@
 package dev.torc.relay;
 
 import java.io.IOException;
+import org.apache.kafka.common.errors.InterruptException;
 
 /** A part of the relay with a thread of its own, which works until the part is closed. */
 abstract class Worker implements AutoCloseable {
@@ -8,7 +9,15 @@ abstract class Worker implements AutoCloseable {
     private volatile boolean closing;
 
     Worker(Thread.Builder builder) {
-        thread = builder.unstarted(this::run);
+        thread = builder.unstarted(() -> {
+            try {
+                run();
+            } catch (InterruptException e) {
+                if (!closing) { // Kafka's clients throw this when close() interrupts them
+                    throw e;
+                }
+            }
+        });
     }
 
     final void start() {
