@@ -205,6 +205,36 @@ class HeldRepliesTest {
     }
 
     @Test
+    void aFailoverDoesNotSwitchWhileAReplyIsHeld() throws Exception {
+        TorcServer torc = start(false, "appendonly yes", "appendfsync always");
+        try (Node replica = new Node(directory, "replica", "replicaof 127.0.0.1 " + port);
+                TestClient writer = new TestClient(port);
+                TestClient operator = new TestClient(port)) {
+            FollowTest.awaitTrue(
+                    () -> replica.isLinked() && writer.ask("set a 0").equals("+OK"));
+            diskRuns = new CompletableFuture<>();
+            try {
+                writer.send("set a 1\r\n");
+                awaitHeldReply(torc);
+                FollowTest.awaitTrue(() -> replica.ask("get a").equals("1")
+                        && operator.info("slave0").contains("offset=" + operator.info("master_repl_offset") + ","));
+
+                assertThat(operator.ask("failover timeout 1000")).isEqualTo("+OK");
+                FollowTest.awaitTrue(() -> {
+                    pass(Duration.ofSeconds(1), torc);
+                    return !operator.info("master_failover_state").equals("waiting-for-sync");
+                });
+
+                assertThat(operator.info("master_failover_state")).isEqualTo("no-failover");
+                assertThat(replica.info("role")).isEqualTo("slave");
+            } finally {
+                diskRuns.complete(true);
+            }
+            assertThat(writer.reply()).isEqualTo("+OK");
+        }
+    }
+
+    @Test
     void aPrimaryOwesAReplyToACommandThatHasNotWrittenYet() throws Exception {
         TorcServer torc = start(true);
         ClusterRole leader = lead();

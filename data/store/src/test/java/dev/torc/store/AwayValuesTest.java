@@ -233,6 +233,32 @@ class AwayValuesTest {
     }
 
     @Test
+    void aValueThatASnapshotHasLostIsDeletedInTheDatabaseThatItWasSwappedTo() {
+        fill(1_000);
+        List<SsdTier.Place> away = new ArrayList<>();
+        store.keyspace.lockAll();
+        try {
+            Partition partition = store.keyspace.partition(0);
+            store.keyspace.walks().forEach(partition, 0, NOW, record -> {
+                if (Record.isAway(record)) {
+                    away.add(SsdTier.place(partition, 0, record));
+                }
+            });
+            tier.hold();
+            store.keyspace.swap(0, 1);
+        } finally {
+            store.keyspace.unlockAll();
+        }
+        List<String> changes = new ArrayList<>();
+        store.keyspace.sink(change -> changes.add(change.effect() + " in " + change.db()));
+
+        assertThat(tier.drop(away.getFirst())).isTrue();
+
+        assertThat(changes).containsExactly("DELETE in 1");
+        assertThat(store.keyspace.size(1)).isEqualTo(999);
+    }
+
+    @Test
     void clientsShareAReadAndFewValuesAreReadAhead() {
         List<Runnable> reads = new ArrayList<>();
         List<String> done = new ArrayList<>();

@@ -1,0 +1,95 @@
+package dev.torc.app.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.app.logging.LogProvider;
+import dev.torc.manager.ClusterObserver;
+import dev.torc.manager.ClusterReport;
+import dev.torc.peers.FakeServer;
+import dev.torc.topology.Node;
+import dev.torc.topology.Topology;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** A cluster of one node in this process. */
+class StartAndRestartTest {
+    private static final Set<String> WATCHED = Set.of(TryPart.class.getName(), "org.apache.zookeeper.ZooKeeper");
+    private static final Set<String> STARTERS = ConcurrentHashMap.newKeySet();
+
+    /** A thread calls {@code childValue} when it creates another one. */
+    private static final ThreadLocal<Boolean> SPY = new InheritableThreadLocal<>() {
+        @Override
+        protected Boolean childValue(Boolean parent) {
+            String kind = Thread.currentThread().isVirtual() ? "virtual " : "platform ";
+            StackWalker.getInstance().forEach(frame -> {
+                if (WATCHED.contains(frame.getClassName())) {
+                    STARTERS.add(kind + frame.getClassName());
+                }
+            });
+            return parent;
+        }
+    };
+
+    private static TryCluster cluster;
+    private static ClusterObserver observer;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        LogProvider.choose();
+        TryPlan plan = TryPlan.of(1, 0, 0, TryClusterTest.freePorts(), directory);
+        SPY.set(true);
+        try {
+            cluster = TryCluster.start(plan, false, news -> {});
+        } finally {
+            SPY.remove();
+        }
+        observer = ManagerAccess.observe(plan);
+        TryClusterTest.awaitComplete(observer);
+    }
+
+    @AfterAll
+    static void stop() {
+        observer.close();
+        cluster.close();
+    }
+
+    /** Virtual threads that load many classes at once can block all their carriers for good. */
+    @Test
+    void nodesAndTheirClientsOfZooKeeperStartOnPlatformThreads() {
+        assertThat(STARTERS)
+                .containsExactlyInAnyOrderElementsOf(
+                        WATCHED.stream().map(name -> "platform " + name).toList());
+    }
+
+    @Test
+    void aRestartGoesOnPastSparesThatDoNotKnowTheirUsers() throws IOException {
+        try (FakeServer first = new FakeServer();
+                FakeServer second = new FakeServer()) {
+            Topology spares = Topology.EMPTY.withNodes(List.of(spare("a", first), spare("b", second)));
+            RestartCommand restart = new RestartCommand();
+            StringWriter out = new StringWriter();
+            new CommandLine(restart).setOut(new PrintWriter(out));
+
+            assertThat(restart.run(observer, new ClusterReport(spares, Map.of(), Map.of(), Map.of())))
+                    .isZero();
+
+            assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.contains(" was skipped "));
+        }
+    }
+
+    private static Node spare(String id, FakeServer server) {
+        server.answer(_ -> "-LOADING this node does not know the users of its cluster yet\r\n");
+        return new Node(id, 1, "127.0.0.1", Integer.parseInt(server.port()), 0, "", "");
+    }
+}
