@@ -65,12 +65,12 @@ final class FileEncoder implements AutoCloseable {
             } else if (Record.type(large.record()) == Record.STRING) {
                 value(sink, value, Record.valueLength(layout), block.address);
             } else {
-                int type = Record.type(large.record());
-                try (FrozenCollection collection = FrozenCollection.of(large, type == Record.SORTED_SET, pages)) {
-                    if (type == Record.STREAM && !options.isBase()) {
+                Kind kind = Kind.of(Record.type(large.record()));
+                try (FrozenCollection collection = FrozenCollection.of(large, RdbWriter.isBackwards(kind), pages)) {
+                    if (kind == Kind.STREAM && !options.isBase()) {
                         stream(sink, collection, block.address);
                     } else {
-                        elements(sink, type, collection, block.address);
+                        elements(sink, kind, collection, block.address);
                     }
                 }
             }
@@ -105,14 +105,14 @@ final class FileEncoder implements AutoCloseable {
     }
 
     /** Writes a collection's elements one by one. The block's memory gathers them into larger writes. */
-    private void elements(SnapshotSink sink, int type, FrozenCollection collection, long block) throws IOException {
-        if (type == Record.EXPIRING_HASH) {
+    private void elements(SnapshotSink sink, Kind kind, FrozenCollection collection, long block) throws IOException {
+        if (kind == Kind.EXPIRING_HASH) {
             collection.read(hash -> earliestMs = earliestMs(hash));
             rdb.time(earliestMs);
         }
         rdb.length(collection.count());
         for (Collection piece = collection.next(); piece != null; piece = collection.next()) {
-            elements(sink, type, piece, block);
+            elements(sink, kind, piece, block);
         }
         put(sink, block, rdb.position() - block);
     }
@@ -122,17 +122,18 @@ final class FileEncoder implements AutoCloseable {
         return first == Kind.NEVER ? 0 : (long) first;
     }
 
-    private void elements(SnapshotSink sink, int type, Collection piece, long block) throws IOException {
-        boolean backwards = type == Record.SORTED_SET; // Redis writes sorted sets from the greatest score to the least
+    private void elements(SnapshotSink sink, Kind kind, Collection piece, long block) throws IOException {
+        boolean backwards = RdbWriter.isBackwards(kind);
         for (int n = 0; n < piece.count(); n++) {
             long entry = piece.entry(backwards ? piece.count() - 1 - n : n);
-            if (type == Record.EXPIRING_HASH) {
+            if (kind == Kind.EXPIRING_HASH) {
                 rdb.fieldTime(piece.score(entry), earliestMs);
             }
             string(sink, piece.name(entry), piece.nameLength(entry), block);
-            if (type == Record.HASH || type == Record.EXPIRING_HASH || type == Record.STREAM) {
+            if (kind.hasValue()) {
                 string(sink, piece.value(entry), piece.valueLength(entry), block);
-            } else if (type == Record.SORTED_SET) {
+            }
+            if (kind.isScored() && kind != Kind.EXPIRING_HASH) {
                 rdb.score(piece.score(entry));
             }
         }

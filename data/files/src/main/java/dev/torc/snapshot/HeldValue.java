@@ -11,6 +11,7 @@ import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.CollectionBuffer;
+import dev.torc.store.CollectionEditor;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Extension;
 import dev.torc.store.Key;
@@ -22,6 +23,7 @@ import dev.torc.store.Slots;
 import dev.torc.store.types.BuildCommands;
 import dev.torc.store.types.CollectionType;
 import dev.torc.store.types.Dialect;
+import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.StringType;
 import dev.torc.store.types.ValueDigest;
 import dev.torc.store.types.ValueType;
@@ -57,7 +59,8 @@ public final class HeldValue implements AutoCloseable {
         void fill(Stream empty) throws IOException;
     }
 
-    private static final String EXTENSION = "tags, soft expiry or memcached's flags";
+    /** The words for an {@link Extension} that is left out. */
+    public static final String EXTENSION = "tags, soft expiry or memcached's flags";
 
     private final PageHeap pages = new PageHeap(PageHeap.RANGE);
     private final Keyspace keyspace;
@@ -199,6 +202,16 @@ public final class HeldValue implements AutoCloseable {
                 .offset(effect.offset())
                 .extension(effect.extension())
                 .sizeBefore(effect.sizeBefore());
+    }
+
+    /** Removes the fields of a hash that have expired. A hash without any other field becomes no value. */
+    public HeldValue dropExpiredFields(long nowMs) {
+        if (type() instanceof ExpiringHashType) {
+            try (CollectionEditor editor = new CollectionEditor(keyspace)) {
+                editor.open(0, key, Record.EXPIRING_HASH, record(), 0).removeExpired(nowMs, Integer.MAX_VALUE);
+            }
+        }
+        return this;
     }
 
     /** Drops the value and frees its memory. */

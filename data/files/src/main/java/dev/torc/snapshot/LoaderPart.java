@@ -52,8 +52,6 @@ final class LoaderPart implements Runnable {
     private @Nullable NativeBuffer lengthOnly;
 
     private Sum sum = new Sum(0);
-    private int version;
-    private int db;
     private long offset;
     private long loaded;
     private long expired;
@@ -98,9 +96,8 @@ final class LoaderPart implements Runnable {
      * Sets what the worker loads: the first {@code length} bytes of the window. Entries belong to {@code fileDb} until
      * the file selects another database.
      */
-    Sum prepare(int fileVersion, int fileDb, long fileOffset, long length) {
-        version = fileVersion;
-        db = fileDb;
+    Sum prepare(RdbReader ahead, int fileVersion, int fileDb, long fileOffset, long length) {
+        reader.resume(ahead, fileVersion, fileDb);
         offset = fileOffset;
         sum = new Sum(length);
         return sum;
@@ -138,7 +135,6 @@ final class LoaderPart implements Runnable {
             // Make huge pages ready for the records. Otherwise each small page costs a page fault.
             pages.prepareBulk();
             sum.crc = Crc64.update(0, window.address(), sum.length);
-            reader.resume(version, db);
             reader.window(window.address(), sum.length, offset, false);
             Item item = reader.next();
             while (item != Item.NEED_MORE && item != Item.END) {

@@ -254,7 +254,7 @@ public final class SnapshotLoader {
         }
 
         private void submit(LoaderPart p, int version, int db, long offset, long length) {
-            sums.add(p.prepare(version, db, offset, length));
+            sums.add(p.prepare(reader, version, db, offset, length));
             executor.execute(p);
             held--;
         }

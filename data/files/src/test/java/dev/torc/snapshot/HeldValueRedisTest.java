@@ -148,6 +148,18 @@ class HeldValueRedisTest {
     }
 
     @Test
+    void fieldsThatHaveExpiredCanBeDropped() throws IOException {
+        HeldValue.Digest rest = held.read(make("8.8", "HSET k g 2")).digest();
+        byte[] some = make("8.8", "HSET k f 1 g 2; HPEXPIREAT k " + FAR + " FIELDS 1 f");
+        byte[] all = make("8.8", "HSET k f# 1; HPEXPIREAT k " + FAR + " FIELDS 1 f#");
+        long farMs = Long.parseLong(FAR);
+
+        assertThat(held.read(some).dropExpiredFields(farMs - 1).digest()).isNotEqualTo(rest);
+        assertThat(held.dropExpiredFields(farMs + 1).digest()).isEqualTo(rest);
+        assertThat(held.read(all).dropExpiredFields(farMs + 1).type()).isNull();
+    }
+
+    @Test
     void aStreamNeedsCommandsForRedis6() throws IOException {
         Dialect old = Dialect.of("redis_version:6.2.14");
         byte[] payload = make("7.0", GROUP);

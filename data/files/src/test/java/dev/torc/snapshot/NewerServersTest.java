@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.snapshot.rdb.RdbFormatException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,16 @@ class NewerServersTest {
             assertThat(checked.unsupported().count())
                     .isEqualTo(loaded.unsupported().count());
         }
+    }
+
+    /** Another node owns the keys of slots that are being imported, and this file has only some of them. */
+    @Test
+    void aFileOfValkeyInTheMiddleOfASlotMoveSaysWhatToDo() {
+        byte[] file = "VALKEY080\363\3job\1\0\5\377\0\0\0\0\0\0\0\0".getBytes(StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> RdbCheck.run(Data.source(file), 1))
+                .isInstanceOf(RdbFormatException.class)
+                .hasMessageContaining("let the migration end and save again");
     }
 
     /** A loader cannot skip a value whose length it does not know. */

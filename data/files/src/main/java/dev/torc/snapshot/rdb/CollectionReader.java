@@ -7,10 +7,11 @@ import dev.torc.store.Record;
 import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
+import java.util.List;
 
 /**
- * Builds collections from the values that an {@link RdbReader} has found, in all forms that Redis 2.6 to 8.6 and Valkey
- * 9 write. One thread at a time uses it.
+ * Builds collections from the values that an {@link RdbReader} has found, in all forms that Redis 2.6 to 8.10 and
+ * Valkey 9 write. One thread at a time uses it.
  */
 public final class CollectionReader implements AutoCloseable {
     private static final int SCORE_MAX = 40;
@@ -21,6 +22,7 @@ public final class CollectionReader implements AutoCloseable {
     private final RdbString second = new RdbString();
     private final Scratch names;
     private final Scratch values;
+    private final Scratch shared;
     private final StreamReader streams;
 
     /** @param buffer the caller's buffer, in which collections are built */
@@ -28,6 +30,7 @@ public final class CollectionReader implements AutoCloseable {
         this.buffer = buffer;
         this.names = new Scratch(pages);
         this.values = new Scratch(pages);
+        this.shared = new Scratch(pages);
         this.streams = new StreamReader(pages);
     }
 
@@ -59,12 +62,7 @@ public final class CollectionReader implements AutoCloseable {
 
     private void read(RdbReader from, Collection to) {
         switch (from.code()) {
-            case Rdb.TYPE_LIST,
-                    Rdb.TYPE_SET,
-                    Rdb.TYPE_HASH,
-                    Rdb.TYPE_SORTED_SET,
-                    Rdb.TYPE_SORTED_SET_2,
-                    Rdb.TYPE_STREAM_ROWS -> elements(from, to);
+            case Rdb.TYPE_SORTED_SET, Rdb.TYPE_STREAM_ROWS -> elements(from, to);
             case Rdb.TYPE_LIST_QUICKLIST -> {
                 for (long left = from.length(); left > 0; left--) {
                     fill(to, open(PackedStrings.Form.ZIPLIST, from));
@@ -95,7 +93,16 @@ public final class CollectionReader implements AutoCloseable {
                 from.bytes(from.code() == Rdb.TYPE_HASH_EXPIRING_LISTPACK ? Long.BYTES : 0); // the earliest time
                 expiringHash(to, open(PackedStrings.Form.LISTPACK, from));
             }
-            default -> fill(to, open(PackedStrings.Form.LISTPACK, from));
+            case Rdb.TYPE_HASH_NAMED_LISTPACK, Rdb.TYPE_HASH_SHARED_LISTPACK -> packedValues(from, to);
+            case Rdb.TYPE_HASH_NAMED, Rdb.TYPE_HASH_SHARED -> {
+                for (byte[] name : from.templates().names(from)) {
+                    from.string(second, Record.VALUE_MAX);
+                    require(to.put(shared.bytesOf(name), name.length, values.bytesOf(second), second.length()));
+                }
+            }
+            case Rdb.TYPE_HASH_LISTPACK, Rdb.TYPE_SET_LISTPACK, Rdb.TYPE_SORTED_SET_LISTPACK ->
+                fill(to, open(PackedStrings.Form.LISTPACK, from));
+            default -> elements(from, to);
         }
     }
 
@@ -108,18 +115,29 @@ public final class CollectionReader implements AutoCloseable {
         for (long left = from.length(); left > 0; left--) {
             from.string(string, Record.VALUE_MAX);
             long name = names.bytesOf(string);
-            boolean isNew = true;
-            switch (from.code()) {
-                case Rdb.TYPE_LIST -> to.insert(to.count(), name, string.length());
-                case Rdb.TYPE_SET -> isNew = to.add(name, string.length());
-                case Rdb.TYPE_HASH, Rdb.TYPE_STREAM_ROWS -> {
-                    from.string(second, Record.VALUE_MAX);
-                    isNew = to.put(name, string.length(), values.bytesOf(second), second.length());
-                }
-                default -> isNew = to.put(name, string.length(), requireNumber(from.score()));
+            boolean hasValue = to.kind().hasValue();
+            if (hasValue) {
+                from.string(second, Record.VALUE_MAX);
             }
-            require(isNew);
+            double score = to.kind().isScored() ? requireNumber(from.score()) : 0;
+            long value = hasValue ? values.bytesOf(second) : 0;
+            require(to.addEntry(name, string.length(), score, value, second.length()));
         }
+    }
+
+    /** Reads a compact hash whose values are a listpack. Its first string is the id of a template. */
+    private void packedValues(RdbReader from, Collection to) {
+        List<byte[]> fields = from.templates().names(from);
+        PackedStrings all = open(PackedStrings.Form.LISTPACK, from);
+        if (from.code() == Rdb.TYPE_HASH_SHARED_LISTPACK) {
+            fields = from.templates().withId(all, 0);
+        } else {
+            require(all.next());
+        }
+        for (byte[] name : fields) {
+            require(all.next() && to.put(shared.bytesOf(name), name.length, all.address(), all.length()));
+        }
+        require(!all.next());
     }
 
     private void expiringHash(RdbReader from, Collection to) {
@@ -156,21 +174,11 @@ public final class CollectionReader implements AutoCloseable {
         while (from.next()) {
             long name = from.address();
             int length = from.length();
-            boolean isNew = true;
-            switch (to.kind()) {
-                case LIST -> to.insert(to.count(), name, length);
-                case SET -> isNew = to.add(name, length);
-                case HASH -> {
-                    require(from.next());
-                    isNew = to.put(name, length, from.address(), from.length());
-                }
-                case SORTED_SET -> {
-                    require(from.next());
-                    isNew = to.put(name, length, requireNumber(number(from.address(), from.length())));
-                }
-                case STREAM, EXPIRING_HASH -> throw damaged();
+            if (to.kind().hasValue() || to.kind().isScored()) {
+                require(from.next());
             }
-            require(isNew);
+            double score = to.kind().isScored() ? requireNumber(number(from.address(), from.length())) : 0;
+            require(to.addEntry(name, length, score, from.address(), from.length()));
         }
     }
 
@@ -215,6 +223,7 @@ public final class CollectionReader implements AutoCloseable {
     public void close() {
         names.close();
         values.close();
+        shared.close();
         streams.close();
     }
 }

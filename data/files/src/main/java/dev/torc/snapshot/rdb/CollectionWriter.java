@@ -2,7 +2,6 @@ package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
-import dev.torc.store.CollectionEditor;
 import dev.torc.store.Record;
 import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
@@ -49,15 +48,15 @@ final class CollectionWriter {
      * @return the code of the value's type, which stands before the key in the file
      */
     int write(int type, int encoding, long value, int length) {
-        open(type, value, length);
-        if (type == Record.STREAM && !streamRows) {
+        Kind kind = open(Kind.of(type), value, length).kind();
+        if (kind == Kind.STREAM && !streamRows) {
             stream();
-            return Rdb.TYPE_STREAM_2;
+            return plainCode(kind);
         }
-        boolean hasTimes = type == Record.EXPIRING_HASH && collection.score(collection.entry(0)) != Kind.NEVER;
-        int written = type == Record.EXPIRING_HASH && !hasTimes ? Record.HASH : type;
+        boolean hasTimes = kind == Kind.EXPIRING_HASH && collection.score(collection.entry(0)) != Kind.NEVER;
+        Kind written = kind == Kind.EXPIRING_HASH && !hasTimes ? Kind.HASH : kind;
         boolean isShort = length + (long) ELEMENT_OVERHEAD * collection.count() < LISTPACK_MAX;
-        if (encoding == Record.COMPACT && isShort && type != Record.STREAM) {
+        if (encoding == Record.COMPACT && isShort) {
             int code = compact(written);
             if (code >= 0) {
                 return code;
@@ -68,15 +67,16 @@ final class CollectionWriter {
             out.time(earliestMs);
         }
         out.length(collection.count());
-        for (int i = first(type, collection); i >= 0; i = following(type, collection, i)) {
-            long entry = collection.entry(i);
+        for (int n = 0; n < collection.count(); n++) {
+            long entry = collection.entry(RdbWriter.isBackwards(kind) ? collection.count() - 1 - n : n);
             if (hasTimes) {
                 out.fieldTime(collection.score(entry), earliestMs);
             }
             out.string(collection.name(entry), collection.nameLength(entry));
-            if (written == Record.HASH || written == Record.STREAM || hasTimes) {
+            if (kind.hasValue()) {
                 out.string(collection.value(entry), collection.valueLength(entry));
-            } else if (type == Record.SORTED_SET) {
+            }
+            if (kind.isScored() && kind != Kind.EXPIRING_HASH) {
                 out.score(collection.score(entry));
             }
         }
@@ -92,9 +92,16 @@ final class CollectionWriter {
         return pieces;
     }
 
-    /** Returns the maximum number of bytes that a stream's value takes. */
-    long streamRoom(long value, int length) {
-        return streams().room(open(Record.STREAM, value, length));
+    /**
+     * Returns the maximum number of bytes that a value takes. Short elements may take twice as much as in memory, and
+     * the numbers of lists and sets three times, because the file has the long ones as text. A stream's entries may
+     * share field names in memory which the file repeats.
+     */
+    long room(Kind kind, long value, int length) {
+        if (kind == Kind.STREAM) {
+            return streams().room(open(kind, value, length));
+        }
+        return (kind.hasValue() || kind.isScored() ? 2L : 3L) * length;
     }
 
     private void stream() {
@@ -109,50 +116,30 @@ final class CollectionWriter {
         }
     }
 
-    private Collection open(int type, long value, int length) {
+    private Collection open(Kind kind, long value, int length) {
         view.of(value, length);
-        return collection.open(CollectionEditor.kind(type), null);
+        return collection.open(kind, null);
     }
 
     /** Returns the type code of a value that is written element by element. */
-    int plainCode(int type) {
-        return switch (type) {
-            case Record.LIST -> Rdb.TYPE_LIST;
-            case Record.SET -> Rdb.TYPE_SET;
-            case Record.SORTED_SET -> Rdb.TYPE_SORTED_SET_2;
-            case Record.HASH -> Rdb.TYPE_HASH;
-            case Record.EXPIRING_HASH -> Rdb.TYPE_HASH_EXPIRING;
-            case Record.STREAM -> streamRows ? Rdb.TYPE_STREAM_ROWS : Rdb.TYPE_STREAM_2;
-            default -> throw new IllegalArgumentException("type " + type + " (expected: a collection's)");
-        };
-    }
-
-    /**
-     * Returns the index of the element to write first. Redis writes sorted sets from the greatest score to the least,
-     * because it loads them faster so.
-     */
-    static int first(int type, Collection of) {
-        return type == Record.SORTED_SET ? of.count() - 1 : of.next(0);
-    }
-
-    static int following(int type, Collection of, int i) {
-        return type == Record.SORTED_SET ? i - 1 : of.next(i + 1);
+    int plainCode(Kind kind) {
+        return kind == Kind.STREAM && streamRows ? Rdb.TYPE_STREAM_ROWS : Rdb.plainCode(kind);
     }
 
     /**
      * Writes a collection as one string, if its encoding is a compact one. Returns the type code, or -1 if nothing was
      * written.
      */
-    private int compact(int type) {
+    private int compact(Kind kind) {
         if (memory.size() == 0) {
             memory = NativeBuffer.automatic(LISTPACK_MAX);
         }
-        return switch (type) {
-            case Record.SET -> integers();
-            case Record.LIST -> list();
-            case Record.SORTED_SET -> sortedSet();
-            case Record.EXPIRING_HASH -> expiringHash();
-            default -> {
+        return switch (kind) {
+            case SET -> integers();
+            case LIST -> list();
+            case SORTED_SET -> sortedSet();
+            case EXPIRING_HASH -> expiringHash();
+            case HASH -> {
                 listpack.to(memory);
                 for (int i = 0; i < collection.count(); i++) {
                     long entry = collection.entry(i);
@@ -162,6 +149,7 @@ final class CollectionWriter {
                 out.string(memory.address(), listpack.finish());
                 yield Rdb.TYPE_HASH_LISTPACK;
             }
+            default -> -1;
         };
     }
 

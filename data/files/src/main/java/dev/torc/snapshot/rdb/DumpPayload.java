@@ -65,19 +65,45 @@ public final class DumpPayload {
 
     /**
      * Returns the payload of the entry that a reader has just read, with its extension. The value's bytes are the same
-     * as in the file.
+     * as in the file, but a compact hash gets the names of its fields.
      *
      * @throws RdbFormatException if the payload would be longer than a command's argument can be
      */
     public static byte[] ofEntry(RdbReader entry) {
-        long length = entry.valueEnd() - entry.valueStart();
+        long start = entry.valueStart();
+        List<byte[]> names = List.of();
+        if (entry.code() == Rdb.TYPE_HASH_SHARED) {
+            entry.beginCollection();
+            long before = entry.offset();
+            names = entry.templates().names(entry);
+            start += entry.offset() - before; // the template's id is left out
+            entry.endCollection();
+        } else if (entry.code() == Rdb.TYPE_HASH_SHARED_LISTPACK) {
+            try (NativeBuffer values = NativeBuffer.copyOf(entry.value().toArray())) {
+                PackedStrings all =
+                        new PackedStrings().open(PackedStrings.Form.LISTPACK, values.address(), (int) values.size());
+                names = entry.templates().withId(all, entry.offset());
+            }
+        }
+        long length = entry.valueEnd() - start;
+        for (byte[] name : names) {
+            length += RdbWriter.ITEM_ROOM + name.length;
+        }
         if (length > Integer.MAX_VALUE - 64 - ROOM_BEHIND) {
             throw new RdbFormatException("a value of " + length + " bytes", entry.offset());
         }
         try (NativeBuffer buffer = NativeBuffer.confined(1 + length + ROOM_BEHIND)) {
             RdbWriter writer = new RdbWriter(false).to(buffer);
-            writer.oneByte(entry.code());
-            writer.copy(entry.valueStart(), length);
+            if (names.isEmpty()) {
+                writer.oneByte(entry.code());
+            } else {
+                writer.oneByte(
+                        entry.code() == Rdb.TYPE_HASH_SHARED ? Rdb.TYPE_HASH_NAMED : Rdb.TYPE_HASH_NAMED_LISTPACK);
+                writer.length(HashTemplates.NAMES_PLAIN);
+                writer.length(names.size());
+                names.forEach(writer::string);
+            }
+            writer.copy(start, entry.valueEnd() - start);
             if (entry.extension() != 0) {
                 writer.extension(entry.extension());
             }
@@ -113,14 +139,17 @@ public final class DumpPayload {
         return new RdbReader().functions(payload, length - FOOTER_BYTES);
     }
 
-    /** Returns whether a payload's checksum is right. The version may be any. */
+    /** Returns whether a payload's checksum is right, or was left out as Redis 8.10 may. The version may be any. */
     public static boolean isIntact(long payload, int length) {
         if (length < FOOTER_BYTES) {
             return false;
         }
         long footer = payload + length - FOOTER_BYTES;
-        return new MemoryRange().set(payload, length).getLong(footer + 2)
-                == Crc64.update(0, payload, length - Rdb.CHECKSUM_BYTES);
+        MemoryRange bytes = new MemoryRange().set(payload, length);
+        long sum = bytes.getLong(footer + 2);
+        int version = bytes.getShort(footer);
+        return sum == 0 && version >= Rdb.VERSION_UNSUMMED && version < Rdb.VERSION_VALKEY
+                || sum == Crc64.update(0, payload, length - Rdb.CHECKSUM_BYTES);
     }
 
     /**

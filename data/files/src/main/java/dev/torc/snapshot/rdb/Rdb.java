@@ -1,6 +1,9 @@
 package dev.torc.snapshot.rdb;
 
 import dev.torc.store.Record;
+import dev.torc.store.types.ValueType;
+import dev.torc.values.Kind;
+import org.jspecify.annotations.Nullable;
 
 /** Constants of the RDB format. Source: redis-server 7.0's rdb.h; {@code docs/format/rdb.md} describes the layout. */
 final class Rdb {
@@ -9,6 +12,9 @@ final class Rdb {
 
     /** Files and payloads from this version on are Valkey's. Types from 22 on have another meaning there. */
     static final int VERSION_VALKEY = 80;
+
+    /** The version of Redis 8.10, which sends payloads to its replicas with 0 for a checksum. */
+    static final int VERSION_UNSUMMED = 15;
 
     /** The first version whose files end in a checksum. */
     static final int VERSION_CHECKSUM = 5;
@@ -64,6 +70,18 @@ final class Rdb {
     /** An array, a type that Redis has since 8.8. A reader can skip it. */
     static final int TYPE_ARRAY = 28;
 
+    /** A compact hash of Redis 8.10 in a payload: the names of its fields, then a listpack of its values. */
+    static final int TYPE_HASH_NAMED_LISTPACK = 29;
+
+    /** A compact hash in a file: a listpack with the id of one of its {@link HashTemplates}, and the values. */
+    static final int TYPE_HASH_SHARED_LISTPACK = 30;
+
+    /** A compact hash in a payload: the names of its fields, then a string for each value. */
+    static final int TYPE_HASH_NAMED = 31;
+
+    /** A compact hash in a file: the id of one of its {@link HashTemplates}, then a string for each value. */
+    static final int TYPE_HASH_SHARED = 32;
+
     /** {@link #TYPE_HASH_EXPIRING} as release candidates of Redis 7.4 write it, with absolute times. */
     static final int TYPE_HASH_EXPIRING_FIRST = 22;
 
@@ -93,7 +111,10 @@ final class Rdb {
 
     static final int NODE_PACKED = 2;
 
-    /** Opcode before the data that a module keeps about a key. */
+    /** Opcode before one of the {@link HashTemplates}. */
+    static final int HASH_TEMPLATE = 0xF2;
+
+    /** Opcode before the data that a module keeps about a key. Valkey marks an unfinished import of slots with it. */
     static final int KEY_META = 0xF3;
 
     /** Opcode before the number of keys in a slot. */
@@ -133,7 +154,35 @@ final class Rdb {
     static final int INT_32 = 0xC2;
     static final int LZF = 0xC3;
 
+    private static final Kind[] KINDS = Kind.values();
+
     private Rdb() {}
+
+    /**
+     * Returns the code under which Torc writes a collection that has no compact form. Unless {@link CollectionWriter}
+     * and {@link CollectionReader} have a case for it, the value is a count, then each entry's name, value and score,
+     * as far as the kind has them.
+     */
+    static int plainCode(Kind kind) {
+        return switch (kind) {
+            case LIST -> TYPE_LIST;
+            case SET -> TYPE_SET;
+            case SORTED_SET -> TYPE_SORTED_SET_2;
+            case HASH -> TYPE_HASH;
+            case STREAM -> TYPE_STREAM_2;
+            case EXPIRING_HASH -> TYPE_HASH_EXPIRING;
+        };
+    }
+
+    /** Returns the kind of which this is the {@link #plainCode}, or null. */
+    static @Nullable Kind plainKind(int code) {
+        for (Kind kind : KINDS) {
+            if (plainCode(kind) == code) {
+                return kind;
+            }
+        }
+        return null;
+    }
 
     /** Returns whether this is the type of a value that Redis 7.0 has without modules. */
     static boolean isValue(int code) {
@@ -144,32 +193,30 @@ final class Rdb {
     static int recordType(int code) {
         return switch (code) {
             case TYPE_STRING -> Record.STRING;
-            case TYPE_LIST, TYPE_LIST_ZIPLIST, TYPE_LIST_QUICKLIST, TYPE_LIST_QUICKLIST_2 -> Record.LIST;
-            case TYPE_SET, TYPE_SET_INTSET, TYPE_SET_LISTPACK -> Record.SET;
-            case TYPE_SORTED_SET, TYPE_SORTED_SET_2, TYPE_SORTED_SET_ZIPLIST, TYPE_SORTED_SET_LISTPACK ->
-                Record.SORTED_SET;
-            case TYPE_HASH, TYPE_HASH_ZIPMAP, TYPE_HASH_ZIPLIST, TYPE_HASH_LISTPACK -> Record.HASH;
-            case TYPE_HASH_EXPIRING,
-                    TYPE_HASH_EXPIRING_LISTPACK,
+            case TYPE_LIST_ZIPLIST, TYPE_LIST_QUICKLIST, TYPE_LIST_QUICKLIST_2 -> Record.LIST;
+            case TYPE_SET_INTSET, TYPE_SET_LISTPACK -> Record.SET;
+            case TYPE_SORTED_SET, TYPE_SORTED_SET_ZIPLIST, TYPE_SORTED_SET_LISTPACK -> Record.SORTED_SET;
+            case TYPE_HASH_ZIPMAP, TYPE_HASH_ZIPLIST, TYPE_HASH_LISTPACK -> Record.HASH;
+            case TYPE_HASH_NAMED_LISTPACK, TYPE_HASH_SHARED_LISTPACK, TYPE_HASH_NAMED, TYPE_HASH_SHARED -> Record.HASH;
+            case TYPE_HASH_EXPIRING_LISTPACK,
                     TYPE_HASH_EXPIRING_FIRST,
                     TYPE_HASH_EXPIRING_LISTPACK_FIRST,
                     TYPE_HASH_EXPIRING_VALKEY -> Record.EXPIRING_HASH;
-            case TYPE_STREAM, TYPE_STREAM_2, TYPE_STREAM_3, TYPE_STREAM_4, TYPE_STREAM_5, TYPE_STREAM_ROWS ->
-                Record.STREAM;
-            default -> 0;
+            case TYPE_STREAM, TYPE_STREAM_3, TYPE_STREAM_4, TYPE_STREAM_5, TYPE_STREAM_ROWS -> Record.STREAM;
+            default -> {
+                Kind kind = plainKind(code);
+                yield kind == null ? 0 : kind.number();
+            }
         };
     }
 
     /** Returns the name of a type or opcode, for messages. */
     static String name(int code) {
+        if (recordType(code) != 0) {
+            return ValueType.of(recordType(code)).plain().description().replaceFirst("an? ", "");
+        }
         return switch (code) {
-            case TYPE_STRING -> "string";
-            case 1, 10, 14, 18 -> "list";
-            case 2, 11, 20 -> "set";
-            case 3, 5, 12, 17 -> "sorted set";
-            case 4, 9, 13, 16, 22, 23, 24, 25, TYPE_HASH_EXPIRING_VALKEY -> "hash";
-            case 6, 7 -> "module value";
-            case 15, 19, 21, 26, 27, TYPE_STREAM_ROWS -> "stream";
+            case 6, TYPE_MODULE_2 -> "module value";
             case TYPE_ARRAY -> "array";
             case FUNCTION, FUNCTION2 -> "function library";
             case MODULE_AUX -> "module data";

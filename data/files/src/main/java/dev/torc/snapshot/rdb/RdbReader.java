@@ -3,10 +3,12 @@ package dev.torc.snapshot.rdb;
 import dev.torc.memory.Memory;
 import dev.torc.store.Extension;
 import dev.torc.store.Record;
+import dev.torc.values.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an RDB file item by item, from windows of memory that each hold a part of it. If a window ends within an item,
@@ -41,7 +43,7 @@ public final class RdbReader {
         RESIZE_DB,
         /** A key with its value. */
         ENTRY,
-        /** Data that only the program that wrote the file needs: a module's data, or the number of keys in a slot. */
+        /** Nothing for the caller: a module's data, the number of keys in a slot, or field names that hashes share. */
         PASSED,
         /** The end of the file. The caller compares {@link RdbReader#checksum} with its own sum. */
         END
@@ -83,6 +85,7 @@ public final class RdbReader {
     private final RdbString key = new RdbString();
     private final RdbString value = new RdbString();
     private final RdbString field = new RdbString();
+    private @Nullable HashTemplates templates;
 
     /** Creates a reader that starts with the file's header. */
     public RdbReader() {}
@@ -90,8 +93,11 @@ public final class RdbReader {
     /**
      * Continues in the middle of a file, between two items. Entries belong to {@code fileDb} until the next
      * {@link Item#SELECT_DB}.
+     *
+     * @param ahead a reader of the same file that has passed all which this one will read; the caller is its thread
      */
-    public void resume(int fileVersion, int fileDb) {
+    public void resume(RdbReader ahead, int fileVersion, int fileDb) {
+        templates = ahead.templates();
         version = fileVersion;
         db = fileDb;
     }
@@ -120,11 +126,11 @@ public final class RdbReader {
      * @throws RdbFormatException if the bytes are not RDB, or have something that this version cannot load
      */
     public Item next() {
-        long start = at;
         starved = false;
         if (version == 0) {
             readHeader();
         }
+        long start = at;
         Item item = starved ? Item.NEED_MORE : readItem();
         if (!starved) {
             return item;
@@ -186,6 +192,14 @@ public final class RdbReader {
         int first = unsignedByte();
         if (starved) {
             return Item.NEED_MORE;
+        }
+        if (first == Rdb.HASH_TEMPLATE && version < Rdb.VERSION_VALKEY) {
+            templates().add(this);
+            return Item.PASSED;
+        }
+        if (first == Rdb.KEY_META && version >= Rdb.VERSION_VALKEY) {
+            throw new RdbFormatException(
+                    "slots that Valkey was still importing (let the migration end and save again)", start);
         }
         return switch (first) {
             case Rdb.AUX -> {
@@ -315,9 +329,9 @@ public final class RdbReader {
     private void readValue() {
         collection = at;
         switch (code) {
-            case Rdb.TYPE_LIST, Rdb.TYPE_SET, Rdb.TYPE_LIST_QUICKLIST -> pass(1, 0);
-            case Rdb.TYPE_HASH, Rdb.TYPE_STREAM_ROWS -> pass(2, 0);
-            case Rdb.TYPE_SORTED_SET_2 -> pass(1, Double.BYTES);
+            case Rdb.TYPE_STRING -> string(value, Record.VALUE_MAX);
+            case Rdb.TYPE_LIST_QUICKLIST -> pass(1, 0);
+            case Rdb.TYPE_STREAM_ROWS -> pass(2, 0);
             case Rdb.TYPE_SORTED_SET -> {
                 for (long left = length(); left > 0 && !starved; left--) {
                     string(value, Record.VALUE_MAX);
@@ -353,8 +367,31 @@ public final class RdbReader {
                 ModuleData.pass(this, value);
             }
             case Rdb.TYPE_ARRAY -> passArray();
-            default -> string(value, Record.VALUE_MAX);
+            case Rdb.TYPE_HASH_NAMED_LISTPACK, Rdb.TYPE_HASH_SHARED_LISTPACK -> {
+                templates().names(this);
+                string(value, Record.VALUE_MAX);
+            }
+            case Rdb.TYPE_HASH_NAMED, Rdb.TYPE_HASH_SHARED -> {
+                for (int left = templates().names(this).size(); left > 0; left--) {
+                    string(value, Record.VALUE_MAX);
+                }
+            }
+            default -> {
+                Kind kind = Rdb.plainKind(code);
+                if (kind == null) {
+                    string(value, Record.VALUE_MAX); // a packed collection
+                } else {
+                    pass(kind.hasValue() ? 2 : 1, kind.isScored() ? Double.BYTES : 0);
+                }
+            }
         }
+    }
+
+    HashTemplates templates() {
+        if (templates == null) {
+            templates = new HashTemplates();
+        }
+        return templates;
     }
 
     /** Skips an array: each element has an index and is text, a whole number or a binary one. */
@@ -464,7 +501,7 @@ public final class RdbReader {
 
     /** Reads a sorted set's score: text after one byte with its length, or a binary number. */
     double score() {
-        if (code == Rdb.TYPE_SORTED_SET_2) {
+        if (code != Rdb.TYPE_SORTED_SET) {
             return Double.longBitsToDouble(fixedLong());
         }
         int length = unsignedByte();
@@ -517,8 +554,8 @@ public final class RdbReader {
             first = unsignedByte();
         }
         if (!starved) {
-            // Torc writes hashes whose fields expire under its one version, although Redis 7.0 lacks them.
-            boolean isOwn = first == Rdb.TYPE_HASH_EXPIRING || first == Rdb.TYPE_HASH_EXPIRING_LISTPACK;
+            // Torc writes all its types under its one version, although Redis 7.0 lacks some.
+            boolean isOwn = Rdb.plainKind(first) != null || first == Rdb.TYPE_HASH_EXPIRING_LISTPACK;
             // Nobody checks a stream's rows, so clients must not send any.
             if (first == Rdb.TYPE_STREAM_ROWS || payloadVersion <= Rdb.VERSION && !Rdb.isValue(first) && !isOwn) {
                 throw RdbFormatException.expected("value type", first, "0 to 5, 9 to 19", 0);

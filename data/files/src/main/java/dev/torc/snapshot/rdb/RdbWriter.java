@@ -54,18 +54,9 @@ public final class RdbWriter {
         this.lzf = compress ? new Lzf() : null;
     }
 
-    /**
-     * Returns the maximum size of an entry in bytes. Short elements of collections may take twice as much as in memory,
-     * and the numbers of lists and sets three times, because the file has the long ones as text. A stream's entries may
-     * share field names in memory which the file repeats.
-     */
+    /** Returns the maximum size of an entry in bytes. */
     public long entryRoom(int type, int keyLength, long value, int valueLength) {
-        long valueRoom = switch (type) {
-            case Record.STRING -> valueLength;
-            case Record.LIST, Record.SET -> 3L * valueLength;
-            case Record.STREAM -> collections.streamRoom(value, valueLength);
-            default -> 2L * valueLength;
-        };
+        long valueRoom = type == Record.STRING ? valueLength : collections.room(Kind.of(type), value, valueLength);
         return ENTRY_OVERHEAD + (long) keyLength + valueRoom;
     }
 
@@ -250,8 +241,13 @@ public final class RdbWriter {
 
     /** Writes the type and the key's length. The caller then writes the key's bytes and the value. */
     public void entryHead(int type, int keyLength) {
-        target.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : collections.plainCode(type));
+        target.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : collections.plainCode(Kind.of(type)));
         length(keyLength);
+    }
+
+    /** Returns whether a collection's last entry is written first. Redis loads sorted sets faster so. */
+    public static boolean isBackwards(Kind kind) {
+        return kind == Kind.SORTED_SET;
     }
 
     /** Writes a sorted set's score, which follows its member. */
@@ -347,6 +343,13 @@ public final class RdbWriter {
             target.putLong(at + 1, Long.reverseBytes(length));
             at += 9;
         }
+    }
+
+    /** Writes a string as it is. */
+    void string(byte[] bytes) {
+        length(bytes.length);
+        target.copy(bytes, 0, at, bytes.length);
+        at += bytes.length;
     }
 
     /** Writes a string, as an integer or compressed if that is shorter. */

@@ -1,5 +1,6 @@
 package dev.torc.snapshot.rdb;
 
+import dev.torc.memory.MemoryRange;
 import dev.torc.memory.PageHeap;
 
 /**
@@ -8,6 +9,7 @@ import dev.torc.memory.PageHeap;
  */
 public final class Scratch implements AutoCloseable {
     private final PageHeap pages;
+    private final MemoryRange range = new MemoryRange();
     private long size;
     private long address;
 
@@ -20,14 +22,25 @@ public final class Scratch implements AutoCloseable {
         if (string.isPlain()) {
             return string.address();
         }
-        if (string.length() >= size) {
-            long larger = Math.max(PageHeap.PAGE_SIZE, 2L * string.length());
+        reserve(string.length());
+        string.copyTo(address);
+        return address;
+    }
+
+    /** Returns the address of a copy of some bytes. It is valid until the next call. */
+    long bytesOf(byte[] bytes) {
+        reserve(bytes.length);
+        range.set(address, size).copy(bytes, 0, address, bytes.length);
+        return address;
+    }
+
+    private void reserve(int length) {
+        if (length >= size) {
+            long larger = Math.max(PageHeap.PAGE_SIZE, 2L * length);
             close();
             address = pages.allocateBytes(larger);
             size = larger;
         }
-        string.copyTo(address);
-        return address;
     }
 
     @Override
