@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /** Computes CRC32C of memory outside of the heap. Allocates nothing for ranges within its home. Not thread-safe. */
-final class Checksum {
+public final class Checksum {
     private static final long PIECE = 1 << 30;
 
     private final CRC32C crc = new CRC32C();
@@ -21,7 +21,12 @@ final class Checksum {
         view = view(home, bytes);
     }
 
-    int of(long address, long length) {
+    /** Creates an object without a home. */
+    public Checksum() {
+        this(0, 0);
+    }
+
+    public int of(long address, long length) {
         crc.reset();
         long offset = address - home;
         if (offset >= 0 && offset + length <= view.capacity()) {

@@ -87,7 +87,7 @@ public final class EntryCheck implements AutoCloseable {
 
     private static void entries(Kind kind, long address, int length) {
         Operations.visit(kind, address, length, (score, name, nameLength, value, valueLength) -> {
-            if (valueLength == Operations.REMOVED) {
+            if (valueLength == Operations.NO_VALUE) {
                 return;
             }
             if (kind == Kind.STREAM && !Rows.isWellFormed(name, nameLength, value, valueLength)) {

@@ -31,7 +31,7 @@ public final class Operations implements AutoCloseable {
     private static final int HEAD = 1 + 5 + 5;
 
     /** The length of the value that a {@link Visitor} gets for an entry that is removed. */
-    public static final int REMOVED = -1;
+    public static final int NO_VALUE = -1;
 
     /** Receives the operations that name an entry. A score or value that the kind does not have is 0. */
     @FunctionalInterface
@@ -237,7 +237,7 @@ public final class Operations implements AutoCloseable {
                 case REMOVE -> {
                     long name = in.string();
                     if (visitor != null) {
-                        visitor.entry(0, name, in.length, 0, REMOVED);
+                        visitor.entry(0, name, in.length, 0, NO_VALUE);
                     }
                     if (to != null && !to.remove(name, in.length)) {
                         throw new IllegalArgumentException("no entry to remove (expected: one with that name)");

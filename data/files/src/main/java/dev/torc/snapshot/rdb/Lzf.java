@@ -16,7 +16,7 @@ import dev.torc.memory.Memory;
  * returns the same bytes. A table holds the position at which each hash of three bytes was last seen. Positions grow
  * from call to call, so the table need not be cleared for each string. Only one thread at a time may use it.
  */
-final class Lzf {
+public final class Lzf {
     private static final int HASH_BITS = 16;
     private static final int LITERALS_MAX = 32;
     private static final int DISTANCE_MAX = 1 << 13;
@@ -32,7 +32,7 @@ final class Lzf {
      *
      * @return the compressed length, or 0 if it does not fit
      */
-    int compress(long from, int length, long to, int room) {
+    public int compress(long from, int length, long to, int room) {
         if (length < 3 || room < 1) {
             return 0;
         }
@@ -142,7 +142,7 @@ final class Lzf {
      *
      * @return whether the input was valid and gave exactly that many bytes
      */
-    static boolean decompress(long from, int length, long to, int size) {
+    public static boolean decompress(long from, int length, long to, int size) {
         int in = 0;
         int out = 0;
         while (in < length) {

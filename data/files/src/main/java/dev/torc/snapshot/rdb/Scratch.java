@@ -3,11 +3,10 @@ package dev.torc.snapshot.rdb;
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.PageHeap;
 
-/**
- * Memory into which strings are decoded when the file does not hold them as plain bytes. It grows as needed. One thread
- * at a time uses it.
- */
+/** Memory that grows as needed, such as that into which a file's strings are decoded. One thread at a time uses it. */
 public final class Scratch implements AutoCloseable {
+    private static final long SURPLUS_MAX = 16 << 20;
+
     private final PageHeap pages;
     private final MemoryRange range = new MemoryRange();
     private long size;
@@ -22,25 +21,25 @@ public final class Scratch implements AutoCloseable {
         if (string.isPlain()) {
             return string.address();
         }
-        reserve(string.length());
-        string.copyTo(address);
+        string.copyTo(room(string.length()));
         return address;
     }
 
     /** Returns the address of a copy of some bytes. It is valid until the next call. */
     long bytesOf(byte[] bytes) {
-        reserve(bytes.length);
-        range.set(address, size).copy(bytes, 0, address, bytes.length);
+        range.set(room(bytes.length), size).copy(bytes, 0, address, bytes.length);
         return address;
     }
 
-    private void reserve(int length) {
+    /** Returns the address of at least so many bytes. They keep their content unless the memory has to grow. */
+    public long room(long length) {
         if (length >= size) {
-            long larger = Math.max(PageHeap.PAGE_SIZE, 2L * length);
+            long larger = Math.max(PageHeap.PAGE_SIZE, length + Math.min(length, SURPLUS_MAX));
             close();
             address = pages.allocateBytes(larger);
             size = larger;
         }
+        return address;
     }
 
     @Override

@@ -1,0 +1,114 @@
+package dev.torc.snapshot;
+
+import dev.torc.journal.Checksum;
+import dev.torc.journal.Effects;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.memory.PageHeap;
+import dev.torc.snapshot.rdb.Lzf;
+import dev.torc.snapshot.rdb.Scratch;
+import dev.torc.store.Change;
+import java.io.IOException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Writes an {@link EntryFile} from its beginning to its end. One thread at a time uses it. */
+public final class EntryFileWriter implements AutoCloseable {
+    private final SnapshotSink sink;
+    private final NativeBuffer head = NativeBuffer.automatic(EntryFile.HEAD_BYTES);
+    private final Checksum checksum = new Checksum();
+    private final @Nullable Lzf lzf;
+    private final Scratch effects;
+    private final Scratch other;
+    private long filled;
+    private long offset;
+
+    /**
+     * Writes the signature and the facts.
+     *
+     * @param facts facts about the file, in Latin-1 and without line ends; a name has no {@code =}
+     * @param compress whether blocks are compressed
+     */
+    public EntryFileWriter(PageHeap pages, SnapshotSink sink, Map<String, String> facts, boolean compress)
+            throws IOException {
+        this.sink = sink;
+        this.effects = new Scratch(pages);
+        this.other = new Scratch(pages);
+        this.lzf = compress ? new Lzf() : null;
+        StringBuilder lines = new StringBuilder();
+        facts.forEach(
+                (name, value) -> lines.append(name).append('=').append(value).append('\n'));
+        try (NativeBuffer signature = NativeBuffer.copyOf(EntryFile.SIGNATURE);
+                NativeBuffer text = NativeBuffer.copyOf(lines.toString())) {
+            put(signature.address(), signature.size());
+            block(EntryFile.FACTS, text.address(), text.size(), 0);
+        }
+    }
+
+    /** Adds an effect of any kind. */
+    public void add(Change effect) throws IOException {
+        long size = Effects.size(effect);
+        if (filled + size > EntryFile.BLOCK_BYTES) {
+            flush();
+        }
+        if (size > EntryFile.BLOCK_BYTES) {
+            long address = other.room(size);
+            Effects.write(effect, address);
+            block(EntryFile.EFFECTS, address, size, 0);
+            other.close();
+        } else {
+            Effects.write(effect, effects.room(EntryFile.BLOCK_BYTES) + filled);
+            filled += size;
+        }
+    }
+
+    /** Adds effects that are written already, at most {@link EntryFile#BLOCK_BYTES}, as a block of their own. */
+    void add(long address, int length) throws IOException {
+        flush();
+        effects(address, length);
+    }
+
+    private void flush() throws IOException {
+        if (filled > 0) {
+            effects(effects.room(filled), (int) filled);
+            filled = 0;
+        }
+    }
+
+    private void effects(long address, int length) throws IOException {
+        int stored = lzf == null ? 0 : lzf.compress(address, length, other.room(EntryFile.BLOCK_BYTES), length - 1);
+        if (stored > 0) {
+            block(EntryFile.EFFECTS, other.room(stored), stored, length);
+        } else if (length > 0) {
+            block(EntryFile.EFFECTS, address, length, 0);
+        }
+    }
+
+    private void block(int kind, long content, long stored, long plain) throws IOException {
+        EntryFile.writeHead(head.address(), kind, offset, content, stored, plain, checksum);
+        put(head.address(), EntryFile.HEAD_BYTES);
+        put(content, stored);
+    }
+
+    private void put(long address, long length) throws IOException {
+        sink.write(address, length);
+        offset += length;
+    }
+
+    /** Writes what is left, and the end mark. A file without it is refused. */
+    public void end() throws IOException {
+        flush();
+        block(EntryFile.END, head.address(), 0, 0);
+    }
+
+    /** Returns the number of bytes that the sink has got. */
+    public long bytesWritten() {
+        return offset;
+    }
+
+    /** Frees the memory, and writes nothing. */
+    @Override
+    public void close() {
+        effects.close();
+        other.close();
+    }
+}
