@@ -66,6 +66,13 @@ public final class Outbox implements AutoCloseable {
         return cut;
     }
 
+    /** @throws IOException if the link is {@link #cut} */
+    public void requireOpen() throws IOException {
+        if (cut) {
+            throw new IOException("the connection was closed");
+        }
+    }
+
     /** Returns the number of bytes that the connection got. Any thread may call this. */
     public long sent() {
         return sent.get();
@@ -89,6 +96,11 @@ public final class Outbox implements AutoCloseable {
                 body,
                 length);
         filled += Header.BYTES;
+        write(body, length);
+    }
+
+    /** Sends bytes without a header, like {@link #send}. */
+    public void write(long body, long length) throws IOException {
         for (long done = 0; done < length; ) {
             if (filled == CHUNK) {
                 flush();
@@ -100,12 +112,20 @@ public final class Outbox implements AutoCloseable {
         }
     }
 
-    /** Sends an error in place of the first message, and gives the other side some time to read it and disconnect. */
-    public void refuse(String error) throws IOException {
-        byte[] line = ("-" + error + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+    /** Sends a short text without a header, like {@link #send}. */
+    public void write(String latin1) throws IOException {
+        byte[] bytes = latin1.getBytes(StandardCharsets.ISO_8859_1);
+        if (CHUNK - filled < bytes.length) {
+            flush();
+        }
         long chunk = chunks + (long) current * CHUNK;
-        new MemoryRange().set(chunk, CHUNK).copy(line, 0, chunk, line.length);
-        filled = line.length;
+        new MemoryRange().set(chunk, CHUNK).copy(bytes, 0, chunk + filled, bytes.length);
+        filled += bytes.length;
+    }
+
+    /** Sends an error in place of a message, and gives the other side some time to read it and disconnect. */
+    public void refuse(String error) throws IOException {
+        write("-" + error + "\r\n");
         flush();
         long deadline = System.nanoTime() + REFUSAL_NS;
         while (!cut && System.nanoTime() - deadline < 0) {
@@ -125,9 +145,7 @@ public final class Outbox implements AutoCloseable {
             return;
         }
         awaitRoom();
-        if (cut) {
-            throw new IOException("the connection was closed");
-        }
+        requireOpen();
         int chunk = current;
         synchronized (given) {
             given[chunk] = true;
@@ -181,6 +199,7 @@ public final class Outbox implements AutoCloseable {
             if (now < before) {
                 deadline = System.nanoTime() + timeoutNs;
             } else if (System.nanoTime() - deadline > 0) {
+                cut = true; // a message may be sent in part
                 throw new IOException(
                         "it has taken nothing for " + TimeUnit.NANOSECONDS.toSeconds(timeoutNs) + " s (repl-timeout)");
             }

@@ -4,8 +4,9 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.LateAnswers;
 import dev.torc.commands.call.environment.ChangesSince;
+import dev.torc.feed.Bookmark;
+import dev.torc.feed.Feed;
 import dev.torc.journal.Journal;
-import dev.torc.journal.JournalReader;
 import dev.torc.journal.PositionGoneException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -166,16 +167,12 @@ public final class JournaledChanges implements AutoCloseable {
                 .toArray();
         for (long start : starts) {
             ChangedNames names = new ChangedNames(start, NAMES_MAX, BYTES_MAX);
-            try (JournalReader reader = journal.reader(start)) {
-                while (reader.position() < end) {
-                    if (server.nanoTime() - startNs > PASS_NS) {
-                        return nothingBefore(end);
-                    }
-                    if (reader.poll((frame, length, position, next) -> names.add(frame, position, next)) == 0) {
-                        Thread.onSpinWait(); // another thread has claimed a frame and is writing it
-                    }
-                }
-                return names;
+            try (Feed feed = new Feed(journal, start)) {
+                feed.readUpTo(
+                        end,
+                        (frame, _, at, next) -> names.add(frame, at, next),
+                        () -> server.nanoTime() - startNs <= PASS_NS);
+                return feed.position() < end ? nothingBefore(end) : names;
             } catch (PositionGoneException e) {
                 server.log().debug("A client has missed too much: {}", e.getMessage());
             }

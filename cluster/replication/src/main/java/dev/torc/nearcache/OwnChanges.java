@@ -4,9 +4,10 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.LateAnswers;
 import dev.torc.commands.call.environment.ChangesSince;
+import dev.torc.feed.Bookmark;
+import dev.torc.feed.Feed;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
-import dev.torc.journal.JournalReader;
 import dev.torc.journal.PositionGoneException;
 import java.io.IOException;
 import java.util.List;
@@ -103,12 +104,11 @@ public final class OwnChanges implements AutoCloseable {
         }
         long deadlineNs = server.nanoTime() + READ_NS;
         OwnNames names = new OwnNames(start, keysMax);
-        try (JournalReader reader = journal.reader(start)) {
-            while (!names.isFull() && reader.position() < end.position() && server.nanoTime() - deadlineNs < 0) {
-                if (reader.poll((frame, length, position, next) -> names.add(frame, position, next)) == 0) {
-                    Thread.onSpinWait(); // another thread has claimed a frame and is writing it
-                }
-            }
+        try (Feed feed = new Feed(journal, start)) {
+            feed.readUpTo(
+                    end.position(),
+                    (frame, _, at, next) -> names.add(frame, at, next),
+                    () -> !names.isFull() && server.nanoTime() - deadlineNs < 0);
         } catch (PositionGoneException e) {
             server.log().debug("A relay has missed too much: {}", e.getMessage());
             return unknown(end);

@@ -245,7 +245,7 @@ public final class ClusterRole {
         } else {
             server.pause().end(Pause.Reason.FAILOVER);
         }
-        server.keyspace().hold(Keyspace.Hold.PAUSE, hold);
+        server.keyspace().hold(Keyspace.Hold.HANDOVER, hold);
     }
 
     /**

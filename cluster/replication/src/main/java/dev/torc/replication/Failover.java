@@ -88,7 +88,7 @@ final class Failover {
         deadlineNs = timeoutMs == 0 ? Long.MAX_VALUE : server.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         long nowMs = server.wallMs();
         server.pause().start(Pause.Reason.FAILOVER, nowMs + PAUSE_MS, true, nowMs);
-        server.keyspace().hold(Keyspace.Hold.PAUSE, true);
+        server.keyspace().hold(Keyspace.Hold.HANDOVER, true);
         awaitLoops.run();
         Journal journal = log.journal();
         end = journal == null ? 0 : journal.endPosition();
@@ -132,7 +132,7 @@ final class Failover {
     void end() {
         state = State.NONE;
         begun = false;
-        server.keyspace().hold(Keyspace.Hold.PAUSE, false);
+        server.keyspace().hold(Keyspace.Hold.HANDOVER, false);
         server.pause().end(Pause.Reason.FAILOVER);
     }
 }

@@ -7,6 +7,7 @@ import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.feed.tool.ToolFeeds;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link Failover}: a planned change of primaries without a cluster
  *   <li>{@link RestartedPrimary}: fetches what a crash has lost from a replica
  *   <li>{@link NearCaches}: clients that cache keys hear what they have missed
+ *   <li>{@link ToolFeeds}: backups and sync read the data and its changes
  *   <li>{@link ShardCommands}: what concerns all shards of a cluster
  *   <li>{@link MessageLinks}: what is published elsewhere reaches this server's clients
  *   <li>{@link Followers}: the replicas' links; {@link Acknowledgements}: which writes they have
@@ -66,6 +68,7 @@ public final class ReplicationNode implements ServerReplication {
     private final ReplicationFigures figures;
     private final MessageLinks messages;
     private final NearCaches nearCaches;
+    private final ToolFeeds tools;
     private final ShardCommands shards;
 
     /** The role that a cluster sets, or null outside of a cluster. */
@@ -94,6 +97,7 @@ public final class ReplicationNode implements ServerReplication {
         this.messages = new MessageLinks(server, connector);
         this.shards = new ShardCommands(server, connector);
         this.nearCaches = new NearCaches(server, log, thread, postponed, this::leads);
+        this.tools = new ToolFeeds(server, log, this::leads);
     }
 
     // ---- life
@@ -161,6 +165,7 @@ public final class ReplicationNode implements ServerReplication {
         messages.close();
         shards.close();
         nearCaches.close();
+        tools.close();
         followers.close();
     }
 
@@ -194,7 +199,11 @@ public final class ReplicationNode implements ServerReplication {
         goodReplicas = followers.good();
         long ttl = settings.backlogTtl.longValue();
         long ttlNs = TimeUnit.SECONDS.toNanos(ttl);
-        if (ttl > 0 && !gate.isOn() && followers.aloneNs() > ttlNs && nearCaches.silentNs() > ttlNs) {
+        if (ttl > 0
+                && tools.forgetAfter(ttlNs)
+                && !gate.isOn()
+                && followers.aloneNs() > ttlNs
+                && nearCaches.silentNs() > ttlNs) {
             log.release();
         }
     }
@@ -325,6 +334,11 @@ public final class ReplicationNode implements ServerReplication {
             }
         }
         return followers.serve(client, request, level);
+    }
+
+    @Override
+    public @Nullable String serveFeed(Client client, List<String> arguments) {
+        return tools.serve(client, arguments);
     }
 
     @Override
@@ -468,6 +482,7 @@ public final class ReplicationNode implements ServerReplication {
         postponed.forget(client);
         levels.forget(client);
         nearCaches.forget(client);
+        tools.forget(client);
         shards.forget(client);
         followers.forget(client);
     }

@@ -3,7 +3,6 @@ package dev.torc.slots;
 import dev.torc.commands.call.client.Client;
 import dev.torc.links.FetchRequest;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class Outgoing {
     /** Maximum lag of a target that counts as ready. Commands wait about that long when the slots are frozen. */
     private static final long READY_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    /** Time over which the rate limit is averaged. */
-    private static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Client client;
     private final FetchRequest request;
@@ -27,7 +23,6 @@ final class Outgoing {
     private volatile long bytes;
     private volatile boolean copied;
     private volatile long asOfNs;
-    private long paidUntilNs;
 
     Outgoing(Client client, FetchRequest request) {
         this.client = client;
@@ -57,29 +52,15 @@ final class Outgoing {
         totalBytes = allBytes;
     }
 
-    /** Counts what was sent, and sleeps if the rate limit is exceeded. */
+    /** Counts what was sent. */
     void sent(long allKeys, long allBytes) {
-        long more = allBytes - bytes;
         keys = allKeys;
         bytes = allBytes;
-        pace(more);
     }
 
     /** Called when the copy is complete. */
     void copied() {
         copied = true;
-    }
-
-    private void pace(long moreBytes) {
-        long rate = request.maxRate();
-        if (rate > 0) {
-            long nowNs = System.nanoTime();
-            double costNs = 1e9 * moreBytes / rate;
-            paidUntilNs = Math.max(paidUntilNs, nowNs - BURST_NS) + (long) costNs;
-            if (paidUntilNs > nowNs) {
-                LockSupport.parkNanos(this, paidUntilNs - nowNs);
-            }
-        }
     }
 
     long totalKeys() {

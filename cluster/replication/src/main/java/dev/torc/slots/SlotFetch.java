@@ -2,6 +2,7 @@ package dev.torc.slots;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.feed.RangeTarget;
 import dev.torc.links.Changes;
 import dev.torc.links.Connector;
 import dev.torc.links.FetchRequest;
@@ -13,7 +14,6 @@ import dev.torc.links.Login;
 import dev.torc.links.MessageType;
 import dev.torc.links.Start;
 import dev.torc.persistence.LoopLog;
-import dev.torc.replication.copy.RangeTarget;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;

@@ -3,10 +3,10 @@ package dev.torc.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.torc.feed.RangeTarget;
 import dev.torc.journal.BadFrameException;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
-import dev.torc.replication.copy.RangeTarget;
 import dev.torc.store.Keyspace;
 import java.lang.foreign.Arena;
 

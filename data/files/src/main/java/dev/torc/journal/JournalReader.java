@@ -74,23 +74,28 @@ public final class JournalReader implements Closeable {
      * @throws IOException if the disk fails or its data is damaged; the reader's position stays the same
      */
     public int poll(FrameHandler handler) throws PositionGoneException, IOException {
-        return poll(handler, true);
+        return poll(handler, Long.MAX_VALUE);
+    }
+
+    /** Like the other method of this name, but hands out no frame from {@code limit} on. The reader is before it. */
+    public int poll(FrameHandler handler, long limit) throws PositionGoneException, IOException {
+        return poll(handler, limit, true);
     }
 
     /**
      * Like {@link #poll}, for an event loop: returns {@link #NOT_AT_HAND} rather than use a file or copy a large frame.
      */
     public int pollAtHand(FrameHandler handler) throws PositionGoneException, IOException {
-        return poll(handler, false);
+        return poll(handler, Long.MAX_VALUE, false);
     }
 
-    private int poll(FrameHandler handler, boolean mayWait) throws PositionGoneException, IOException {
+    private int poll(FrameHandler handler, long limit, boolean mayWait) throws PositionGoneException, IOException {
         if (journal.isClosed()) {
             throw new PositionGoneException(position, journal.oldestPosition());
         }
-        int frames = position >= ring.oldest() ? pollRing(handler, mayWait) : NOT_AT_HAND;
+        int frames = position >= ring.oldest() ? pollRing(handler, limit, mayWait) : NOT_AT_HAND;
         if (frames == NOT_AT_HAND && mayWait) {
-            frames = pollDisk(handler);
+            frames = pollDisk(handler, limit);
         }
         if (frames > 0) {
             reached = position;
@@ -125,7 +130,7 @@ public final class JournalReader implements Closeable {
         }
     }
 
-    private int pollRing(FrameHandler handler, boolean mayWait) throws PositionGoneException, IOException {
+    private int pollRing(FrameHandler handler, long limit, boolean mayWait) throws PositionGoneException, IOException {
         long end = ring.publish();
         if (position >= end) {
             return 0;
@@ -151,7 +156,7 @@ public final class JournalReader implements Closeable {
         }
         int frames = 0;
         long first = position;
-        while (position < end && ring.isSamePiece(first, position)) {
+        while (position < Math.min(end, limit) && ring.isSamePiece(first, position)) {
             long at = position - first;
             long frame = buffer + at;
             long left = length - at;
@@ -194,7 +199,7 @@ public final class JournalReader implements Closeable {
     }
 
     /** Hands out at least one frame from files. Continues as long as the ring does not have the next frame. */
-    private int pollDisk(FrameHandler handler) throws PositionGoneException, IOException {
+    private int pollDisk(FrameHandler handler, long limit) throws PositionGoneException, IOException {
         int frames = 0;
         long given = 0;
         do {
@@ -206,7 +211,7 @@ public final class JournalReader implements Closeable {
             position = next;
             given += Frame.length(word);
             frames++;
-        } while (given < BUFFER && position < ring.oldest());
+        } while (given < BUFFER && position < Math.min(ring.oldest(), limit));
         started = true;
         return frames;
     }

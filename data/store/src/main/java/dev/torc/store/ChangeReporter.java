@@ -234,8 +234,8 @@ final class ChangeReporter {
     }
 
     /**
-     * Reports to the listeners that a key is freed whose tag was invalidated. The sink has received the invalidation
-     * itself.
+     * Reports that a key is freed whose tag was invalidated. The sink has received the invalidation itself, so it gets
+     * a DELETE only after {@link Keyspace#reportDeadKeys}.
      */
     void invalidated(int db, long hash, long record) {
         long layout = Record.layout(record);
@@ -244,6 +244,10 @@ final class ChangeReporter {
         KeyListener to = listener;
         if (to != null) {
             to.outdated(db, hash, key, length);
+        }
+        ChangeSink sink = keyspace.sink();
+        if (sink != null && keyspace.reportsDeadKeys()) {
+            sink.changed(describe(Effect.DELETE, Cause.EXPIRED, db, hash, key, length));
         }
         tell(db, hash, key, length, Cause.EXPIRED);
     }

@@ -4,7 +4,7 @@ import dev.torc.memory.Memory;
 
 /**
  * Frees a partition's entries whose tags were invalidated, in slices. The journal does not record this: its readers
- * know of the invalidation and free their own entries.
+ * know of the invalidation and free their own entries. Only tools need more ({@link Keyspace#reportDeadKeys}).
  *
  * <p>Guarded by the partition's lock.
  */
@@ -55,7 +55,7 @@ final class DeadEntrySweeper {
                 hash = partition.firstHash();
                 if (db == partition.databases().count()) {
                     finished = round;
-                    invalidations.swept();
+                    invalidations.swept(partition.keyspace().partitions());
                     return false;
                 }
             }

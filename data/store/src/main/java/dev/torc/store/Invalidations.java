@@ -44,6 +44,18 @@ public final class Invalidations {
 
     private final AtomicInteger round = new AtomicInteger();
 
+    /** Counts invalidations, so that a sweep can tell which it covers. It begins at 1, so that 0 names no sweep. */
+    private final AtomicLong count = new AtomicLong(1);
+
+    /** The {@link #count} that somebody waits to be swept. */
+    private final AtomicLong wanted = new AtomicLong();
+
+    /** The {@link #count} when the current sweep began. */
+    private volatile long sweeping;
+
+    /** The {@link #count} when the last complete sweep began. */
+    private volatile long sweptUpTo;
+
     /** Returns the number of the last invalidation. Without a lock, it does not tell the order of two events. */
     public long last() {
         return last.get();
@@ -64,12 +76,14 @@ public final class Invalidations {
     /** Invalidates a tag. Returns false if there is no room for it. The caller holds the locks of all partitions. */
     boolean add(int tag, long number) {
         saw(number);
+        count.incrementAndGet();
         return young.put(tag, number) || number <= floor;
     }
 
     /** Invalidates all tags. The caller holds the locks of all partitions. */
     void addAll(long number) {
         saw(number);
+        count.incrementAndGet();
         floor = Math.max(floor, number);
     }
 
@@ -154,15 +168,43 @@ public final class Invalidations {
     }
 
     /** Counts a partition that has finished the current sweep. */
-    void swept() {
-        swept.incrementAndGet();
+    void swept(int partitions) {
+        long covered = sweeping;
+        if (swept.incrementAndGet() == partitions) {
+            sweptUpTo = covered;
+        }
+    }
+
+    /** Asks that the entries that are dead now are freed soon. Returns a number for {@link #isSwept}. Needs no lock. */
+    public long sweepSoon() {
+        return wanted.accumulateAndGet(count.get(), Math::max);
+    }
+
+    /** Returns whether all entries are freed that were dead when {@link #sweepSoon} returned this number. */
+    public boolean isSwept(long sweep) {
+        return sweptUpTo >= sweep;
+    }
+
+    private boolean isBetweenSweeps(int partitions) {
+        return round.get() == 0 || swept.get() == partitions;
+    }
+
+    /** Returns whether {@link #sweepSoon} needs another sweep, and it can begin. Needs no lock. */
+    boolean isSweepWanted(int partitions) {
+        return sweeping < wanted.get() && isBetweenSweeps(partitions);
+    }
+
+    /** Starts the next sweep. The caller holds the locks of all partitions. */
+    void beginSweep() {
+        sweeping = count.get();
+        swept.set(0);
+        round.incrementAndGet();
     }
 
     /** Returns whether {@link #turn} may have something to do. Needs no lock. */
     boolean isDue(int partitions, long nowMs) {
-        boolean isSwept = round.get() == 0 || swept.get() == partitions;
         boolean isKept = old.size() > 0 && old.newest() >>> COUNT_BITS > nowMs - KEPT_MS;
-        return isSwept && !isKept && young.size() + old.size() > 0;
+        return isBetweenSweeps(partitions) && !isKept && young.size() + old.size() > 0;
     }
 
     /**
@@ -174,8 +216,7 @@ public final class Invalidations {
         old = young;
         young = new TagTable();
         if (old.size() > 0) {
-            swept.set(0);
-            round.incrementAndGet();
+            beginSweep();
         }
     }
 

@@ -37,6 +37,7 @@ public final class Keyspace {
     private @Nullable ChangeSink journal;
     private @Nullable ChangeSink follower;
     private volatile int holds;
+    private volatile boolean reportsDeadKeys;
     private volatile @Nullable SsdTier ssd;
     private volatile @Nullable SlotSet keptSlots;
 
@@ -380,7 +381,7 @@ public final class Keyspace {
      * partitions if there is something to do.
      */
     public void tidyInvalidations(long nowMs) {
-        if (!invalidations.isDue(partitions.length, nowMs)) {
+        if (!invalidations.isDue(partitions.length, nowMs) && !invalidations.isSweepWanted(partitions.length)) {
             return;
         }
         lockAll();
@@ -389,9 +390,41 @@ public final class Keyspace {
             if (invalidations.isDue(partitions.length, nowMs)) {
                 invalidations.turn();
             }
+            if (invalidations.isSweepWanted(partitions.length)) {
+                invalidations.beginSweep();
+            }
         } finally {
             unlockAll();
         }
+    }
+
+    /**
+     * Says whether the sink gets a DELETE for each invalidated key that is freed. Tools need that if they copy to a
+     * server that does not know the tags. Any thread may call this.
+     */
+    public void reportDeadKeys(boolean on) {
+        reportsDeadKeys = on;
+    }
+
+    boolean reportsDeadKeys() {
+        return reportsDeadKeys;
+    }
+
+    /**
+     * Returns whether invalidated keys may be freed now. If the journal records that, most holds forbid it. A pause of
+     * clients does not, because a tool that has paused them waits for these deletes.
+     */
+    public boolean maySweep() {
+        return !reportsDeadKeys || sink == null || (holds & ~(1 << Hold.PAUSE.ordinal())) == 0;
+    }
+
+    /** Returns the number of keys in all databases that clients see, including expired ones that are not freed yet. */
+    public long size() {
+        long keys = 0;
+        for (int db = 0; db < databases; db++) {
+            keys += size(db);
+        }
+        return keys;
     }
 
     /** Swaps two databases. The caller holds the locks of all partitions. */
@@ -512,6 +545,8 @@ public final class Keyspace {
     public enum Hold {
         /** Clients are paused. */
         PAUSE,
+        /** A replica is about to take over, and must have the whole journal. */
+        HANDOVER,
         /** The data is being loaded. The journal contains its deletions. */
         LOADING,
         /** The journal has no room for deletions. */

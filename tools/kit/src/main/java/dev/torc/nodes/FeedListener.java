@@ -12,8 +12,17 @@ public interface FeedListener {
     void copyBegins() throws IOException;
 
     /**
-     * Takes the next change. During a copy these are the entries, large ones in pieces, and later changes of the keys
-     * that were copied already.
+     * Takes an entry of the copy, or a piece of a large one. A collection's pieces follow each other at once, but
+     * changes may come between those of a string. An entry may have expired already.
+     */
+    default void entry(Change piece) throws IOException {
+        change(piece);
+    }
+
+    /**
+     * Takes the next change. During a copy these concern only keys that were copied already. The database
+     * {@link dev.torc.store.Keyspace#HIDDEN} has what regions know of keys. Functions and users come as notes: all
+     * before the first {@link #copied} or {@link #reached} of each feed, and later those that change.
      *
      * @param change valid until this method returns
      */

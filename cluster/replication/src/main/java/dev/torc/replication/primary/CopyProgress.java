@@ -8,14 +8,25 @@ final class CopyProgress {
 
     private final Logger log;
     private final String replica;
-    private long nextNs = System.nanoTime() + LINE_NS;
+    private final long startNs = System.nanoTime();
+    private long nextNs = startNs + LINE_NS;
+    private long keys;
 
     CopyProgress(Logger log, String replica) {
         this.log = log;
         this.replica = replica;
     }
 
-    void reached(long keys) {
+    void end() {
+        log.info(
+                "Replica {} has everything: {} keys in {} ms",
+                replica,
+                keys,
+                (System.nanoTime() - startNs) / 1_000_000);
+    }
+
+    void reached(long allKeys) {
+        keys = allKeys;
         long nowNs = System.nanoTime();
         if (nowNs - nextNs >= 0) {
             nextNs = nowNs + LINE_NS;

@@ -2,12 +2,12 @@ package dev.torc.replication.primary;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.feed.ObstacleSearch;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.FollowRequest;
 import dev.torc.persistence.ReplicationJournal;
-import dev.torc.replication.copy.ObstacleSearch;
 import dev.torc.settings.ReplicationSettings;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;

@@ -1,11 +1,13 @@
 package dev.torc.replication.primary;
 
 import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.feed.Feed;
+import dev.torc.feed.HashRange;
+import dev.torc.feed.RangeSource;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Downgrade;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
-import dev.torc.journal.JournalReader;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.Buffer;
 import dev.torc.links.FollowRequest;
@@ -14,15 +16,15 @@ import dev.torc.links.MessageType;
 import dev.torc.links.Outbox;
 import dev.torc.links.Start;
 import dev.torc.links.Start.Mode;
-import dev.torc.replication.copy.RangeSource;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
+import dev.torc.store.SlotSet;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends the journal to one replica, and a full copy before it where that is needed.
+ * Sends a {@link Feed} to one replica, as whole frames, because the replica keeps them in its own journal.
  *
  * <p>While the replica keeps up, the event loop of its connection sends the changes ({@link LoopShift}), so a write
  * wakes no thread of this class. All that may take long is left to the sender's own thread: a full copy, large frames,
@@ -30,12 +32,6 @@ import java.util.concurrent.locks.LockSupport;
  * too, the link ends and the replica copies anew.
  */
 final class Sender {
-    /** Number of bytes of frames in one message. */
-    private static final long MESSAGE = 256 << 10;
-
-    /** How long to wait for an appender that has claimed a frame but not written it. */
-    private static final long COMMIT_WAIT_NS = 20_000;
-
     /** Time between two heartbeats while there are changes. */
     private static final long BUSY_HEARTBEAT_NS = 100_000_000;
 
@@ -49,6 +45,8 @@ final class Sender {
     private final LoopShift shift;
     private final MessagePace pace = new MessagePace(System.nanoTime());
     private volatile boolean askToAcknowledge;
+    private final Feed.Frames onFrame = this::frame;
+    private final Runnable wakeLoop;
     private final Journal journal;
 
     /** The epochs that the replica knows. */
@@ -60,9 +58,6 @@ final class Sender {
     private final long copyOf;
 
     private volatile long nextHeartbeatNs;
-
-    /** Position of the slice in {@link #body}, or -1 if there is none. */
-    private long sliceAt = -1;
 
     /** Creates a sender that must be run by the calling thread. */
     Sender(Follower follower, Followers followers, Journal journal, Keyspace keyspace, long timeoutNs) {
@@ -76,6 +71,7 @@ final class Sender {
         this.copyOf = followers.process() ^ epochs.newest().id();
         this.out = new Outbox(follower.client().connection(), keyspace.pages(), timeoutNs);
         this.shift = new LoopShift(follower.client().connection());
+        this.wakeLoop = shift::wake;
         this.frames = new Buffer(keyspace.pages());
         this.body = new Buffer(keyspace.pages());
     }
@@ -100,7 +96,7 @@ final class Sender {
         try {
             Start start = chooseOrRefuse();
             followers.admit(follower);
-            try (JournalReader reader = journal.reader(start.position())) {
+            try (Feed feed = new Feed(journal, start.position())) {
                 if (start.mode() == Mode.CONTINUE) {
                     followers.hasAll(follower);
                 }
@@ -108,12 +104,10 @@ final class Sender {
                 send(MessageType.START, body);
                 out.flush();
                 if (start.mode() != Mode.CONTINUE) {
-                    copy(reader, start.mode());
+                    copy(feed, start.mode());
                 }
-                follow(reader);
+                follow(feed);
             }
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         } finally {
             out.close();
             frames.close();
@@ -140,13 +134,10 @@ final class Sender {
 
     private Start choose() throws IOException {
         FollowRequest request = follower.request();
-        long keys = 0;
-        for (int db = 0; db < keyspace.databases(); db++) {
-            keys += keyspace.size(db);
-        }
+        long keys = keyspace.size();
         long end = journal.endPosition();
         if (request.copy().process() == copyOf && canSendFrom(request.position())) {
-            followers.obstacles().requireNone(downgrade, 0, -1);
+            followers.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL));
             followers.log().info("Replica {} goes on with its copy", follower);
             return start(Mode.RESUME, request.position(), keys);
         }
@@ -156,7 +147,7 @@ final class Sender {
             followers.log().info("Replica {} goes on from position {}", follower, common);
             return start(Mode.CONTINUE, common, keys);
         }
-        followers.obstacles().requireNone(downgrade, 0, -1);
+        followers.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL));
         followers.countCopy(!request.epochs().entries().isEmpty());
         long delayNs = followers.copyDelayNs(follower);
         if (delayNs > 0) {
@@ -181,130 +172,75 @@ final class Sender {
 
     /** Returns whether the journal has all changes from a position on, and the replica can hold them. */
     private boolean canSendFrom(long position) throws IOException {
-        try (JournalReader reader = journal.reader(position)) {
-            boolean[] fits = {true};
-            long end = downgrade.isNeeded() ? journal.endPosition() : position;
-            while (fits[0] && reader.position() < end) {
-                if (reader.poll((frame, length, at, next) -> fits[0] &= downgrade.obstacleIn(frame) == null) == 0) {
-                    LockSupport.parkNanos(this, COMMIT_WAIT_NS);
-                }
-            }
-            return fits[0];
-        } catch (PositionGoneException e) {
-            return false;
-        }
+        long end = downgrade.isNeeded() ? journal.endPosition() : position;
+        return Feed.canBeginAt(journal, position, end, frame -> downgrade.obstacleIn(frame) == null);
     }
 
     // ---- a full copy
 
-    private void copy(JournalReader reader, Mode mode) throws IOException, PositionGoneException {
-        long startNs = System.nanoTime();
-        long first = 0;
-        if (mode == Mode.RESUME) {
-            long last = follower.request().copy().lastHash();
-            if (last == -1) {
-                sendCopied();
-                return;
-            }
-            first = last + 1;
-        }
+    private void copy(Feed feed, Mode mode) throws IOException, PositionGoneException {
+        List<HashRange> ranges = mode == Mode.RESUME
+                ? HashRange.after(follower.request().copy().lastHash(), SlotSet.ALL)
+                : HashRange.of(SlotSet.ALL);
         CopyProgress progress = new CopyProgress(followers.log(), follower.toString());
-        try (RangeSource source = new RangeSource(keyspace, first, -1)) {
-            while (!source.isComplete()) {
-                sliceAt = source.next(body, journal::endPosition);
-                while (reader.position() < sliceAt) {
-                    if (reader.poll(this::frame) == 0) {
-                        LockSupport.parkNanos(this, COMMIT_WAIT_NS);
-                    }
-                }
-                sendSlice();
-                progress.reached(source.keys());
-            }
+        feed.copy(keyspace, ranges, onFrame, (slice, keys) -> {
             sendFrames();
-            sendCopied();
-            followers
-                    .log()
-                    .info(
-                            "Replica {} has everything: {} keys in {} ms",
-                            follower,
-                            source.keys(),
-                            (System.nanoTime() - startNs) / 1_000_000);
-        }
-    }
-
-    private void sendCopied() throws IOException {
+            downgrade.effects(slice.address() + RangeSource.HEADER, slice.length() - RangeSource.HEADER);
+            send(MessageType.SLICE, slice);
+            progress.reached(keys);
+        });
         followers.hasAll(follower);
         send(MessageType.COPIED, body);
         out.flush();
-    }
-
-    private void sendSlice() throws IOException {
-        if (sliceAt >= 0) {
-            sendFrames();
-            sliceAt = -1;
-            downgrade.effects(body.address() + RangeSource.HEADER, body.length() - RangeSource.HEADER);
-            send(MessageType.SLICE, body);
-        }
+        progress.end();
     }
 
     // ---- frames
 
-    private void frame(long frame, long length, long position, long next) {
-        try {
-            if (position == sliceAt) {
-                sendSlice();
-            }
-            long bytes = length + 7 & -8;
-            if (bytes > MESSAGE && !downgrade.isNeeded()) {
+    @SuppressWarnings("UnusedVariable") // the parameters are those of Feed.Frames
+    private void frame(long frame, long length, long position, long next) throws IOException {
+        long bytes = length + 7 & -8;
+        if (bytes > Feed.MESSAGE && !downgrade.isNeeded()) {
+            sendFrames();
+            sendFrames(frame, bytes);
+        } else {
+            frames.append(frame, bytes);
+            downgrade.frame(frames.address() + frames.length() - bytes);
+            if (frames.length() >= Feed.MESSAGE) {
                 sendFrames();
-                checkEpoch();
-                out.send(MessageType.FRAMES, followers.wantAcknowledgements(), epoch, frame, bytes);
-            } else {
-                frames.append(frame, bytes);
-                downgrade.frame(frames.address() + frames.length() - bytes);
-                if (frames.length() >= MESSAGE) {
-                    sendFrames();
-                }
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
     private void sendFrames() throws IOException {
         if (frames.length() > 0) {
-            checkEpoch();
-            send(MessageType.FRAMES, frames);
+            sendFrames(frames.address(), frames.length());
+            frames.clear();
         }
     }
 
-    /**
-     * Ends the link if another epoch has begun. The replica must not take frames of the new epoch for those of the old
-     * one.
-     */
-    private void checkEpoch() throws IOException {
-        if (!journal.epochs().newest().equals(epochs.newest())) {
-            throw new IOException("another epoch has begun");
-        }
+    private void sendFrames(long address, long length) throws IOException {
+        Feed.requireEpoch(journal, epochs);
+        out.send(MessageType.FRAMES, followers.wantAcknowledgements(), epoch, address, length);
     }
 
-    private void follow(JournalReader reader) throws IOException, PositionGoneException {
+    private void follow(Feed feed) throws IOException, PositionGoneException {
         while (!out.isCut()) {
-            int read = reader.poll(this::frame);
-            sendWhatIsDue(reader, read > 0, System.nanoTime());
-            if (journal.bytesAt(journal.endPosition()) - journal.bytesAt(reader.position()) < MESSAGE) {
-                leaveToLoop(reader);
+            int read = feed.read(onFrame);
+            sendWhatIsDue(feed, read > 0, System.nanoTime());
+            if (feed.bytesBehind() < Feed.MESSAGE) {
+                leaveToLoop(feed);
             } else if (read == 0) {
-                LockSupport.parkNanos(this, COMMIT_WAIT_NS);
+                LockSupport.parkNanos(this, Feed.COMMIT_WAIT_NS);
             }
         }
         throw new IOException("the connection was closed");
     }
 
     /** Lets the event loop send for as long as it can. This thread only reminds it of heartbeats. */
-    private void leaveToLoop(JournalReader reader) throws IOException, PositionGoneException {
+    private void leaveToLoop(Feed feed) throws IOException, PositionGoneException {
         out.drain();
-        shift.begin(() -> stepOnLoop(reader));
+        shift.begin(() -> stepOnLoop(feed));
         try {
             while (shift.isOn() && !out.isCut()) {
                 shift.wake();
@@ -316,29 +252,29 @@ final class Sender {
         }
     }
 
-    private long stepOnLoop(JournalReader reader) throws IOException, PositionGoneException {
-        int read = out.isCut() || out.isFull() ? JournalReader.NOT_AT_HAND : reader.pollAtHand(this::frame);
-        if (read == JournalReader.NOT_AT_HAND) {
+    private long stepOnLoop(Feed feed) throws IOException, PositionGoneException {
+        int read = out.isCut() || out.isFull() ? Feed.NOT_AT_HAND : feed.readAtHand(onFrame);
+        if (read == Feed.NOT_AT_HAND) {
             return LoopShift.HAND_BACK;
         }
         long nowNs = System.nanoTime();
-        sendWhatIsDue(reader, read > 0, nowNs);
+        sendWhatIsDue(feed, read > 0, nowNs);
         if (read == 0) {
-            return reader.wakeWhenMore(shift::wake) ? LoopShift.UNTIL_WOKEN : COMMIT_WAIT_NS;
+            return feed.wakeWhenMore(wakeLoop) ? LoopShift.UNTIL_WOKEN : Feed.COMMIT_WAIT_NS;
         }
-        if (journal.endPosition() - reader.position() >= MESSAGE) {
+        if (journal.endPosition() - feed.position() >= Feed.MESSAGE) {
             return LoopShift.HAND_BACK;
         }
         return followers.wantAcknowledgements() ? 0 : pace.pauseAfterMessageNs(nowNs);
     }
 
     /** Sends the frames that were read, and a heartbeat if it is time for one. */
-    private void sendWhatIsDue(JournalReader reader, boolean busy, long nowNs) throws IOException {
+    private void sendWhatIsDue(Feed feed, boolean busy, long nowNs) throws IOException {
         sendFrames();
         boolean asked = askToAcknowledge;
         if (asked || nowNs - nextHeartbeatNs >= 0 || busy && nextHeartbeatNs - nowNs > BUSY_HEARTBEAT_NS) {
             askToAcknowledge = false;
-            heartbeat(reader.position(), asked, nowNs, busy);
+            heartbeat(feed.position(), asked, nowNs, busy);
         }
         out.flush();
     }

@@ -1,9 +1,9 @@
 package dev.torc.replication.replica;
 
+import dev.torc.feed.RangeTarget;
 import dev.torc.journal.EpochTable;
 import dev.torc.links.FollowRequest;
 import dev.torc.links.Start;
-import dev.torc.replication.copy.RangeTarget;
 import dev.torc.store.Keyspace;
 
 /** An unfinished full copy. If its link breaks, the next link continues it. */

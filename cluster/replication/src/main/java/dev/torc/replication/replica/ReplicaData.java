@@ -11,7 +11,6 @@ import dev.torc.links.Inbox;
 import dev.torc.links.LinkException;
 import dev.torc.links.Start;
 import dev.torc.persistence.ReplicationJournal;
-import dev.torc.replication.copy.GroupApplier;
 import dev.torc.storage.FileNames;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;

@@ -147,7 +147,7 @@ final class Housekeeping implements LoopTask {
         }
         try {
             more |= p.freeDiscarded(FREED_SEGMENTS);
-            more |= p.sweepDead(SWEPT_SEGMENTS);
+            more |= keyspace.maySweep() && p.sweepDead(SWEPT_SEGMENTS);
             leases.tidy(p, nowMs);
             more |= compact(p, nowMs);
             more |= keyspace.memory().prepareEviction(p);

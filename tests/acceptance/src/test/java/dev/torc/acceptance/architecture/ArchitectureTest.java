@@ -228,6 +228,7 @@ class ArchitectureTest {
                         "dev.torc.topology..",
                         "dev.torc.coordination..",
                         "dev.torc.links..",
+                        "dev.torc.feed..",
                         "dev.torc.messaging..",
                         "dev.torc.nearcache..",
                         "dev.torc.replication..",
@@ -362,17 +363,20 @@ class ArchitectureTest {
                         "coordination",
                         "links",
                         "messaging",
+                        "feed",
                         "nearcache",
                         "replication",
                         "slots",
                         "member",
                         "manager")
                 .whereLayer("slots")
-                .mayOnlyAccessLayers("replication", "links")
+                .mayOnlyAccessLayers("replication", "feed", "links")
                 .whereLayer("replication")
-                .mayOnlyAccessLayers("links", "messaging", "nearcache")
+                .mayOnlyAccessLayers("links", "feed", "messaging", "nearcache")
                 .whereLayer("nearcache")
-                .mayNotAccessAnyLayer()
+                .mayOnlyAccessLayers("feed")
+                .whereLayer("feed")
+                .mayOnlyAccessLayers("links")
                 .whereLayer("messaging")
                 .mayOnlyAccessLayers("links")
                 .whereLayer("links")

@@ -75,6 +75,11 @@ final class NoReplication implements Replication {
     }
 
     @Override
+    public String serveFeed(Client client, List<String> arguments) {
+        return NOTHING;
+    }
+
+    @Override
     public void acknowledged(Client client, long applied, long synced, long echoNs) {}
 
     @Override

@@ -130,6 +130,9 @@ public interface Replication {
      */
     @Nullable String serve(Client client, List<String> request);
 
+    /** Turns a client's connection into a tool's feed. Returns the error to reply, or null, like {@link #serve}. */
+    @Nullable String serveFeed(Client client, List<String> arguments);
+
     /**
      * REPLCONF ACK: notes what a replica has applied and synced.
      *

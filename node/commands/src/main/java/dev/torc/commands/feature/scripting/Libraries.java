@@ -59,7 +59,7 @@ public final class Libraries {
 
     /** Returns the libraries' texts. The list is the same object until they change. */
     @SuppressWarnings("ReferenceEquality") // each change of the notes makes another list
-    List<String> sources() {
+    public List<String> sources() {
         List<String> ofCluster = shared;
         if (ofCluster != null) {
             return ofCluster;

@@ -31,6 +31,7 @@ public final class ReplicationCommands {
                 .on("sync", ReplicationCommands::sync)
                 .on("psync", call -> call.reply().error(ServerErrors.NO_REDIS_REPLICAS))
                 .on("torc|follow", ReplicationCommands::serve)
+                .on("torc|feed", ReplicationCommands::serveFeed)
                 .on("torc|fetch", ReplicationCommands::serveSlots)
                 .on("torc|fetched", ReplicationCommands::slotsReached)
                 .on("torc|ask", ReplicationCommands::answer)
@@ -180,25 +181,32 @@ public final class ReplicationCommands {
 
     /** TORC FOLLOW name value ...: turns the connection into a replica's link. */
     private static void serve(Call call) {
-        List<String> request = new ArrayList<>();
-        for (int i = 2; i < call.count(); i++) {
-            request.add(call.text(i));
-        }
-        String error = call.server().replication().serve(call.client(), request);
-        if (error != null) {
-            call.reply().error(error);
-        }
+        refuse(call, call.server().replication().serve(call.client(), request(call)));
+    }
+
+    /** TORC FEED [option ...]: turns the connection into a tool's feed. */
+    private static void serveFeed(Call call) {
+        refuse(call, call.server().replication().serveFeed(call.client(), request(call)));
     }
 
     /** TORC FETCH name value ...: turns the connection into a link on which another shard's primary fetches slots. */
     private static void serveSlots(Call call) {
         Cluster cluster = call.server().cluster();
+        refuse(
+                call,
+                cluster == null ? Errors.NO_CLUSTER.text() : cluster.slotLinks().serve(call.client(), request(call)));
+    }
+
+    private static List<String> request(Call call) {
         List<String> request = new ArrayList<>();
         for (int i = 2; i < call.count(); i++) {
             request.add(call.text(i));
         }
-        String error =
-                cluster == null ? Errors.NO_CLUSTER.text() : cluster.slotLinks().serve(call.client(), request);
+        return request;
+    }
+
+    /** Replies with an error if there is one. Otherwise the link's messages follow in place of a reply. */
+    private static void refuse(Call call, @Nullable String error) {
         if (error != null) {
             call.reply().error(error);
         }

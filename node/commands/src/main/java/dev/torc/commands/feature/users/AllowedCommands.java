@@ -61,8 +61,13 @@ final class AllowedCommands {
         return count[0];
     }
 
+    /** Returns whether a command is allowed with any arguments. */
+    boolean allows(CommandSpec spec) {
+        return allowed.get(spec.index());
+    }
+
     boolean allows(CommandSpec spec, Arguments arguments) {
-        if (allowed.get(spec.index())) {
+        if (allows(spec)) {
             return true;
         }
         List<String> words = firstArguments.isEmpty() ? null : firstArguments.get(spec.fullName());

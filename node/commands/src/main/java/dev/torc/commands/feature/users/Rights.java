@@ -235,6 +235,10 @@ final class Rights {
         return keys.stream().anyMatch(pattern -> pattern.reads() && pattern.matchesAll());
     }
 
+    boolean allowsOnAllKeys(CommandSpec spec) {
+        return commands.allows(spec) && readsAllKeys() && databases.isEverything();
+    }
+
     boolean allowsEverything() {
         return databases.isEverything() && allChannels && hasAllKeys() && commands.allowsAll();
     }

@@ -281,6 +281,11 @@ public final class User {
         return best;
     }
 
+    /** Returns whether one set of rights allows a command and reading every key of every database. */
+    boolean mayRunOnAllKeys(CommandSpec spec) {
+        return rights.allowsOnAllKeys(spec) || selectors.stream().anyMatch(each -> each.allowsOnAllKeys(spec));
+    }
+
     /** Returns whether the user may subscribe to a channel or pattern. */
     boolean mayHear(byte[] channel, boolean isPattern) {
         return rights.allowsChannel(channel, isPattern)

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.users;
 import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.pubsub.Kind;
@@ -155,6 +156,17 @@ public final class Users {
     /** Returns the user with this name, or null. */
     public @Nullable User find(String name) {
         return all.get(name);
+    }
+
+    /**
+     * Returns whether a client may run a command and read every key of every database.
+     *
+     * @param command a full name like {@code acl|list}; nobody may run one that {@code rename-command} has removed
+     */
+    public boolean mayRunOnAllKeys(Client client, String command) {
+        User user = find(client.user());
+        CommandSpec spec = table.lookupFullName(command);
+        return spec != null && (client.member() || user != null && user.mayRunOnAllKeys(spec));
     }
 
     /** Returns all users, ordered by name. */

@@ -1,4 +1,4 @@
-package dev.torc.nearcache;
+package dev.torc.feed;
 
 import dev.torc.journal.Epoch;
 import dev.torc.journal.EpochTable;
@@ -10,17 +10,17 @@ import dev.torc.journal.EpochTable;
  *
  * @param epoch epoch of the changes before the position
  */
-record Bookmark(Epoch epoch, long position) {
-    static final Bookmark NONE = new Bookmark(Epoch.NONE, 0);
+public record Bookmark(Epoch epoch, long position) {
+    public static final Bookmark NONE = new Bookmark(Epoch.NONE, 0);
 
     /** Returns a journal's end. */
-    static Bookmark of(EpochTable epochs, long end) {
+    public static Bookmark of(EpochTable epochs, long end) {
         Epoch before = end == 0 ? Epoch.NONE : epochs.at(end - 1);
         return new Bookmark(before.equals(Epoch.NONE) ? epochs.newest() : before, end);
     }
 
     /** @throws NumberFormatException if the text is not a bookmark */
-    static Bookmark parse(String text) {
+    public static Bookmark parse(String text) {
         String[] parts = text.split("-", -1);
         if (parts.length != 3) {
             throw new NumberFormatException(text);
@@ -33,7 +33,7 @@ record Bookmark(Epoch epoch, long position) {
     /**
      * Returns whether a journal has the same changes before this position as the journal that the bookmark comes from.
      */
-    boolean isIn(EpochTable epochs, long end) {
+    public boolean isIn(EpochTable epochs, long end) {
         return position >= 0 && position <= Math.min(end, epochs.endOf(epoch));
     }
 

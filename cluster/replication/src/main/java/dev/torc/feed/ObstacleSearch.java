@@ -1,4 +1,4 @@
-package dev.torc.replication.copy;
+package dev.torc.feed;
 
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Downgrade;
@@ -27,12 +27,8 @@ public final class ObstacleSearch {
         this.keyspace = keyspace;
     }
 
-    /**
-     * @param first lowest hash, unsigned
-     * @param last highest hash, which is included
-     * @throws BeyondLevelException if the server cannot hold a note, or a key in this range
-     */
-    public void requireNone(Downgrade to, long first, long last) throws BeyondLevelException {
+    /** @throws BeyondLevelException if the server cannot hold a note, or a key in these ranges */
+    public void requireNone(Downgrade to, List<HashRange> ranges) throws BeyondLevelException {
         if (!to.isNeeded()) {
             return;
         }
@@ -43,12 +39,14 @@ public final class ObstacleSearch {
             }
         }
         long known = found;
-        if (Long.compareUnsigned(first, known) <= 0 && Long.compareUnsigned(known, last) <= 0) {
+        if (ranges.stream().anyMatch(range -> range.contains(known))) {
             slice(to, known, known);
         }
-        long done = slice(to, first, last);
-        while (done != last) {
-            done = slice(to, done + 1, last);
+        for (HashRange range : ranges) {
+            long done = slice(to, range.first(), range.last());
+            while (done != range.last()) {
+                done = slice(to, done + 1, range.last());
+            }
         }
     }
 

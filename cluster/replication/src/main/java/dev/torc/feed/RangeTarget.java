@@ -1,4 +1,4 @@
-package dev.torc.replication.copy;
+package dev.torc.feed;
 
 import dev.torc.journal.BadFrameException;
 import dev.torc.journal.Effects;

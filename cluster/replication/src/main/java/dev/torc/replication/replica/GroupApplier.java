@@ -1,4 +1,4 @@
-package dev.torc.replication.copy;
+package dev.torc.replication.replica;
 
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
@@ -11,13 +11,13 @@ import java.util.Arrays;
  * Applies all changes of a frame under the locks of all their keys, so that no reader sees a part of them. Not thread-
  * safe.
  */
-public final class GroupApplier {
+final class GroupApplier {
     private final Keyspace keyspace;
     private final Effects effects = new Effects();
     private final Key key = new Key();
     private final long[] locks;
 
-    public GroupApplier(Keyspace keyspace) {
+    GroupApplier(Keyspace keyspace) {
         this.keyspace = keyspace;
         this.locks = new long[(keyspace.partitions() + 63) / 64];
     }
@@ -26,7 +26,7 @@ public final class GroupApplier {
      * @param frame address of a checked frame
      * @param first run under the locks before the first change
      */
-    public void apply(long frame, Runnable first, long nowMs) {
+    void apply(long frame, Runnable first, long nowMs) {
         boolean all = findLocks(frame);
         if (all) {
             keyspace.lockAll();

@@ -1,0 +1,243 @@
+package dev.torc.feed;
+
+import dev.torc.journal.Effects;
+import dev.torc.journal.EpochTable;
+import dev.torc.journal.FrameHandler;
+import dev.torc.journal.Journal;
+import dev.torc.journal.JournalReader;
+import dev.torc.journal.PositionGoneException;
+import dev.torc.links.Buffer;
+import dev.torc.store.Change;
+import dev.torc.store.Hasher;
+import dev.torc.store.Keyspace;
+import dev.torc.store.SlotSet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server's changes from a position on, with a copy first if needed. Replicas, slot moves, tools, relays and CLIENT
+ * MISSED all read it. They differ only in the messages that they make of it.
+ *
+ * <p><b>Why the copy is right.</b> The copy walks the keys in the order of their hashes. {@link RangeSource} reads a
+ * slice and the journal's end under the same lock. So the journal before that position has all changes of the slice's
+ * keys, and none behind it is in the slice. The feed hands out exactly the frames before the position, and then the
+ * slice. The target makes their changes as far as they concern keys that it has already. After the last slice it has
+ * everything as of the last position.
+ *
+ * <p>A feed never delays a write. If the journal has gone on without it, it throws {@link PositionGoneException}, and
+ * its reader needs a new copy.
+ *
+ * <p>Not thread-safe.
+ */
+public final class Feed implements AutoCloseable {
+    /** Result of {@link #readAtHand}: the next frame needs {@link #read}. */
+    public static final int NOT_AT_HAND = JournalReader.NOT_AT_HAND;
+
+    /** How long to wait for an appender that has claimed a frame but not written it. */
+    public static final long COMMIT_WAIT_NS = 20_000;
+
+    /** Number of bytes of changes after which a reader sends a message. */
+    public static final long MESSAGE = 256 << 10;
+
+    /** Receives the journal's frames in order, like a {@link FrameHandler}. */
+    @FunctionalInterface
+    public interface Frames {
+        void frame(long frame, long length, long position, long nextPosition) throws IOException;
+    }
+
+    /** Receives the slices of a copy. */
+    @FunctionalInterface
+    public interface Slices {
+        /**
+         * @param slice has the layout that {@link RangeSource} shows; the receiver may change it
+         * @param keys how many keys the copy has reached
+         */
+        void slice(Buffer slice, long keys) throws IOException;
+    }
+
+    private final Journal journal;
+    private final JournalReader reader;
+    private final Effects effects = new Effects();
+    private final FrameHandler handler = this::handOut;
+    private final Thread thread = Thread.currentThread();
+    private final Runnable unpark = () -> LockSupport.unpark(thread);
+    private Frames receiver = (frame, length, position, next) -> {};
+
+    /** Orders the keys while a copy runs; otherwise null. */
+    private @Nullable Hasher copyOrder;
+
+    /** The lowest hash that the running copy has not handed out, unsigned. */
+    private long uncopied;
+
+    /** Opens a feed for the calling thread. */
+    public Feed(Journal journal, long position) throws PositionGoneException {
+        this.journal = journal;
+        this.reader = journal.reader(position);
+    }
+
+    /** Returns whether a feed can begin at a position, which may come from another machine. */
+    public static boolean canBeginAt(Journal journal, long position) throws IOException {
+        return canBeginAt(journal, position, position, _ -> true);
+    }
+
+    /** Returns whether a feed can begin at a position, and all frames from there to {@code end} pass a test. */
+    public static boolean canBeginAt(Journal journal, long position, long end, LongPredicate fits) throws IOException {
+        if (position < 0) {
+            return false;
+        }
+        boolean[] allFit = {true};
+        try (Feed feed = new Feed(journal, position)) {
+            // Only a read tells whether a frame begins at the position.
+            long upTo = Math.min(journal.endPosition(), Math.max(end, position + 1));
+            feed.readUpTo(upTo, (frame, _, at, _) -> allFit[0] &= at >= end || fits.test(frame), () -> allFit[0]);
+            return allFit[0];
+        } catch (PositionGoneException e) {
+            return false;
+        }
+    }
+
+    // ---- where it is
+
+    /** Returns the position of the next frame. */
+    public long position() {
+        return reader.position();
+    }
+
+    /** Returns how many bytes of the journal are still to be read. */
+    public long bytesBehind() {
+        return journal.bytesAt(journal.endPosition()) - journal.bytesAt(position());
+    }
+
+    /**
+     * Must be called between reading and sending. A target must not take frames of a new epoch for those of the old
+     * one.
+     *
+     * @param epochs the journal's epochs when the reader chose its first position
+     * @throws IOException if another epoch has begun
+     */
+    public static void requireEpoch(Journal journal, EpochTable epochs) throws IOException {
+        if (!journal.epochs().newest().equals(epochs.newest())) {
+            throw new IOException("another epoch has begun");
+        }
+    }
+
+    // ---- the copy
+
+    /**
+     * Hands out the keys of some ranges in slices, and the journal's frames between them.
+     *
+     * @param ranges in ascending order; the target has the keys before the first one already, or does not want them
+     */
+    public void copy(Keyspace keyspace, List<HashRange> ranges, Frames frames, Slices slices)
+            throws IOException, PositionGoneException {
+        if (ranges.isEmpty()) {
+            return;
+        }
+        copyOrder = keyspace.hasher();
+        uncopied = ranges.getFirst().first();
+        try (RangeSource source = new RangeSource(keyspace, ranges);
+                Buffer slice = new Buffer(keyspace.pages())) {
+            while (!source.isComplete()) {
+                slice.clear();
+                readUpTo(source.next(slice, journal::endPosition), frames);
+                uncopied = source.done() + 1;
+                copyOrder = source.isWalked() ? null : copyOrder;
+                slices.slice(slice, source.keys());
+            }
+        }
+    }
+
+    /**
+     * Appends the effects of a frame that concern some slots, without those on keys that the copy has yet to bring.
+     *
+     * @param keyless says which effects without a key are wanted
+     */
+    public void select(long frame, SlotSet slots, Predicate<Change> keyless, Buffer to) {
+        for (effects.of(frame); effects.hasNext(); ) {
+            long from = effects.address();
+            boolean wanted;
+            if (effects.concernsAllKeys()) {
+                wanted = keyless.test(effects.next());
+            } else if (slots.contains(effects.slot())) {
+                wanted = isCopied(effects.next());
+            } else {
+                wanted = false;
+                effects.skip();
+            }
+            if (wanted) {
+                to.append(from, effects.address() - from);
+            }
+        }
+    }
+
+    private boolean isCopied(Change change) {
+        return copyOrder == null
+                || Long.compareUnsigned(copyOrder.hash(change.key(), change.keyLength()), uncopied) < 0;
+    }
+
+    // ---- changes
+
+    /** Hands out the next frames, about {@link #MESSAGE} bytes at most. Returns their number, which may be 0. */
+    public int read(Frames to) throws IOException, PositionGoneException {
+        return poll(to, Long.MAX_VALUE, true);
+    }
+
+    /**
+     * Like {@link #read}, for an event loop: returns {@link #NOT_AT_HAND} rather than wait for a disk or a long copy.
+     */
+    public int readAtHand(Frames to) throws IOException, PositionGoneException {
+        return poll(to, Long.MAX_VALUE, false);
+    }
+
+    /** Hands out all frames before a position that the journal has reached, and none behind it. */
+    public void readUpTo(long end, Frames to) throws IOException, PositionGoneException {
+        readUpTo(end, to, () -> true);
+    }
+
+    /** Like the other method of this name, but stops early if {@code goesOn} says so. */
+    public void readUpTo(long end, Frames to, BooleanSupplier goesOn) throws IOException, PositionGoneException {
+        while (position() < end && goesOn.getAsBoolean()) {
+            if (poll(to, end, true) == 0) {
+                LockSupport.parkNanos(this, COMMIT_WAIT_NS);
+            }
+        }
+    }
+
+    private int poll(Frames to, long end, boolean mayWait) throws IOException, PositionGoneException {
+        receiver = to;
+        try {
+            return mayWait ? reader.poll(handler, end) : reader.pollAtHand(handler);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private void handOut(long frame, long length, long position, long nextPosition) {
+        try {
+            receiver.frame(frame, length, position, nextPosition);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits until there may be more frames, the time is over, or somebody unparks the feed's thread. */
+    public void await(long mostNs) {
+        LockSupport.parkNanos(this, wakeWhenMore(unpark) ? mostNs : COMMIT_WAIT_NS);
+    }
+
+    /** Runs a very short task after the next append: {@link JournalReader#wakeWhenMore}. */
+    public boolean wakeWhenMore(Runnable task) {
+        return reader.wakeWhenMore(task);
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}

@@ -1,0 +1,252 @@
+package dev.torc.feed;
+
+import dev.torc.journal.Effects;
+import dev.torc.journal.EntryPieces;
+import dev.torc.links.Buffer;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.store.Change;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Notes;
+import dev.torc.store.Partition;
+import dev.torc.store.RangeWalk;
+import dev.torc.store.Record;
+import dev.torc.store.SsdTier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/**
+ * The slices of a {@link Feed}'s copy. Each is read under its partition's lock, for some hundred microseconds.
+ *
+ * <p><b>Large strings</b> go in pieces, each read anew. Between two pieces the target makes the changes of the string's
+ * first part, as of any key that it has; what a piece brings is newer than what it overwrites.
+ *
+ * <p><b>Large collections</b> go in pieces too, all as of the slice that they belong to: so no change comes between.
+ *
+ * <pre>
+ *  0   8  last hash that is done
+ *  8   8  1 while a large value is there in part: the copy cannot be resumed from here; else 0
+ * 16      effects, as in a frame
+ * </pre>
+ */
+public final class RangeSource implements AutoCloseable {
+    /** Bytes before a slice's effects. */
+    public static final int HEADER = 16;
+
+    /** Bytes of each database in a slice. */
+    private static final long SLICE = 32 << 10;
+
+    /** A string of which the target has the bytes before an offset. 0 means that it has nothing usable. */
+    private record Partial(int db, byte[] key, int offset) {}
+
+    private final Keyspace keyspace;
+    private final RangeWalk walk;
+    private final ArrayDeque<HashRange> ranges;
+    private final Key key = new Key();
+    private final EntryPieces entry;
+    private final ArrayDeque<Partial> partials = new ArrayDeque<>();
+    private final ArrayDeque<EntryPieces> collections = new ArrayDeque<>();
+
+    /** The journal's position as of which the {@link #collections} are frozen. */
+    private long slicedAt;
+
+    private long done;
+    private boolean begun;
+    private int swaps;
+    private long keys;
+
+    RangeSource(Keyspace keyspace, List<HashRange> ranges) {
+        this.keyspace = keyspace;
+        this.walk = new RangeWalk(keyspace);
+        this.ranges = new ArrayDeque<>(ranges);
+        this.entry = new EntryPieces(keyspace.pages());
+    }
+
+    boolean isComplete() {
+        return isWalked() && isWhole();
+    }
+
+    /** Returns whether every key was handed out, at least in part. */
+    boolean isWalked() {
+        return ranges.isEmpty();
+    }
+
+    /** Returns whether the target has the complete value of every copied key. */
+    private boolean isWhole() {
+        return partials.isEmpty() && collections.isEmpty();
+    }
+
+    /** Returns the highest hash that the slices have reached. */
+    long done() {
+        return done;
+    }
+
+    /** Returns how many keys were copied so far. */
+    long keys() {
+        return keys;
+    }
+
+    /**
+     * Writes the next slice into an empty buffer.
+     *
+     * @param position of the journal's end, asked with the slice's partition locked
+     * @return that position: everything before it must reach the target before the slice, and nothing behind it
+     */
+    long next(Buffer to, LongSupplier position) {
+        to.extend(HEADER);
+        if (!collections.isEmpty()) {
+            if (!collections.element().next(effect -> write(to, effect))) {
+                collections.remove().close();
+            }
+        } else {
+            slicedAt = partials.isEmpty() ? slice(to, position) : piece(to, position);
+        }
+        to.putLong(0, done);
+        to.putLong(8, isWhole() ? 0 : 1);
+        return slicedAt;
+    }
+
+    private long slice(Buffer to, LongSupplier position) {
+        HashRange range = ranges.remove();
+        Partition partition = keyspace.partitionOf(range.first());
+        SsdTier tier = keyspace.ssd();
+        if (tier != null) {
+            entry.ahead(tier.readAll(away(partition, range)));
+        }
+        partition.lock();
+        try {
+            swaps = keyspace.swaps();
+            if (!begun) {
+                begun = true;
+                keyspace.notes().all().forEach(note -> write(to, note));
+            }
+            done = walk(range, (db, hash, record) -> {
+                keys++;
+                if (EntryPieces.isLargeCollection(record)) {
+                    collections.add(new EntryPieces(keyspace.pages()).freeze(partition, db, record));
+                } else if (open(partition, db, record)) {
+                    add(to, db, record);
+                }
+            });
+            if (done != range.last()) {
+                ranges.addFirst(new HashRange(done + 1, range.last()));
+            }
+            return position.getAsLong();
+        } finally {
+            partition.unlock();
+        }
+    }
+
+    private long walk(HashRange range, RangeWalk.Visitor visitor) {
+        return walk.slice(range.first(), range.last(), SLICE, EntryPieces.WHOLE_MAX, visitor);
+    }
+
+    /**
+     * Returns the places of the next slice's values that are only on the SSD. They are read before the slice is locked.
+     */
+    private List<SsdTier.Place> away(Partition partition, HashRange range) {
+        List<SsdTier.Place> places = new ArrayList<>();
+        partition.lock();
+        try {
+            walk(range, (db, hash, record) -> {
+                if (Record.isAway(record)) {
+                    places.add(SsdTier.place(db, hash, record));
+                }
+            });
+        } finally {
+            partition.unlock();
+        }
+        return places;
+    }
+
+    /**
+     * Opens a record as {@link #entry}. Returns false if the SSD has lost its value. The key is then missing here too,
+     * so that no later change builds on a value that the target lacks.
+     */
+    private boolean open(Partition partition, int db, long record) {
+        if (!entry.open(partition, db, record)) {
+            SsdTier.lose(record);
+            return false;
+        }
+        return true;
+    }
+
+    /** Writes the open entry. Of a long string it writes one piece, and notes the rest for later. */
+    private void add(Buffer to, int db, long record) {
+        while (entry.next(effect -> write(to, effect))) {
+            if (Record.type(record) == Record.STRING) {
+                partials.addFirst(new Partial(db, Record.keyToArray(record), entry.offset()));
+                return;
+            }
+        }
+    }
+
+    private long piece(Buffer to, LongSupplier position) {
+        Partial partial = partials.remove();
+        try (NativeBuffer name = NativeBuffer.copyOf(partial.key)) {
+            key.set(name.address(), partial.key.length, keyspace.hasher());
+            Partition partition = keyspace.partitionOf(key);
+            partition.lock();
+            try {
+                if (swaps == keyspace.swaps()) {
+                    goOn(to, partition, partial);
+                } else {
+                    partials.add(partial);
+                    lookEverywhere();
+                }
+                return position.getAsLong();
+            } finally {
+                partition.unlock();
+            }
+        }
+    }
+
+    private void goOn(Buffer to, Partition partition, Partial partial) {
+        long record = partition.findDeadOrAlive(keyspace.inner(partial.db), key);
+        if (record == 0) {
+            return;
+        }
+        if (!open(partition, partial.db, record)) { // the target has only a part of the lost value
+            Change lost = new Change().begin(Change.Effect.DELETE, Change.Cause.EVICTED, partial.db, key.slot());
+            write(to, lost.key(key.address(), key.length()));
+        } else if (partial.offset == 0 || entry.resume(partial.offset)) {
+            add(to, partial.db, record);
+        }
+    }
+
+    /** Copies all unfinished long strings again in each database, because SWAPDB may have moved them. */
+    private void lookEverywhere() {
+        Set<byte[]> names = new TreeSet<>(Arrays::compare);
+        partials.forEach(partial -> names.add(partial.key));
+        partials.clear();
+        for (byte[] each : names) {
+            for (int db = 0; db < keyspace.databases(); db++) {
+                partials.add(new Partial(db, each, 0));
+            }
+        }
+        swaps = keyspace.swaps();
+    }
+
+    /** Appends a note as an effect. */
+    public static void write(Buffer to, Notes.Note note) {
+        try (NativeBuffer text = NativeBuffer.copyOf(note.text())) {
+            write(to, new Change().ofNote(note, text));
+        }
+    }
+
+    private static void write(Buffer to, Change what) {
+        Effects.write(what, to.extend(Effects.size(what)));
+    }
+
+    @Override
+    public void close() {
+        collections.forEach(EntryPieces::close);
+        collections.clear();
+        entry.close();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.torc.feed.tool;
+
+import dev.torc.feed.Bookmark;
+import dev.torc.store.SlotSet;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+
+/**
+ * How far a tool has come: a bookmark, a checksum of the feed's slots, and {@code owed} while deletes of dead keys are
+ * still to come, as in {@code 3-4096-9f1c-77aa01f2-owed}. A bookmark alone, from CLIENT POSITION, is good for any
+ * slots.
+ *
+ * @param slots result of {@link #checksum}, or an empty string
+ */
+record ToolPosition(Bookmark bookmark, String slots, boolean isOwedDeletes) {
+    private static final Pattern TEXT = Pattern.compile("([0-9]+-[0-9]+-[0-9a-f]+)(?:-([0-9a-f]{1,8})(-owed)?)?");
+
+    static String checksum(SlotSet slots) {
+        CRC32C sum = new CRC32C();
+        sum.update(slots.toString().getBytes(StandardCharsets.US_ASCII));
+        return Long.toHexString(sum.getValue());
+    }
+
+    /** @throws IllegalArgumentException with a message for the client */
+    static ToolPosition parse(String text) {
+        String refusal = "position (expected: one that a feed or CLIENT POSITION has told)";
+        Matcher parts = TEXT.matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(refusal);
+        }
+        try {
+            String slots = parts.group(2);
+            return new ToolPosition(Bookmark.parse(parts.group(1)), slots == null ? "" : slots, parts.group(3) != null);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(refusal, e);
+        }
+    }
+
+    boolean isFor(SlotSet wanted) {
+        return slots.isEmpty() || slots.equals(checksum(wanted));
+    }
+
+    @Override
+    public String toString() {
+        return bookmark + "-" + slots + (isOwedDeletes ? "-owed" : "");
+    }
+}

@@ -1,0 +1,228 @@
+package dev.torc.feed.tool;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.feed.Bookmark;
+import dev.torc.feed.Feed;
+import dev.torc.feed.HashRange;
+import dev.torc.feed.RangeSource;
+import dev.torc.journal.Effects;
+import dev.torc.journal.EpochTable;
+import dev.torc.journal.Journal;
+import dev.torc.journal.PositionGoneException;
+import dev.torc.links.Buffer;
+import dev.torc.links.CopyRate;
+import dev.torc.links.Outbox;
+import dev.torc.store.Change;
+import dev.torc.store.Keyspace;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.locks.LockSupport;
+
+/** Sends a feed to a tool. Each message is a line and a bulk string; docs/format/replication.md lists them. */
+final class ToolSender implements AutoCloseable {
+    /** Longest time without a position. */
+    private static final long REPORT_NS = 100_000_000;
+
+    /** How long changes gather. Each message costs both sides some system calls. */
+    private static final long GATHER_NS = 1_000_000;
+
+    /** How many sweeps the end of a copy waits for. Invalidations that never pause must not hold it up for ever. */
+    private static final int SWEEPS_MAX = 3;
+
+    /** Ends a feed. The message is the error that the tool gets. */
+    static final class Refusal extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Refusal(String error) {
+            super(error);
+        }
+    }
+
+    private final Keyspace keyspace;
+    private final ToolRequest request;
+    private final FeedScope scope;
+    private final Outbox out;
+    private final Journal journal;
+    private final EpochTable epochs;
+    private final boolean copies;
+    private final Feed feed;
+    private final FedDefinitions definitions;
+    private final OwedDeletes owed;
+    private final String slotsChecksum;
+    private final Effects effects = new Effects();
+    private final Buffer body;
+    private boolean hasPassedInvalidation;
+
+    /** @param deletesFrom the position from which the journal has the deletes of dead keys */
+    ToolSender(ServerState server, ToolRequest request, FeedScope scope, Outbox out, Journal journal, long deletesFrom)
+            throws IOException, PositionGoneException {
+        this.keyspace = server.keyspace();
+        this.request = request;
+        this.scope = scope;
+        this.out = out;
+        this.journal = journal;
+        this.epochs = journal.epochs();
+        this.definitions = new FedDefinitions(server, scope.hasUsers());
+        this.owed = new OwedDeletes(keyspace.invalidations(), journal);
+        this.slotsChecksum = ToolPosition.checksum(scope.slots());
+        ToolPosition from = request.from();
+        long start =
+                from != null && canGoOn(from, deletesFrom) ? from.bookmark().position() : -1;
+        this.copies = start < 0;
+        this.hasPassedInvalidation = !copies && from != null && from.isOwedDeletes();
+        this.feed = new Feed(journal, copies ? journal.endPosition() : start);
+        this.body = new Buffer(keyspace.pages());
+    }
+
+    private boolean canGoOn(ToolPosition from, long deletesFrom) throws IOException {
+        long position = from.bookmark().position();
+        if (!from.isFor(scope.slots()) || !from.bookmark().isIn(epochs, journal.endPosition())) {
+            return false;
+        }
+        if (!request.deadKeys() || deletesFrom < position) {
+            return Feed.canBeginAt(journal, position);
+        }
+        // Dead keys may have been freed here without a trace.
+        return !from.isOwedDeletes() && Feed.canBeginAt(journal, position, deletesFrom, this::invalidatesNothing);
+    }
+
+    private boolean invalidatesNothing(long frame) {
+        for (effects.of(frame); effects.hasNext(); ) {
+            if (effects.next().effect() == Change.Effect.INVALIDATE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Serves the tool until the link breaks. */
+    void run() throws IOException, PositionGoneException {
+        byte[] slots = scope.slots().toString().getBytes(StandardCharsets.US_ASCII);
+        body.append(slots, 0, slots.length);
+        send((copies ? "COPY " : "CONTINUE ") + keyspace.size() + (scope.hasUsers() ? " users" : " no-users"));
+        out.flush();
+        if (copies) {
+            copy();
+        }
+        follow();
+    }
+
+    private void send(String line) throws IOException {
+        String refusal = scope.refusal();
+        if (refusal != null) {
+            throw new Refusal(refusal);
+        }
+        Feed.requireEpoch(journal, epochs);
+        out.write("+" + line + "\r\n$" + body.length() + "\r\n");
+        out.write(body.address(), body.length());
+        out.write("\r\n");
+        body.clear();
+    }
+
+    // ---- the copy
+
+    private void copy() throws IOException, PositionGoneException {
+        CopyRate rate = new CopyRate(request.maxRate());
+        feed.copy(keyspace, HashRange.of(scope.slots()), this::frameOfCopy, (slice, _) -> {
+            sendChanges();
+            addEntries(slice);
+            long bytes = body.length();
+            if (bytes > 0) {
+                send("ENTRIES");
+                rate.sent(bytes, out);
+            }
+        });
+        for (int i = 0; i < SWEEPS_MAX && owesDeletes(); i++) {
+            long sweep = owed.sweep();
+            boolean isSwept;
+            do {
+                LockSupport.parkNanos(this, GATHER_NS);
+                isSwept = keyspace.invalidations().isSwept(sweep);
+                feed.readUpTo(journal.endPosition(), this::frameOfCopy);
+                sendChanges();
+                out.requireOpen();
+            } while (!isSwept);
+        }
+        definitions.addChanges(body);
+        send("COPIED");
+    }
+
+    private void addEntries(Buffer slice) {
+        effects.of(slice.address() + RangeSource.HEADER, slice.length() - RangeSource.HEADER);
+        while (effects.hasNext()) {
+            long from = effects.address();
+            if (!FedDefinitions.isDefinition(effects.next())) {
+                body.append(from, effects.address() - from);
+            }
+        }
+    }
+
+    private void frameOfCopy(long frame, long length, long position, long next) throws IOException {
+        frame(frame, length, position, next);
+        if (body.length() >= Feed.MESSAGE) {
+            sendChanges();
+        }
+    }
+
+    private void sendChanges() throws IOException {
+        if (body.length() > 0) {
+            send("CHANGES");
+        }
+    }
+
+    // ---- changes
+
+    @SuppressWarnings("UnusedVariable") // the parameters are those of Feed.Frames
+    private void frame(long frame, long length, long position, long next) {
+        feed.select(frame, scope.slots(), this::wants, body);
+    }
+
+    private boolean wants(Change keyless) {
+        hasPassedInvalidation |= keyless.effect() == Change.Effect.INVALIDATE;
+        return !FedDefinitions.isDefinition(keyless);
+    }
+
+    /** Returns whether keys that died before the feed's position are still to be deleted. */
+    private boolean owesDeletes() throws Refusal {
+        if (hasPassedInvalidation && request.deadKeys()) {
+            if (scope.isOnReplica()) {
+                throw new Refusal("READONLY a replica cannot tell which keys an invalidation has ended (expected: a"
+                        + " feed from its primary)");
+            }
+            owed.add();
+        }
+        hasPassedInvalidation = false;
+        return owed.areAnyBehind(feed.position());
+    }
+
+    private void follow() throws IOException, PositionGoneException {
+        long nextReportNs = System.nanoTime();
+        boolean wasBehind = false;
+        while (true) {
+            out.requireOpen();
+            int read = feed.read(this::frame);
+            boolean owes = owesDeletes();
+            long behind = Math.max(feed.bytesBehind(), owes ? 1 : 0);
+            long nowNs = System.nanoTime();
+            if (read > 0 || wasBehind && behind == 0 || nowNs - nextReportNs >= 0) {
+                definitions.addChanges(body);
+                send("AT " + new ToolPosition(Bookmark.of(epochs, feed.position()), slotsChecksum, owes) + " "
+                        + behind);
+                out.flush();
+                wasBehind = behind > 0;
+                nextReportNs = nowNs + REPORT_NS;
+            }
+            if (read == 0) {
+                feed.await(owes ? GATHER_NS : nextReportNs - nowNs);
+            } else if (behind < Feed.MESSAGE) {
+                LockSupport.parkNanos(this, GATHER_NS);
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        body.close();
+        feed.close();
+    }
+}

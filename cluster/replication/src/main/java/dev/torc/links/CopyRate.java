@@ -1,0 +1,30 @@
+package dev.torc.links;
+
+import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
+
+/** Limits the bytes a second of a copy. Not thread-safe. */
+public final class CopyRate {
+    /** Time over which the limit is averaged. */
+    private static final long BURST_NS = 50_000_000;
+
+    private final long bytesPerSecond;
+    private long paidUntilNs = System.nanoTime() - BURST_NS;
+
+    /** @param bytesPerSecond 0 for no limit */
+    public CopyRate(long bytesPerSecond) {
+        this.bytesPerSecond = bytesPerSecond;
+    }
+
+    /** Counts what was sent, and sleeps if the limit is exceeded. The end of the link ends the sleep. */
+    public void sent(long bytes, Outbox out) throws IOException {
+        if (bytesPerSecond == 0) {
+            return;
+        }
+        paidUntilNs = Math.max(paidUntilNs, System.nanoTime() - BURST_NS) + (long) (1e9 * bytes / bytesPerSecond);
+        while (paidUntilNs > System.nanoTime() && !out.isCut()) {
+            out.flush();
+            LockSupport.parkNanos(this, paidUntilNs - System.nanoTime());
+        }
+    }
+}
