@@ -19,6 +19,8 @@ public final class Downgrade {
 
     private static final int FIRST_NOTE_MAX = 500;
 
+    private static final int LEVEL_OF_ALL_TYPES = ValueType.levelOfAll();
+
     private final int level;
     private final Effects effects = new Effects();
     private final Checksum checksum = new Checksum(0, 0);
@@ -33,15 +35,12 @@ public final class Downgrade {
 
     /** Returns false if the server reads all effects as they are. */
     public boolean isNeeded() {
-        return level < FormatLevel.STREAMS;
+        return level < LEVEL_OF_ALL_TYPES;
     }
 
     /** Returns the words for a key that the server cannot hold, such as {@code a stream}, or null if it can. */
     public @Nullable String obstacle(int db, int type) {
-        if (!isNeeded()) {
-            return null;
-        }
-        if (db == Keyspace.HIDDEN) {
+        if (db == Keyspace.HIDDEN && level < FormatLevel.STREAMS) {
             return "the stamps of a key that regions replicate";
         }
         ValueType held = ValueType.exists(type) ? ValueType.of(type) : null; // effects without a value have no type
@@ -50,7 +49,7 @@ public final class Downgrade {
 
     /** Returns the words for a note that the server cannot hold, or null if it can. */
     public @Nullable String obstacle(String note) {
-        if (!isNeeded()) {
+        if (level >= FormatLevel.STREAMS) {
             return null;
         }
         if (note.startsWith(Notes.FUNCTION)) {
@@ -103,6 +102,9 @@ public final class Downgrade {
             String obstacle = obstacle(change);
             if (obstacle != null) {
                 throw new BeyondLevelException(obstacle);
+            }
+            if (level >= FormatLevel.STREAMS) {
+                continue;
             }
             int detail = Memory.getUnsignedByte(detailAt);
             boolean hasType = change.effect() == Change.Effect.SET || change.effect() == Change.Effect.EDIT;

@@ -3,10 +3,9 @@ package dev.torc.journal;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
-import dev.torc.store.CollectionEditor;
 import dev.torc.store.Extension;
-import dev.torc.store.Record;
 import dev.torc.store.Slots;
+import dev.torc.values.Kind;
 import dev.torc.values.Operations;
 
 /**
@@ -288,11 +287,10 @@ public final class Effects {
         }
         if (kind == EDIT) {
             int type = detail & 15;
-            if (type < Record.LIST || type > Record.EXPIRING_HASH) {
-                return "change of a collection of type " + type + " (expected: " + Record.LIST + " to "
-                        + Record.EXPIRING_HASH + ")";
+            if (!Kind.exists(type)) {
+                return "change of a collection of type " + type + " (expected: one that this version knows)";
             }
-            if (!Operations.areWellFormed(CollectionEditor.kind(type), at + HEADER + keyLength, valueLength)) {
+            if (!Operations.areWellFormed(Kind.of(type), at + HEADER + keyLength, valueLength)) {
                 return "operations on a collection that make no sense";
             }
         }

@@ -3,8 +3,8 @@ package dev.torc.journal;
 import dev.torc.journal.LackingKeys.Name;
 import dev.torc.storage.Storage;
 import dev.torc.store.Change;
-import dev.torc.store.CollectionEditor;
 import dev.torc.store.Record;
+import dev.torc.values.Kind;
 import dev.torc.values.Operations;
 import java.io.IOException;
 import java.util.HashMap;
@@ -79,8 +79,7 @@ final class KeysBeforeBase {
                     // A collection that has lost entries may be gone without a DELETE.
                     int type = change.type();
                     if (type != Record.STREAM
-                            && Operations.removeAny(
-                                    CollectionEditor.kind(type), change.value(), change.valueLength())) {
+                            && Operations.removeAny(Kind.of(type), change.value(), change.valueLength())) {
                         forget(Name.of(change));
                     }
                 }

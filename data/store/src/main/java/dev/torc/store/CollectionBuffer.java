@@ -4,6 +4,7 @@ import dev.torc.memory.PageHeap;
 import dev.torc.values.BufferSpace;
 import dev.torc.values.Collection;
 import dev.torc.values.EncodingLimits;
+import dev.torc.values.Kind;
 
 /**
  * A collection that belongs to no key, such as a command's result or a value that is being loaded. One thread at a time
@@ -30,7 +31,7 @@ public final class CollectionBuffer implements AutoCloseable {
     public Collection begin(int ofType) {
         type = ofType;
         space.clear();
-        return collection.open(CollectionEditor.kind(ofType), null);
+        return collection.open(Kind.of(ofType), null);
     }
 
     /** Copies another collection into this buffer, for reading. */

@@ -54,14 +54,9 @@ public final class CollectionEditor implements AutoCloseable {
         db = inDb;
         type = ofType;
         space.open(partition, inDb, ofType, record, nowMs);
-        collection.open(kind(ofType), keyspace.sink() == null ? null : log);
+        collection.open(Kind.of(ofType), keyspace.sink() == null ? null : log);
         sizeBefore = record == 0 ? Change.MISSING : collection.count();
         return collection;
-    }
-
-    /** Returns the kind of collection that records of a type contain. */
-    public static Kind kind(int type) {
-        return Kind.of(type);
     }
 
     /** Returns the key that is open. */

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.values.Collection;
+import dev.torc.values.Kind;
 import dev.torc.values.Nodes;
 import dev.torc.values.View;
 
@@ -20,6 +21,6 @@ public final class CollectionView {
                 Record.valueLength(layout),
                 partition.collections().nodes(),
                 Nodes.LIVE);
-        return collection.open(CollectionEditor.kind(Record.type(record)), null);
+        return collection.open(Kind.of(Record.type(record)), null);
     }
 }

@@ -89,8 +89,7 @@ public final class FrozenCollection implements AutoCloseable {
 
     private static FrozenCollection inPlace(
             Partition partition, long record, int view, boolean backwards, PageHeap pages) {
-        FrozenCollection made =
-                new FrozenCollection(partition, CollectionEditor.kind(Record.type(record)), view, pages);
+        FrozenCollection made = new FrozenCollection(partition, Kind.of(Record.type(record)), view, pages);
         made.value = Record.valueAddress(record, Record.layout(record));
         made.valueLength = Record.valueLength(Record.layout(record));
         made.range(0, CollectionHead.count(made.kind, made.value), backwards);

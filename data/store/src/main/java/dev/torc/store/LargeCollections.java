@@ -4,6 +4,7 @@ import dev.torc.memory.Heap;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
+import dev.torc.values.Kind;
 import dev.torc.values.Nodes;
 import dev.torc.values.Space;
 
@@ -39,7 +40,7 @@ final class LargeCollections {
     static long nodeBytes(long record) {
         return isLarge(record)
                 ? CollectionHead.nodeBytes(
-                        CollectionEditor.kind(Record.type(record)), Record.valueAddress(record, Record.layout(record)))
+                        Kind.of(Record.type(record)), Record.valueAddress(record, Record.layout(record)))
                 : 0;
     }
 
@@ -49,9 +50,7 @@ final class LargeCollections {
     void discard(long record) {
         if (isLarge(record)) {
             CollectionHead.discard(
-                    CollectionEditor.kind(Record.type(record)),
-                    Record.valueAddress(record, Record.layout(record)),
-                    nodes);
+                    Kind.of(Record.type(record)), Record.valueAddress(record, Record.layout(record)), nodes);
         } else if (Record.isOnSsd(record)) {
             away.discard(record);
         }
@@ -71,7 +70,7 @@ final class LargeCollections {
     /** Builds trees from a packed collection. Their head is at {@link Made#base} until {@link Made#close}. */
     Made make(int type, int seed, long packed, int length) {
         Made made = new Made(packed, length);
-        new Collection(made, seed).open(CollectionEditor.kind(type), null).enlarge();
+        new Collection(made, seed).open(Kind.of(type), null).enlarge();
         return made;
     }
 
@@ -126,7 +125,7 @@ final class LargeCollections {
 
         /** Gives up the trees if no record took them over. */
         void discard(int type) {
-            CollectionHead.discard(CollectionEditor.kind(type), head, nodes);
+            CollectionHead.discard(Kind.of(type), head, nodes);
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.torc.store.Change.Cause;
 import dev.torc.store.eviction.Evictor;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
+import dev.torc.values.Kind;
 import dev.torc.values.ShortScores;
 import org.jspecify.annotations.Nullable;
 
@@ -410,7 +411,7 @@ public final class Partition extends PartitionLock {
             long expireAtMs,
             long extension,
             long nowMs) {
-        if (type != Record.STRING && !CollectionHead.staysPacked(CollectionEditor.kind(type), value, valueLength)) {
+        if (type != Record.STRING && !CollectionHead.staysPacked(Kind.of(type), value, valueLength)) {
             return largeWriter.set(db, key, type, encoding, value, valueLength, expireAtMs, extension, nowMs);
         }
         if (type == Record.SORTED_SET && ShortScores.wouldFit(value, valueLength)) {

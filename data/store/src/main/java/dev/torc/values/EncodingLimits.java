@@ -37,10 +37,10 @@ public final class EncodingLimits {
      */
     boolean areExceeded(Kind kind, int entries, int longest, boolean hasText) {
         return switch (kind) {
-            case LIST, STREAM -> false;
             case SET -> hasText || entries > setIntegers;
             case SORTED_SET -> entries > sortedSetEntries || longest > sortedSetBytes;
             case HASH, EXPIRING_HASH -> entries > hashEntries || longest > hashBytes;
+            default -> false;
         };
     }
 }

@@ -3,6 +3,8 @@ package dev.torc.store.types;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Record;
 import dev.torc.values.Kind;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A type of value: the string, or a {@link CollectionType}. Each type has one object, which any thread may use. */
 public sealed interface ValueType permits StringType, CollectionType {
@@ -18,6 +20,24 @@ public sealed interface ValueType permits StringType, CollectionType {
 
     static ValueType ofRecord(long record) {
         return of(Record.type(record));
+    }
+
+    /** Returns the plain type that has a {@link #name}, or null for one that Torc lacks, such as a module's. */
+    static @Nullable ValueType named(String name) {
+        for (int number = Record.STRING; exists(number); number++) {
+            if (of(number).name().equals(name)) {
+                return of(number).plain();
+            }
+        }
+        return null;
+    }
+
+    /** Returns the first {@link FormatLevel} that can hold all types. */
+    static int levelOfAll() {
+        return Stream.of(Kind.values())
+                .mapToInt(kind -> CollectionType.of(kind).formatLevel())
+                .max()
+                .orElseThrow();
     }
 
     /** Returns the number that records and effects have for this type. */

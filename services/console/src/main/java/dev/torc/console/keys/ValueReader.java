@@ -7,6 +7,14 @@ import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.Commands;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.store.types.ExpiringHashType;
+import dev.torc.store.types.HashType;
+import dev.torc.store.types.ListType;
+import dev.torc.store.types.SetType;
+import dev.torc.store.types.SortedSetType;
+import dev.torc.store.types.StreamType;
+import dev.torc.store.types.StringType;
+import dev.torc.store.types.ValueType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,14 +78,14 @@ final class ValueReader {
         if (!about.get(3).isError()) {
             data.put("tags", about.get(3).integer());
         }
-        switch (type) {
-            case "string" -> string(key, data);
-            case "list" -> list(key, from, count, data);
-            case "set" -> set(key, from, count, data);
-            case "hash" -> hash(key, from, count, data);
-            case "zset" -> sortedSet(key, from, count, data);
-            case "stream" -> stream(key, from, count, data);
-            default -> {} // a module's type, which has no value that others can read
+        switch (ValueType.named(type)) {
+            case StringType _ -> string(key, data);
+            case ListType _ -> list(key, from, count, data);
+            case SetType _ -> set(key, from, count, data);
+            case HashType _, ExpiringHashType _ -> hash(key, from, count, data);
+            case SortedSetType _ -> sortedSet(key, from, count, data);
+            case StreamType _ -> stream(key, from, count, data);
+            case null -> {} // a module's type, which has no value that others can read
         }
         return data;
     }

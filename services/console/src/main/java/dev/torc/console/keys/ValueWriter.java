@@ -7,6 +7,14 @@ import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.Commands;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.store.types.ExpiringHashType;
+import dev.torc.store.types.HashType;
+import dev.torc.store.types.ListType;
+import dev.torc.store.types.SetType;
+import dev.torc.store.types.SortedSetType;
+import dev.torc.store.types.StreamType;
+import dev.torc.store.types.StringType;
+import dev.torc.store.types.ValueType;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -75,21 +83,22 @@ final class ValueWriter {
 
     /** @param type null to take the one that the value's form suggests */
     void write(byte[] key, @Nullable String type, @Nullable Object value, Options options) throws IOException {
-        String wanted = type != null ? type : value instanceof List ? "list" : value instanceof Map ? "hash" : "string";
         boolean isBytes = value instanceof Map<?, ?> map && map.size() == 1 && map.containsKey("base64");
-        if (wanted.equals("string") || type == null && isBytes) {
-            write(key, Bytes.fromJson(value, "the value"), options);
-            return;
-        }
+        String suggested = value instanceof List ? "list" : value instanceof Map && !isBytes ? "hash" : "string";
+        String wanted = type != null ? type : suggested;
         List<byte[][]> all = new ArrayList<>();
         all.add(words("DEL", key));
-        switch (wanted) {
-            case "list" -> add(all, "RPUSH", key, strings(value), 1);
-            case "set" -> add(all, "SADD", key, strings(value), 1);
-            case "hash" -> add(all, "HSET", key, fields(value), 2);
-            case "zset" -> add(all, "ZADD", key, scores(value), 2);
-            case "stream" -> entries(all, key, value);
-            default ->
+        switch (ValueType.named(wanted)) {
+            case ListType _ -> add(all, "RPUSH", key, strings(value), 1);
+            case SetType _ -> add(all, "SADD", key, strings(value), 1);
+            case HashType _, ExpiringHashType _ -> add(all, "HSET", key, fields(value), 2);
+            case SortedSetType _ -> add(all, "ZADD", key, scores(value), 2);
+            case StreamType _ -> entries(all, key, value);
+            case StringType _ -> {
+                write(key, Bytes.fromJson(value, "the value"), options);
+                return;
+            }
+            case null ->
                 throw Problem.badRequest("type " + wanted + " (expected: string, list, set, hash, zset or stream)");
         }
         if (options.ttlMillis > 0) {

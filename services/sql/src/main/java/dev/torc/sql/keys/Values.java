@@ -2,6 +2,14 @@ package dev.torc.sql.keys;
 
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.store.types.ExpiringHashType;
+import dev.torc.store.types.HashType;
+import dev.torc.store.types.ListType;
+import dev.torc.store.types.SetType;
+import dev.torc.store.types.SortedSetType;
+import dev.torc.store.types.StreamType;
+import dev.torc.store.types.StringType;
+import dev.torc.store.types.ValueType;
 import dev.torc.terminal.Json;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,30 +26,32 @@ final class Values {
     }
 
     static byte[][] readCommand(String type, byte[] key) {
-        return switch (type) {
-            case "hash" -> NodeClient.words("HGETALL", key);
-            case "list" -> NodeClient.words("LRANGE", key, 0, -1);
-            case "set" -> NodeClient.words("SMEMBERS", key);
-            case "zset" -> NodeClient.words("ZRANGE", key, 0, -1, "WITHSCORES");
-            case "stream" -> NodeClient.words("XRANGE", key, "-", "+");
-            default -> NodeClient.words("GET", key);
+        return switch (ValueType.named(type)) {
+            case HashType _, ExpiringHashType _ -> NodeClient.words("HGETALL", key);
+            case ListType _ -> NodeClient.words("LRANGE", key, 0, -1);
+            case SetType _ -> NodeClient.words("SMEMBERS", key);
+            case SortedSetType _ -> NodeClient.words("ZRANGE", key, 0, -1, "WITHSCORES");
+            case StreamType _ -> NodeClient.words("XRANGE", key, "-", "+");
+            case StringType _ -> NodeClient.words("GET", key);
+            case null -> NodeClient.words("GET", key);
         };
     }
 
     /** Converts the reply to {@link #readCommand}. Returns null if the key is gone. */
     static @Nullable String text(String type, RespValue reply) throws IOException {
-        return switch (type) {
-            case "hash", "zset" ->
+        return switch (ValueType.named(type)) {
+            case HashType _, ExpiringHashType _, SortedSetType _ ->
                 reply.items().isEmpty() ? null : object(reply).toString();
-            case "list", "set" -> reply.items().isEmpty() ? null : array(reply);
-            case "stream" -> {
+            case ListType _, SetType _ -> reply.items().isEmpty() ? null : array(reply);
+            case StreamType _ -> {
                 Json entries = new Json();
                 for (RespValue entry : reply.items()) {
                     entries.put(entry.item(0).text(), object(entry.item(1)));
                 }
                 yield entries.toString();
             }
-            default -> reply.isNull() ? null : reply.text();
+            case StringType _ -> reply.isNull() ? null : reply.text();
+            case null -> reply.isNull() ? null : reply.text();
         };
     }
 

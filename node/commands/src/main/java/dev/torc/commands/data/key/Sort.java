@@ -127,7 +127,7 @@ final class Sort {
     private void run() {
         long record = call.find(call.key(1), Access.READ);
         int type = record == 0 ? Record.LIST : Record.plainType(record);
-        if (type == Record.STRING || type == Record.HASH || type == Record.STREAM) {
+        if (type != Record.LIST && type != Record.SET && type != Record.SORTED_SET) {
             call.reply().error(Errors.WRONG_TYPE);
             return;
         }

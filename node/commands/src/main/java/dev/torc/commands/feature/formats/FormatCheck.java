@@ -14,7 +14,9 @@ import dev.torc.protocol.text.Glob;
 import dev.torc.settings.RegionSettings;
 import dev.torc.snapshot.rdb.PayloadTypes;
 import dev.torc.store.FormatLevel;
-import dev.torc.store.Record;
+import dev.torc.store.types.ExpiringHashType;
+import dev.torc.store.types.StreamType;
+import dev.torc.store.types.StringType;
 import dev.torc.store.types.ValueType;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The links check each effect too. So a command that this class misses ends a link, and damages no data.
  */
 public final class FormatCheck implements AdmissionCheck {
-    private static final String STREAM = "a stream";
-    private static final String EXPIRING_HASH = "a hash whose fields expire";
+    private static final int LEVEL_OF_ALL_TYPES = ValueType.levelOfAll();
     private static final int PAYLOAD = 3;
 
     private final ServerState server;
@@ -45,56 +46,52 @@ public final class FormatCheck implements AdmissionCheck {
     @Override
     public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
         FormatLimit limit = older.limit();
-        if (limit.level() >= FormatLevel.STREAMS || context == Context.QUESTION) {
+        if (limit.level() >= LEVEL_OF_ALL_TYPES || context == Context.QUESTION) {
             return null;
         }
-        String what = createdBy(spec, arguments);
-        return what == null ? null : limit.refusal(what, FormatLevel.STREAMS);
+        String what = limit.level() < FormatLevel.STREAMS ? createdBy(spec, arguments) : null;
+        if (what != null) {
+            return limit.refusal(what, FormatLevel.STREAMS);
+        }
+        ValueType type = latestType(spec, arguments);
+        return type.formatLevel() > limit.level() ? limit.refusal(type.description(), type.formatLevel()) : null;
     }
 
-    /** Returns the words for the data of level 2 that a command may create, or null if there is none. */
+    /** Returns the words for what a command may create of level 2, beside values. Null stands for nothing. */
     private @Nullable String createdBy(CommandSpec spec, Arguments arguments) {
         if (spec.isWrite() && hasReplicatedKey(spec, arguments)) {
             return "the stamps of a key that regions replicate";
         }
-        if (spec.has(Trait.MAKES_STREAM)) {
-            return STREAM;
-        }
-        if (spec.has(Trait.MAKES_EXPIRING_HASH)) {
-            return EXPIRING_HASH;
-        }
         if (spec.has(Trait.MAKES_LIBRARY)) {
             return "a library of functions";
         }
-        if (spec.has(Trait.CHANGES_USERS) && server.cluster() != null) {
-            return "a cluster's users";
-        }
+        return spec.has(Trait.CHANGES_USERS) && server.cluster() != null ? "a cluster's users" : null;
+    }
+
+    /** Returns the type with the highest level that a command may create. Strings stand for all of the first level. */
+    private static ValueType latestType(CommandSpec spec, Arguments arguments) {
+        ValueType latest = StringType.TYPE;
         if (spec.has(Trait.HAS_EFFECTS)) {
-            return appliedBy(arguments);
-        }
-        return spec.has(Trait.HAS_PAYLOAD) ? restoredBy(arguments) : null;
-    }
-
-    private static @Nullable String appliedBy(Arguments arguments) {
-        Effects effects = new Effects().of(arguments.address(PAYLOAD), arguments.length(PAYLOAD));
-        while (effects.problem().isEmpty()) {
-            int type = effects.next().type();
-            if (ValueType.exists(type) && ValueType.of(type).formatLevel() >= FormatLevel.STREAMS) {
-                return ValueType.of(type).description();
+            Effects effects = new Effects().of(arguments.address(PAYLOAD), arguments.length(PAYLOAD));
+            while (effects.problem().isEmpty()) {
+                latest = later(latest, effects.next().type());
             }
+        } else if (spec.has(Trait.HAS_PAYLOAD) && arguments.length(PAYLOAD) > 0) {
+            long payload = arguments.address(PAYLOAD);
+            latest = later(
+                    latest, PayloadTypes.of(new MemoryRange().set(payload, 1).getUnsignedByte(payload)));
+        } else if (spec.has(Trait.MAKES_STREAM)) {
+            latest = StreamType.TYPE;
+        } else if (spec.has(Trait.MAKES_EXPIRING_HASH)) {
+            latest = ExpiringHashType.TYPE;
         }
-        return null;
+        return latest;
     }
 
-    private static @Nullable String restoredBy(Arguments arguments) {
-        long payload = arguments.address(PAYLOAD);
-        int length = arguments.length(PAYLOAD);
-        int first = length == 0 ? 0 : new MemoryRange().set(payload, length).getUnsignedByte(payload);
-        return switch (PayloadTypes.of(first)) {
-            case Record.STREAM -> STREAM;
-            case Record.EXPIRING_HASH -> EXPIRING_HASH;
-            default -> null;
-        };
+    private static ValueType later(ValueType type, int other) {
+        return ValueType.exists(other) && ValueType.of(other).formatLevel() > type.formatLevel()
+                ? ValueType.of(other)
+                : type;
     }
 
     private boolean hasReplicatedKey(CommandSpec spec, Arguments arguments) {

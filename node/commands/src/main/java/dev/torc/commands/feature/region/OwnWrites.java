@@ -2,8 +2,8 @@ package dev.torc.commands.feature.region;
 
 import dev.torc.store.Change;
 import dev.torc.store.ChangeSink;
-import dev.torc.store.CollectionEditor;
-import dev.torc.store.Record;
+import dev.torc.store.types.ValueType;
+import dev.torc.values.Kind;
 import dev.torc.values.Operations;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,11 +66,11 @@ final class OwnWrites implements ChangeSink {
     }
 
     private static void edited(UnstampedWrite write, Change change) {
-        int type = change.type() == Record.EXPIRING_HASH ? Record.HASH : change.type();
+        int type = ValueType.of(change.type()).plain().number();
         write.type = type;
         write.isWhole |= !StampRecords.hasElements(type)
                 || !Operations.forEachName(
-                        CollectionEditor.kind(change.type()),
+                        Kind.of(change.type()),
                         change.value(),
                         change.valueLength(),
                         name -> write.addElement(NativeText.latin1(name)));

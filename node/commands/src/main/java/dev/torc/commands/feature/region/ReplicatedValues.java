@@ -107,10 +107,8 @@ final class ReplicatedValues {
 
     private static Element element(Collection in, long entry) {
         Kind kind = in.kind();
-        boolean isHash = kind == Kind.HASH || kind == Kind.EXPIRING_HASH;
-        double score =
-                kind == Kind.SORTED_SET || kind == Kind.EXPIRING_HASH ? in.score(entry) : isHash ? Kind.NEVER : 0;
-        return new Element(0, true, score, isHash ? NativeText.latin1(in.valueToArray(entry)) : "");
+        double score = kind.isScored() ? in.score(entry) : kind.hasValue() ? Kind.NEVER : 0;
+        return new Element(0, true, score, kind.hasValue() ? NativeText.latin1(in.valueToArray(entry)) : "");
     }
 
     // ---- writing
@@ -198,13 +196,6 @@ final class ReplicatedValues {
     }
 
     private void put(Collection to, String name, Element element) {
-        long address = names.of(name);
-        int length = names.length();
-        switch (to.kind()) {
-            case SET -> to.add(address, length);
-            case SORTED_SET -> to.put(address, length, element.score());
-            case EXPIRING_HASH -> to.put(address, length, element.score(), texts.of(element.value()), texts.length());
-            default -> to.put(address, length, texts.of(element.value()), texts.length());
-        }
+        to.addEntry(names.of(name), names.length(), element.score(), texts.of(element.value()), texts.length());
     }
 }

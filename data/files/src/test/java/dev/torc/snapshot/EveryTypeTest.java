@@ -1,0 +1,109 @@
+package dev.torc.snapshot;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.journal.Downgrade;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.memory.PageHeap;
+import dev.torc.store.ChangeReplay;
+import dev.torc.store.Key;
+import dev.torc.store.Record;
+import dev.torc.store.types.CollectionType;
+import dev.torc.store.types.Dialect;
+import dev.torc.store.types.ValueType;
+import dev.torc.values.Kind;
+import dev.torc.values.stream.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What must hold for each kind of collection. A new kind is tested without a change here. */
+class EveryTypeTest {
+    /** A packed collection, and one that travels in several pieces. */
+    private static final int[] SIZES = {3, 1_500};
+
+    private static final String LONG = "x".repeat(200);
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void allPlacesAgreeOnItsNumberAndName(Kind kind) throws ReflectiveOperationException {
+        CollectionType type = CollectionType.of(kind);
+
+        assertThat(type.kind()).isEqualTo(kind);
+        assertThat(Record.class.getField(kind.name()).getInt(null)).isEqualTo(type.number());
+        assertThat(ValueType.named(type.name())).isEqualTo(type.plain());
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void onlyServersOfItsLevelGetIt(Kind kind) {
+        CollectionType type = CollectionType.of(kind);
+        Downgrade below = new Downgrade(type.formatLevel() - 1);
+
+        assertThat(below.isNeeded()).isTrue();
+        assertThat(below.obstacle(0, type.number())).isEqualTo(type.description());
+        assertThat(new Downgrade(type.formatLevel()).obstacle(0, type.number())).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void itSurvivesARecordAPayloadEffectsAndADump(Kind kind) throws IOException {
+        for (int size : SIZES) {
+            try (HeldValue held = new HeldValue();
+                    HeldValue other = new HeldValue()) {
+                HeldValue.Digest digest = fill(held, kind, size).digest();
+                assertThat(held.type()).as("in a record's header").isEqualTo(CollectionType.of(kind));
+                assertThat(fill(other, kind, size - 1).digest()).isNotEqualTo(digest);
+
+                other.read(Objects.requireNonNull(held.payload(Dialect.TORC, _ -> {})));
+                assertThat(other.digest()).isEqualTo(digest);
+
+                held.effects(0, new byte[] {'k'}, other::apply);
+                assertThat(other.digest()).isEqualTo(digest);
+
+                other.clear();
+                try (PageHeap pages = new PageHeap(PageHeap.RANGE)) {
+                    new RdbWalk(pages, 1).run(Data.source(dump(held)), other::read);
+                }
+                assertThat(other.digest()).isEqualTo(digest);
+            }
+        }
+    }
+
+    private static byte[] dump(HeldValue held) throws IOException {
+        try (Data data = new Data(1)) {
+            held.effects(0, new byte[] {'k'}, effect -> ChangeReplay.apply(data.keyspace, effect, new Key(), Data.NOW));
+            return data.save(Data.PLAIN);
+        }
+    }
+
+    private static HeldValue fill(HeldValue held, Kind kind, int size) throws IOException {
+        if (kind == Kind.STREAM) {
+            return held.readStream(stream -> {
+                try (NativeBuffer word = NativeBuffer.copyOf(LONG)) {
+                    for (int i = 1; i <= size; i++) {
+                        stream.begin(1);
+                        stream.field(word.address(), 4, word.address(), LONG.length());
+                        stream.add(new StreamId(i, 0));
+                    }
+                }
+            });
+        }
+        List<String> words = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            words.add((size > SIZES[0] ? LONG : "name") + i);
+            if (kind.hasValue()) {
+                words.add("value" + i);
+            }
+            if (kind.isScored()) {
+                words.add(Long.toString(2 * Data.NOW + i));
+            }
+        }
+        return held.readWords(
+                kind, words.stream().map(word -> word.getBytes(US_ASCII)).toList());
+    }
+}
