@@ -38,22 +38,32 @@ class DivergedWritesTest {
         next.close();
     }
 
-    /** In memory the entries share their field names. The file repeats the names in each block. */
+    /** A value in one piece could be longer than an argument may be. */
     @Test
-    void aStreamThatIsLargerInTheFileThanInMemoryIsSaved() throws IOException {
+    void largeValuesAreSavedInPieces() throws IOException {
         part();
-        String[] names = {"a".repeat(2_000), "b".repeat(2_000)};
         try (TestClient client = old.connect()) {
             for (int i = 1; i <= 1_000; i++) {
-                client.ask("xadd events " + i + "-0 " + names[i / 10 % 2] + " v");
+                client.ask("xadd events " + i + "-0 field " + "v".repeat(2_000));
             }
         }
+        old.ask("setrange text 1000000 end");
+        old.ask("tag text blue");
         String digest = old.ask("debug digest");
-
-        replay(rejoin());
-
-        assertThat(next.ask("xlen events")).isEqualTo(":1000");
+        Path file = rejoin();
+        next.ask("config set proto-max-bulk-len 1mb");
+        replay(file);
         assertThat(next.ask("debug digest")).isEqualTo(digest);
+        assertThat(next.ask("torc tags text blue")).isEqualTo(":1");
+    }
+
+    @Test
+    void keysAndStringsCanBeReadInTheFile() throws IOException {
+        part();
+        old.ask("set greeting hello");
+        assertThat(Files.readString(rejoin(), StandardCharsets.ISO_8859_1))
+                .contains("\r\nAPPLY\r\n$8\r\ngreeting\r\n")
+                .endsWith("hello\r\n");
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
-import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.values.Collection;
@@ -132,13 +131,6 @@ public final class PackedValue implements AutoCloseable {
 
     public int length() {
         return length;
-    }
-
-    /** Returns a copy of the value, which the caller closes. */
-    public NativeBuffer copy() {
-        NativeBuffer to = NativeBuffer.confined(length);
-        Memory.copy(address, to.address(), length);
-        return to;
     }
 
     /** Frees the memory. The object can be used again. */

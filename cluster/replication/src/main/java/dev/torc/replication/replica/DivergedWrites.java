@@ -55,8 +55,8 @@ final class DivergedWrites {
         Path file = folder.resolve("diverged-" + wallMs + ".resp");
         ChangedKeys changed = changesSince(journal, from);
         boolean whole = false;
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-            KeyCommands commands = new KeyCommands(keyspace, out);
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
+                EntryCommands commands = new EntryCommands(keyspace, out)) {
             long count = changed == null ? writeAll(keyspace, commands) : write(changed, commands);
             out.flush();
             whole = true;
@@ -91,12 +91,12 @@ final class DivergedWrites {
         return changed.isOverfull() ? null : changed;
     }
 
-    private static long write(ChangedKeys changed, KeyCommands to) throws IOException {
+    private static long write(ChangedKeys changed, EntryCommands to) throws IOException {
         for (ChangedKeys.DatabaseCommand command : changed.commands()) {
             if (command.db() == command.other()) {
-                to.flush(command.db());
+                to.command(command.db(), "FLUSHDB");
             } else {
-                to.swap(command.db(), command.other());
+                to.command(command.db(), "SWAPDB", Integer.toString(command.db()), Integer.toString(command.other()));
             }
         }
         for (Map.Entry<Integer, Set<String>> names : changed.names().entrySet()) {
@@ -108,7 +108,7 @@ final class DivergedWrites {
     }
 
     /** Writes all keys, and returns their number. */
-    private static long writeAll(Keyspace keyspace, KeyCommands to) throws IOException {
+    private static long writeAll(Keyspace keyspace, EntryCommands to) throws IOException {
         record Name(int db, String text) {}
         RangeWalk walk = new RangeWalk(keyspace);
         long keys = 0;
