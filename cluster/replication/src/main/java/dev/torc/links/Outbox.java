@@ -38,7 +38,7 @@ public final class Outbox implements AutoCloseable {
     private final PageHeap pages;
     private final long timeoutNs;
     private final long chunks;
-    private final Thread sender = Thread.currentThread();
+    private volatile Thread sender = Thread.currentThread();
     private int current;
     private int filled;
     private volatile boolean cut;
@@ -54,6 +54,11 @@ public final class Outbox implements AutoCloseable {
         this.pages = pages;
         this.timeoutNs = timeoutNs;
         this.chunks = pages.allocateBytes((long) CHUNK * CHUNKS);
+    }
+
+    /** Hands a new outbox to a thread that has not started yet. */
+    public void handTo(Thread thread) {
+        sender = thread;
     }
 
     /** Ends the outbox when the connection is closed. Any thread may call this. */

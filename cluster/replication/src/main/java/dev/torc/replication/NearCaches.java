@@ -4,7 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.journal.Journal;
-import dev.torc.nearcache.JournaledChanges;
+import dev.torc.nearcache.MissedChanges;
 import dev.torc.nearcache.OwnChanges;
 import dev.torc.persistence.ReplicationJournal;
 import java.io.IOException;
@@ -24,7 +24,7 @@ final class NearCaches implements ChangesSince, AutoCloseable {
     private final RoleThread thread;
     private final PostponedClients postponed;
     private final LongPredicate leads;
-    private final JournaledChanges changes;
+    private final MissedChanges changes;
     private final OwnChanges ownChanges;
     private volatile long askedNs;
 
@@ -40,7 +40,7 @@ final class NearCaches implements ChangesSince, AutoCloseable {
         this.thread = thread;
         this.postponed = postponed;
         this.leads = leads;
-        this.changes = new JournaledChanges(server);
+        this.changes = new MissedChanges(server);
         this.ownChanges = new OwnChanges(server);
         this.askedNs = server.nanoTime();
     }
@@ -56,7 +56,7 @@ final class NearCaches implements ChangesSince, AutoCloseable {
             return null;
         }
         Journal journal = log.journal();
-        return journal == null ? UNKNOWN.position(client) : JournaledChanges.end(journal);
+        return journal == null ? UNKNOWN.position(client) : MissedChanges.end(journal);
     }
 
     /** Returns whether the client is postponed because there is no journal yet. */

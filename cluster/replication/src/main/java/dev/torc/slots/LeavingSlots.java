@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The slots that leave this shard. The primary of another shard connects and fetches them: first a copy, then changes.
- * {@link Outgoing} is one such link, and {@link SlotSender} sends its data.
+ * {@link OutgoingMove} is one such link, and {@link SlotSender} sends its data.
  *
  * <p>Before the owner of slots changes, they are frozen. While they are frozen, no new fetch may begin, because the
  * change of owner may already be committed. Thread-safe.
@@ -68,7 +68,7 @@ public final class LeavingSlots implements SlotLinks {
     private final Consumer<String> steps;
 
     /** The link of each move, by the move's name. */
-    private final Map<String, Outgoing> outgoing = new HashMap<>();
+    private final Map<String, OutgoingMove> outgoing = new HashMap<>();
 
     /** The frozen slots of each move that is about to end, by the move's name. */
     private final Map<String, FrozenSlots.Hold> held = new HashMap<>();
@@ -113,7 +113,7 @@ public final class LeavingSlots implements SlotLinks {
         held.values().forEach(frozen::thaw);
         held.clear();
         sealed.clear();
-        outgoing.values().forEach(Outgoing::cut);
+        outgoing.values().forEach(OutgoingMove::cut);
         outgoing.clear();
     }
 
@@ -128,7 +128,7 @@ public final class LeavingSlots implements SlotLinks {
         if (client.replica()) {
             return "ERR this connection is a link already";
         }
-        Outgoing move = new Outgoing(client, request);
+        OutgoingMove move = new OutgoingMove(client, request);
         synchronized (this) {
             if (!leads || !role.leads(request.epoch())) {
                 return "ERR this node does not lead in epoch " + request.epoch();
@@ -142,7 +142,7 @@ public final class LeavingSlots implements SlotLinks {
             if (outgoing.size() >= OUTGOING_MAX && !outgoing.containsKey(request.move())) {
                 return "ERR too many moves (expected: at most " + OUTGOING_MAX + ")";
             }
-            Outgoing before = outgoing.put(request.move(), move);
+            OutgoingMove before = outgoing.put(request.move(), move);
             if (before != null) {
                 before.cut();
             }
@@ -152,7 +152,7 @@ public final class LeavingSlots implements SlotLinks {
         return null;
     }
 
-    private void send(Outgoing move) {
+    private void send(OutgoingMove move) {
         SlotSet slots = move.request().slots();
         try {
             Journal journal = torc.replicationJournal().want();
@@ -193,7 +193,7 @@ public final class LeavingSlots implements SlotLinks {
         return hasStreams ? FormatLevel.STREAMS : FormatLevel.FIRST;
     }
 
-    private void forget(Outgoing move) {
+    private void forget(OutgoingMove move) {
         synchronized (this) {
             outgoing.remove(move.request().move(), move);
         }
@@ -203,7 +203,7 @@ public final class LeavingSlots implements SlotLinks {
     @Override
     public void reached(Client client, long asOfNs, long hold) {
         synchronized (this) {
-            Outgoing move = of(client);
+            OutgoingMove move = of(client);
             if (move == null) {
                 return;
             }
@@ -223,7 +223,7 @@ public final class LeavingSlots implements SlotLinks {
 
     @Override
     public void forget(Client client) {
-        Outgoing move;
+        OutgoingMove move;
         synchronized (this) {
             move = of(client);
         }
@@ -232,8 +232,8 @@ public final class LeavingSlots implements SlotLinks {
         }
     }
 
-    private @Nullable Outgoing of(Client client) {
-        for (Outgoing move : outgoing.values()) {
+    private @Nullable OutgoingMove of(Client client) {
+        for (OutgoingMove move : outgoing.values()) {
             if (move.client() == client) {
                 return move;
             }
@@ -247,11 +247,11 @@ public final class LeavingSlots implements SlotLinks {
         if (last != null) {
             return last;
         }
-        Outgoing known = outgoing.get(move);
+        OutgoingMove known = outgoing.get(move);
         return known == null ? Progress.NONE : progress(known, known.isReady() ? Stage.READY : Stage.COPYING);
     }
 
-    private static Progress progress(Outgoing move, Stage stage) {
+    private static Progress progress(OutgoingMove move, Stage stage) {
         return new Progress(
                 stage,
                 move.request().targetEpoch(),
@@ -272,7 +272,7 @@ public final class LeavingSlots implements SlotLinks {
             torc.awaitLoops(); // then all commands that saw the slots unfrozen have ended
             Journal journal = torc.replicationJournal().journal();
             synchronized (this) {
-                Outgoing link = outgoing.get(move);
+                OutgoingMove link = outgoing.get(move);
                 if (journal != null && link != null && held.get(move) == hold) {
                     link.hold(journal.endPosition(), hold.number());
                 }
@@ -290,7 +290,7 @@ public final class LeavingSlots implements SlotLinks {
             steps.accept("source-released");
             frozen.thaw(hold);
             sealed.remove(move);
-            Outgoing left = outgoing.remove(move);
+            OutgoingMove left = outgoing.remove(move);
             if (left != null) {
                 left.cut();
             }

@@ -48,7 +48,7 @@ final class SlotSender {
     /** A freeze of the slots. When the target has everything up to the position, it confirms the number. */
     private record Hold(long position, long number) {}
 
-    private final Outgoing move;
+    private final OutgoingMove move;
     private final Keyspace keyspace;
     private final Journal journal;
     private final EpochTable epochs;
@@ -71,7 +71,7 @@ final class SlotSender {
 
     /** Creates a sender that must be run by the calling thread. */
     SlotSender(
-            Outgoing move,
+            OutgoingMove move,
             Journal journal,
             Keyspace keyspace,
             int formatLevel,
@@ -106,7 +106,7 @@ final class SlotSender {
         boolean resumes = rest != null && !downgrade.isNeeded() && Feed.canBeginAt(journal, rest.position());
         List<HashRange> ranges = rest != null && resumes ? HashRange.after(rest.hash(), slots) : HashRange.of(slots);
         count(ranges);
-        try (Feed feed = new Feed(journal, rest != null && resumes ? rest.position() : journal.endPosition())) {
+        try (Feed feed = new Feed(journal, rest != null && resumes ? rest.position() : journal.endIfOpen())) {
             refuseWhatDoesNotFit(obstacles, ranges);
             position = feed.position();
             toldPosition = position;

@@ -301,6 +301,18 @@ public final class Journal implements AutoCloseable {
         return reader;
     }
 
+    /**
+     * Returns {@link #endPosition} to a thread that has no reader open, so that the journal's memory may be freed.
+     *
+     * @throws PositionGoneException if the journal is closed
+     */
+    public synchronized long endIfOpen() throws PositionGoneException {
+        if (closed) {
+            throw new PositionGoneException(0, Long.MAX_VALUE);
+        }
+        return endPosition();
+    }
+
     /** Called when a reader is closed. */
     synchronized void forget(JournalReader reader) {
         readers.remove(reader);

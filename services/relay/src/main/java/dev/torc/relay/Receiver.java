@@ -41,7 +41,7 @@ final class Receiver extends Worker {
     private final ClusterClient calls;
     private final AllPrimaries primaries;
     private final HeardClocks clocks;
-    private final Mender mender;
+    private final Repair repair;
     private final Traffic traffic;
     private long committedNs = System.nanoTime();
 
@@ -51,7 +51,7 @@ final class Receiver extends Worker {
             Topics topics,
             Home home,
             HeardClocks clocks,
-            Mender mender,
+            Repair repair,
             Traffic traffic) {
         super(Thread.ofPlatform().name("receiver").daemon());
         this.consumer = consumer;
@@ -59,7 +59,7 @@ final class Receiver extends Worker {
         this.calls = home.calls(PATIENCE_MS);
         this.primaries = new AllPrimaries(home);
         this.clocks = clocks;
-        this.mender = mender;
+        this.repair = repair;
         this.traffic = traffic;
     }
 
@@ -110,7 +110,7 @@ final class Receiver extends Worker {
                 int partitions = consumer.partitionsFor(partition.topic()).size();
                 Event.Forget slots = Topics.slots(partition.partition(), partitions);
                 events.add(new Received(Topics.regionOf(partition.topic()), partition.partition(), slots));
-                mender.compare(slots.firstSlot(), slots.lastSlot());
+                repair.compare(slots.firstSlot(), slots.lastSlot());
             }
             consumer.seekToBeginning(e.partitions());
         }
@@ -162,7 +162,7 @@ final class Receiver extends Worker {
             if (received.event instanceof Event.Clock clock) {
                 clocks.heard(received.region, received.partition, clock);
             } else if (received.event instanceof Event.Digests digests) {
-                mender.compare(digests);
+                repair.compare(digests);
             }
         }
     }

@@ -28,7 +28,7 @@ public final class Relay implements AutoCloseable {
     private final ShardShares shares;
     private final ClockSender clock;
     private final HeardClocks heard;
-    private final Mender mender;
+    private final Repair repair;
     private final Receiver receiver;
     private final Map<String, ShardPublisher> publishers = new ConcurrentHashMap<>();
 
@@ -54,11 +54,11 @@ public final class Relay implements AutoCloseable {
                 new ShardWork());
         heard = new HeardClocks(topics.region(), home);
         clock = new ClockSender(sender, events, shares::shards, heard::heard);
-        mender = new Mender(home, sender, events, mendRate, traffic);
+        repair = new Repair(home, sender, events, mendRate, traffic);
         receiver = new Receiver(
-                kafka.consumer("torc-relay-" + topics.region(), "none"), topics, home, heard, mender, traffic);
+                kafka.consumer("torc-relay-" + topics.region(), "none"), topics, home, heard, repair, traffic);
         heard.start();
-        mender.start();
+        repair.start();
         receiver.start();
         shares.start();
         clock.start();
@@ -99,7 +99,7 @@ public final class Relay implements AutoCloseable {
 
     /** @throws IOException if a part has ended by an error, so that this relay does not do its work any more */
     void checkWorking() throws IOException {
-        for (Worker part : List.of(shares, receiver, clock, heard, mender)) {
+        for (Worker part : List.of(shares, receiver, clock, heard, repair)) {
             part.checkWorking();
         }
         for (Worker publisher : publishers.values()) {
@@ -154,7 +154,7 @@ public final class Relay implements AutoCloseable {
 
         @Override
         public boolean isMended() {
-            return mender.hasResent();
+            return repair.hasResent();
         }
 
         @Override
@@ -168,10 +168,10 @@ public final class Relay implements AutoCloseable {
                 boolean isMine = owners.primary(first).equals(primary);
                 if (slot == Slots.COUNT || owners.primary(slot).equals(primary) != isMine) {
                     if (isMine && !isNew) {
-                        mender.forgetElsewhere(first, slot - 1);
+                        repair.forgetElsewhere(first, slot - 1);
                     }
                     if (isMine) {
-                        mender.resend(first, slot - 1);
+                        repair.resend(first, slot - 1);
                     }
                     first = slot;
                 }
@@ -185,7 +185,7 @@ public final class Relay implements AutoCloseable {
         receiver.close();
         clock.close();
         heard.close();
-        mender.close();
+        repair.close();
         producer.close();
     }
 }

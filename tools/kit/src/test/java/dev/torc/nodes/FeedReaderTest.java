@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.links.SocketConnector;
+import dev.torc.peers.FreePort;
 import dev.torc.peers.RedisServer;
 import dev.torc.replication.ReplicationNode;
 import dev.torc.server.RunningServer;
@@ -13,6 +14,7 @@ import dev.torc.server.ServerReplication;
 import dev.torc.server.TorcServer;
 import dev.torc.store.SlotSet;
 import dev.torc.topology.Node;
+import dev.torc.transport.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,6 +144,40 @@ class FeedReaderTest {
         assertThat(mirror.copies).isOne();
         assertThat(source.ask("wait 1 1")).isEqualTo("0");
         assertThat(source.ask("info replication")).contains("connected_slaves:0");
+    }
+
+    @Test
+    void valuesOnTheSsdComeOverTls() throws IOException {
+        TestCertificates certificates = TestCertificates.shared();
+        TestCertificates.Identity identity = certificates.get("server");
+        Path authority = certificates.get("ca").certificateFile();
+        int port = FreePort.find();
+        Server source = new Server(
+                "tls-port " + port,
+                "tls-cert-file " + identity.certificateFile(),
+                "tls-key-file " + identity.keyFile(),
+                "tls-auth-clients no",
+                "maxmemory 8mb",
+                "maxmemory-policy allkeys-lru",
+                "ssd-dir " + Files.createDirectories(directory.resolve("ssd")),
+                "ssd-size 256mb");
+        String value = "v".repeat(20_000);
+        for (int i = 0; i < 600; i++) {
+            source.ask("set k" + i + " " + i + value);
+        }
+        assertThat(source.ask("info everything")).containsPattern("ssd_keys:[1-9]");
+        NodeAccess tls = NodeAccess.of(null, null, authority);
+        FeedReader feed = FeedReader.open(tls.connect(tls.node("127.0.0.1", port)), ALL);
+        open.add(feed);
+
+        mirror.catchUp(feed, source.ask("client position"));
+
+        assertThat(target.ask("dbsize")).isEqualTo(source.ask("dbsize"));
+        for (int i = 0; i < 600; i++) {
+            if (source.ask("exists k" + i).equals("1")) {
+                assertThat(target.ask("get k" + i)).isEqualTo(i + value);
+            }
+        }
     }
 
     @Test

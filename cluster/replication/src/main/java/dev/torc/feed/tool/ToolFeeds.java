@@ -11,7 +11,6 @@ import dev.torc.transport.thread.Joining;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
@@ -24,25 +23,7 @@ public final class ToolFeeds implements AutoCloseable {
     /** From this position on, a journal has a DELETE for each dead key that was freed in this epoch. */
     private record JournaledDeletes(Journal journal, Epoch epoch, long from) {}
 
-    private static final class Link {
-        final Thread thread;
-        final boolean wantsDeadKeys;
-        volatile @Nullable Outbox out;
-        volatile boolean isCut;
-
-        Link(Thread thread, boolean wantsDeadKeys) {
-            this.thread = thread;
-            this.wantsDeadKeys = wantsDeadKeys;
-        }
-
-        void cut() {
-            isCut = true;
-            Outbox now = out;
-            if (now != null) {
-                now.cut();
-            }
-        }
-    }
+    private record Link(Thread thread, Outbox out, boolean wantsDeadKeys) {}
 
     private final ServerState server;
     private final ReplicationJournal log;
@@ -82,22 +63,20 @@ public final class ToolFeeds implements AutoCloseable {
             return "TRYAGAIN too many feeds (expected: at most " + MAX + ")";
         }
         client.replica(true); // only for the limits of its connection
-        Thread thread = Thread.ofPlatform().name("torc-feed").daemon().unstarted(() -> run(client, request, scope));
-        links.put(client, new Link(thread, request.deadKeys()));
+        long timeoutNs =
+                TimeUnit.SECONDS.toNanos(server.settings().replication.timeout.longValue());
+        Outbox out = new Outbox(client.connection(), server.keyspace().pages(), timeoutNs);
+        Thread thread =
+                Thread.ofPlatform().name("torc-feed").daemon().unstarted(() -> run(client, request, scope, out));
+        out.handTo(thread);
+        links.put(client, new Link(thread, out, request.deadKeys()));
         thread.start();
         return null;
     }
 
-    private void run(Client client, ToolRequest request, FeedScope scope) {
+    private void run(Client client, ToolRequest request, FeedScope scope, Outbox out) {
         String tool = client.connection().remoteAddress();
-        long timeoutNs =
-                TimeUnit.SECONDS.toNanos(server.settings().replication.timeout.longValue());
-        try (Outbox out = new Outbox(client.connection(), server.keyspace().pages(), timeoutNs)) {
-            Link link = Objects.requireNonNull(links.get(client));
-            link.out = out;
-            if (link.isCut) {
-                return;
-            }
+        try (out) {
             server.log().info("A tool at {} reads the feed", tool);
             String error = send(request, scope, out);
             server.log().info("The feed to {} ends: {}", tool, error.substring(error.indexOf(' ') + 1));
@@ -132,11 +111,11 @@ public final class ToolFeeds implements AutoCloseable {
     }
 
     /** Lets the store journal the deletes of dead keys. Returns the position from which it does. */
-    private synchronized long journalDeletes(Journal journal) {
+    private synchronized long journalDeletes(Journal journal) throws PositionGoneException {
         Epoch epoch = journal.epochs().newest();
         if (deletes == null || !deletes.journal.equals(journal) || !deletes.epoch.equals(epoch)) {
             server.keyspace().reportDeadKeys(true);
-            deletes = new JournaledDeletes(journal, epoch, journal.endPosition());
+            deletes = new JournaledDeletes(journal, epoch, journal.endIfOpen());
         }
         return deletes.from;
     }
@@ -167,7 +146,7 @@ public final class ToolFeeds implements AutoCloseable {
     public void forget(Client client) {
         Link link = links.get(client);
         if (link != null) {
-            link.cut();
+            link.out.cut();
         }
     }
 
@@ -178,7 +157,7 @@ public final class ToolFeeds implements AutoCloseable {
             closed = true;
         }
         List<Link> all = List.copyOf(links.values());
-        all.forEach(Link::cut);
+        all.forEach(link -> link.out.cut());
         all.forEach(link -> Joining.await(link.thread));
     }
 }

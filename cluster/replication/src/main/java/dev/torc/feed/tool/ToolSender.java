@@ -70,13 +70,13 @@ final class ToolSender implements AutoCloseable {
                 from != null && canGoOn(from, deletesFrom) ? from.bookmark().position() : -1;
         this.copies = start < 0;
         this.hasPassedInvalidation = !copies && from != null && from.isOwedDeletes();
-        this.feed = new Feed(journal, copies ? journal.endPosition() : start);
+        this.feed = new Feed(journal, copies ? journal.endIfOpen() : start);
         this.body = new Buffer(keyspace.pages());
     }
 
-    private boolean canGoOn(ToolPosition from, long deletesFrom) throws IOException {
+    private boolean canGoOn(ToolPosition from, long deletesFrom) throws IOException, PositionGoneException {
         long position = from.bookmark().position();
-        if (!from.isFor(scope.slots()) || !from.bookmark().isIn(epochs, journal.endPosition())) {
+        if (!from.isFor(scope.slots()) || !from.bookmark().isIn(epochs, journal.endIfOpen())) {
             return false;
         }
         if (!request.deadKeys() || deletesFrom < position) {
@@ -122,8 +122,9 @@ final class ToolSender implements AutoCloseable {
     // ---- the copy
 
     private void copy() throws IOException, PositionGoneException {
+        Feed.Frames frames = (frame, _, _, _) -> addToCopy(frame);
         CopyRate rate = new CopyRate(request.maxRate());
-        feed.copy(keyspace, HashRange.of(scope.slots()), this::frameOfCopy, (slice, _) -> {
+        feed.copy(keyspace, HashRange.of(scope.slots()), frames, (slice, _) -> {
             sendChanges();
             addEntries(slice);
             long bytes = body.length();
@@ -138,7 +139,7 @@ final class ToolSender implements AutoCloseable {
             do {
                 LockSupport.parkNanos(this, GATHER_NS);
                 isSwept = keyspace.invalidations().isSwept(sweep);
-                feed.readUpTo(journal.endPosition(), this::frameOfCopy);
+                feed.readUpTo(journal.endPosition(), frames);
                 sendChanges();
                 out.requireOpen();
             } while (!isSwept);
@@ -157,8 +158,8 @@ final class ToolSender implements AutoCloseable {
         }
     }
 
-    private void frameOfCopy(long frame, long length, long position, long next) throws IOException {
-        frame(frame, length, position, next);
+    private void addToCopy(long frame) throws IOException {
+        add(frame);
         if (body.length() >= Feed.MESSAGE) {
             sendChanges();
         }
@@ -172,8 +173,7 @@ final class ToolSender implements AutoCloseable {
 
     // ---- changes
 
-    @SuppressWarnings("UnusedVariable") // the parameters are those of Feed.Frames
-    private void frame(long frame, long length, long position, long next) {
+    private void add(long frame) {
         feed.select(frame, scope.slots(), this::wants, body);
     }
 
@@ -200,7 +200,7 @@ final class ToolSender implements AutoCloseable {
         boolean wasBehind = false;
         while (true) {
             out.requireOpen();
-            int read = feed.read(this::frame);
+            int read = feed.read((frame, _, _, _) -> add(frame));
             boolean owes = owesDeletes();
             long behind = Math.max(feed.bytesBehind(), owes ? 1 : 0);
             long nowNs = System.nanoTime();

@@ -19,7 +19,7 @@ public final class Follower {
     volatile long heardNs;
     volatile long echoNs;
     volatile long caughtUpNs;
-    volatile @Nullable Sender sender;
+    volatile @Nullable ReplicaSender sender;
 
     Follower(Client client, FollowRequest request, int formatLevel, long nowNs) {
         this.formatLevel = formatLevel;

@@ -148,7 +148,7 @@ public final class Followers {
 
     private void serve(Follower follower) throws IOException, PositionGoneException {
         long timeoutNs = TimeUnit.SECONDS.toNanos(settings.timeout.longValue());
-        Sender sender = new Sender(follower, this, log.want(), server.keyspace(), timeoutNs);
+        ReplicaSender sender = new ReplicaSender(follower, this, log.want(), server.keyspace(), timeoutNs);
         follower.sender = sender;
         try {
             if (!all.contains(follower)) {
@@ -179,7 +179,7 @@ public final class Followers {
     }
 
     private static void cut(Follower follower) {
-        Sender sender = follower.sender;
+        ReplicaSender sender = follower.sender;
         if (sender != null) {
             sender.cut();
         }
@@ -234,7 +234,7 @@ public final class Followers {
     /** Asks all replicas to acknowledge at once. */
     public void askToAcknowledge() {
         for (Follower follower : all) {
-            Sender sender = follower.sender;
+            ReplicaSender sender = follower.sender;
             if (sender != null) {
                 sender.askToAcknowledge();
             }
@@ -331,7 +331,7 @@ public final class Followers {
     public long sentBytes() {
         long bytes = sentBefore.get();
         for (Follower follower : all) {
-            Sender sender = follower.sender;
+            ReplicaSender sender = follower.sender;
             bytes += sender == null ? 0 : sender.sentBytes();
         }
         return bytes;

@@ -45,6 +45,7 @@ final class CommandTable {
             "subscribe",
             "sunsubscribe",
             "sync",
+            "torc|feed",
             "torc|fetch",
             "torc|follow",
             "unsubscribe",

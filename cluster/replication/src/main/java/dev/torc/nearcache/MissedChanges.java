@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * asks. Clients that ask meanwhile are served together by the next pass, because after a network failure all of them
  * ask at once.
  */
-public final class JournaledChanges implements AutoCloseable {
+public final class MissedChanges implements AutoCloseable {
     /** Maximum number of names in an answer. A client that has missed more should drop its cache. */
     private static final int NAMES_MAX = 100_000;
 
@@ -57,7 +57,7 @@ public final class JournaledChanges implements AutoCloseable {
             new LinkedBlockingQueue<>(),
             task -> Thread.ofPlatform().name("torc-changes").daemon().unstarted(task));
 
-    public JournaledChanges(ServerState server) {
+    public MissedChanges(ServerState server) {
         this.server = server;
         thread.allowCoreThreadTimeOut(true);
     }

@@ -31,7 +31,7 @@ import java.util.concurrent.locks.LockSupport;
  * a replica that reads slowly. When the ring in memory has gone on without it, it reads the files. When they have gone
  * too, the link ends and the replica copies anew.
  */
-final class Sender {
+final class ReplicaSender {
     /** Time between two heartbeats while there are changes. */
     private static final long BUSY_HEARTBEAT_NS = 100_000_000;
 
@@ -45,7 +45,7 @@ final class Sender {
     private final LoopShift shift;
     private final MessagePace pace = new MessagePace(System.nanoTime());
     private volatile boolean askToAcknowledge;
-    private final Feed.Frames onFrame = this::frame;
+    private final Feed.Frames onFrame = (frame, length, _, _) -> frame(frame, length);
     private final Runnable wakeLoop;
     private final Journal journal;
 
@@ -60,7 +60,7 @@ final class Sender {
     private volatile long nextHeartbeatNs;
 
     /** Creates a sender that must be run by the calling thread. */
-    Sender(Follower follower, Followers followers, Journal journal, Keyspace keyspace, long timeoutNs) {
+    ReplicaSender(Follower follower, Followers followers, Journal journal, Keyspace keyspace, long timeoutNs) {
         this.follower = follower;
         this.followers = followers;
         this.keyspace = keyspace;
@@ -122,7 +122,7 @@ final class Sender {
 
     // ---- how to begin
 
-    private Start chooseOrRefuse() throws IOException {
+    private Start chooseOrRefuse() throws IOException, PositionGoneException {
         try {
             return choose();
         } catch (BeyondLevelException e) {
@@ -132,10 +132,10 @@ final class Sender {
         }
     }
 
-    private Start choose() throws IOException {
+    private Start choose() throws IOException, PositionGoneException {
         FollowRequest request = follower.request();
         long keys = keyspace.size();
-        long end = journal.endPosition();
+        long end = journal.endIfOpen();
         if (request.copy().process() == copyOf && canSendFrom(request.position())) {
             followers.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL));
             followers.log().info("Replica {} goes on with its copy", follower);
@@ -163,7 +163,7 @@ final class Sender {
             }
         }
         followers.log().info("Replica {} copies everything, {} keys", follower, keys);
-        return start(Mode.COPY, journal.endPosition(), keys);
+        return start(Mode.COPY, journal.endIfOpen(), keys);
     }
 
     private Start start(Mode mode, long position, long keys) {
@@ -171,8 +171,8 @@ final class Sender {
     }
 
     /** Returns whether the journal has all changes from a position on, and the replica can hold them. */
-    private boolean canSendFrom(long position) throws IOException {
-        long end = downgrade.isNeeded() ? journal.endPosition() : position;
+    private boolean canSendFrom(long position) throws IOException, PositionGoneException {
+        long end = downgrade.isNeeded() ? journal.endIfOpen() : position;
         return Feed.canBeginAt(journal, position, end, frame -> downgrade.obstacleIn(frame) == null);
     }
 
@@ -197,8 +197,7 @@ final class Sender {
 
     // ---- frames
 
-    @SuppressWarnings("UnusedVariable") // the parameters are those of Feed.Frames
-    private void frame(long frame, long length, long position, long next) throws IOException {
+    private void frame(long frame, long length) throws IOException {
         long bytes = length + 7 & -8;
         if (bytes > Feed.MESSAGE && !downgrade.isNeeded()) {
             sendFrames();

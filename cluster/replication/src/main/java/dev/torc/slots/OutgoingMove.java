@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A link on which another shard's primary fetches slots, with its progress. Its {@link SlotSender} and the event loop
  * with the target's reports change this object.
  */
-final class Outgoing {
+final class OutgoingMove {
     /** Maximum lag of a target that counts as ready. Commands wait about that long when the slots are frozen. */
     private static final long READY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -24,7 +24,7 @@ final class Outgoing {
     private volatile boolean copied;
     private volatile long asOfNs;
 
-    Outgoing(Client client, FetchRequest request) {
+    OutgoingMove(Client client, FetchRequest request) {
         this.client = client;
         this.request = request;
     }

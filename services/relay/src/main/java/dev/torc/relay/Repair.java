@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Mends what regions have missed of each other, both ways. A region publishes digests of its replicated keys, slot by
+ * Repairs what regions have missed of each other, both ways. A region publishes digests of its replicated keys, slot by
  * slot. Another one that has other digests publishes all events of these slots, then its own digests, which the first
  * one answers in the same way. Two answers are enough for both to have everything.
  *
@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>What is still to do takes one byte a slot, however much was missed. One thread, at a limited rate.
  */
-final class Mender extends Worker {
-    private static final Logger LOG = LoggerFactory.getLogger(Mender.class);
+final class Repair extends Worker {
+    private static final Logger LOG = LoggerFactory.getLogger(Repair.class);
 
     /** Slots whose digests go together. */
     private static final int TOGETHER = 64;
@@ -68,8 +68,8 @@ final class Mender extends Worker {
     private boolean isFailing;
 
     /** @param bytesPerSecond that mending may send */
-    Mender(Home home, EventSender sender, int partitions, long bytesPerSecond, Traffic traffic) {
-        super(Thread.ofVirtual().name("mender"));
+    Repair(Home home, EventSender sender, int partitions, long bytesPerSecond, Traffic traffic) {
+        super(Thread.ofVirtual().name("repair"));
         this.sender = sender;
         this.partitions = partitions;
         this.rate = new RateLimit(bytesPerSecond);
