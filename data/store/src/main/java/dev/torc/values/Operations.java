@@ -269,13 +269,10 @@ public final class Operations implements AutoCloseable {
     }
 
     private static void put(Collection to, double score, long name, int nameLength, long value, int valueLength) {
-        switch (to.kind()) {
-            case SET -> to.add(name, nameLength);
-            case SORTED_SET -> to.put(name, nameLength, score);
-            case HASH, STREAM -> to.put(name, nameLength, value, valueLength);
-            case EXPIRING_HASH -> to.put(name, nameLength, score, value, valueLength);
-            case LIST -> throw new IllegalArgumentException("PUT on a list");
+        if (!to.kind().isNamed) {
+            throw new IllegalArgumentException("PUT on a list");
         }
+        to.addEntry(name, nameLength, score, value, valueLength);
     }
 
     private static void requirePosition(int position, int most) {
