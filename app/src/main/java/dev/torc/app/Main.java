@@ -4,7 +4,6 @@ import dev.torc.app.logging.LogProvider;
 import dev.torc.server.Preload;
 import java.util.Arrays;
 import java.util.List;
-import picocli.CommandLine;
 
 /**
  * The entry point of every {@code torc} process. {@code server} does not use picocli: its arguments have redis-server's
@@ -41,6 +40,6 @@ public final class Main {
             Preload.begin();
             return ServerCommand.run(List.of(args).subList(1, args.length));
         }
-        return WrongArguments.explainedBy(new CommandLine(new TorcCommand())).execute(asMeant(args));
+        return TorcCommand.execute(TorcCommand.line(), args);
     }
 }

@@ -15,11 +15,14 @@ import dev.torc.relay.RelayCommand;
 import dev.torc.replay.ReplayCommand;
 import dev.torc.sql.SqlCommand;
 import dev.torc.sync.SyncCommand;
+import dev.torc.terminal.Problem;
 import dev.torc.warm.WarmCommand;
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /** The root of the command line: lists the commands. */
@@ -58,6 +61,35 @@ final class TorcCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
+
+    /** Returns the parser of all commands. Each of them has {@code --help}. */
+    static CommandLine line() {
+        CommandLine line = new CommandLine(new TorcCommand());
+        addHelp(line);
+        return WrongArguments.explainedBy(line).setExpandAtFiles(false);
+    }
+
+    private static void addHelp(CommandLine command) {
+        if (command.getCommandSpec().findOption("--help") == null) {
+            command.getCommandSpec()
+                    .addOption(OptionSpec.builder("--help")
+                            .usageHelp(true)
+                            .description("print this help")
+                            .build());
+        }
+        command.getSubcommands().values().forEach(TorcCommand::addHelp);
+    }
+
+    /** Runs the command that the arguments name, and returns its exit code. */
+    static int execute(CommandLine line, String... arguments) {
+        try {
+            return line.execute(Main.asMeant(ArgumentFiles.expanded(arguments)));
+        } catch (IOException e) {
+            line.getErr().println("torc: " + Problem.of(e));
+            line.getErr().flush();
+            return CommandLine.ExitCode.USAGE;
+        }
+    }
 
     @Override
     public Integer call() {

@@ -13,7 +13,6 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine;
 
 /**
  * The training run for the start-up cache. Starts the real server in this process, as {@code torc server} does, and
@@ -86,7 +85,7 @@ public final class TrainingRun {
     }
 
     public static void main(String[] args) throws IOException {
-        new CommandLine(new TorcCommand()).getUsageMessage(); // puts help and the tools into the cache too
+        TorcCommand.line().getUsageMessage(); // puts help and the tools into the cache too
         int port = freePort();
         startDaemon("training-client", new TrainingRun(port)::visit);
         startDaemon("training-limit", () -> {

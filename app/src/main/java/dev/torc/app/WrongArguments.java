@@ -1,5 +1,7 @@
 package dev.torc.app;
 
+import static dev.torc.nodes.ServerAddress.withoutLogins;
+
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,14 +32,14 @@ final class WrongArguments implements IParameterExceptionHandler {
         PrintWriter err = command.getErr();
         String name = command.getCommandSpec().qualifiedName();
         if (wrong instanceof UnmatchedArgumentException unknown) {
-            err.println(name + ": unknown: " + String.join(" ", unknown.getUnmatched()));
+            err.println(name + ": unknown: " + withoutLogins(String.join(" ", unknown.getUnmatched())));
             Optional<String> elsewhere = find(command, unknown.getUnmatched().getFirst());
             elsewhere.ifPresent(found -> err.println("Did you mean: " + found + "?"));
             if (elsewhere.isEmpty() && !UnmatchedArgumentException.printSuggestions(wrong, err)) {
                 err.print(command.getHelp().fullSynopsis());
             }
         } else {
-            err.println(name + ": " + wrong.getMessage());
+            err.println(name + ": " + withoutLogins(String.valueOf(wrong.getMessage())));
             err.print(command.getHelp().fullSynopsis());
         }
         err.println("All about it: " + name + " --help");

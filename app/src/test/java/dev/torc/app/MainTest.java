@@ -39,7 +39,7 @@ class MainTest {
 
     private static String errorsOf(String... arguments) {
         StringWriter err = new StringWriter();
-        CommandLine line = WrongArguments.explainedBy(new CommandLine(new TorcCommand()));
+        CommandLine line = TorcCommand.line();
         assertThat(line.setErr(new PrintWriter(err)).execute(arguments)).isEqualTo(CommandLine.ExitCode.USAGE);
         return err.toString();
     }

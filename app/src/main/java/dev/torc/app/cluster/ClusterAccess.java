@@ -33,10 +33,17 @@ final class ClusterAccess {
     private @Nullable Path passwordFile;
 
     @Option(
+            names = "--node-user",
+            order = ORDER,
+            paramLabel = "NAME",
+            description = "who logs in at the nodes, for their keys and figures (default: the default user)")
+    private @Nullable String nodeUser;
+
+    @Option(
             names = "--node-password-file",
             order = ORDER,
             paramLabel = "FILE",
-            description = "its first line is the nodes' setting requirepass")
+            description = "its first line is the nodes' setting requirepass, or the password of --node-user")
     private @Nullable Path nodePasswordFile;
 
     @Option(
@@ -68,7 +75,14 @@ final class ClusterAccess {
         return NodeAccess.firstLine(passwordFile);
     }
 
+    /** Returns how to reach the cluster's nodes. */
+    NodeAccess nodes() throws IOException {
+        NodeAccess access = NodeAccess.of(NodeAccess.firstLine(nodePasswordFile), tls());
+        return new NodeAccess(access.password(), access.tls(), nodeUser);
+    }
+
+    /** Returns the password of the nodes' default user, or null. */
     @Nullable String nodePassword() throws IOException {
-        return NodeAccess.firstLine(nodePasswordFile);
+        return nodeUser == null ? NodeAccess.firstLine(nodePasswordFile) : null;
     }
 }

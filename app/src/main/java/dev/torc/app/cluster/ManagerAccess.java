@@ -32,7 +32,7 @@ final class ManagerAccess {
 
     /** Returns how to reach the cluster's nodes. */
     NodeAccess nodes() throws IOException {
-        return NodeAccess.of(access.nodePassword(), access.tls());
+        return access.nodes();
     }
 
     String cluster() {

@@ -2,6 +2,7 @@ package dev.torc.app.proxy;
 
 import dev.torc.app.process.Signals;
 import dev.torc.app.process.Version;
+import dev.torc.nodes.ServerAddress;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.topology.Placement;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Spec;
             "",
             "It follows the cluster by itself, and shares a few connections to each node among all clients. Examples:",
             "  torc proxy --cluster-managers host1:2181,host2:2181,host3:2181",
-            "  torc proxy --port 7000 --nodes host1:6379,host2:6379",
+            "  torc proxy --port 7000 --server host1:6379,host2:6379",
             "  torc proxy --pool cache=host1:6379,host2:6379 --hash md5",
             "",
             "SIGTERM lets clients finish what they have asked for. SIGHUP reads --config again, and clients stay.",
@@ -133,7 +134,7 @@ public final class ProxyCommand implements Callable<Integer> {
                 options = now;
                 LOG.info("The configuration was read again");
             } catch (IOException | IllegalArgumentException e) {
-                LOG.error("The configuration stays as it was: {}", Problem.of(e));
+                LOG.error("The configuration stays as it was: {}", ServerAddress.withoutLogins(Problem.of(e)));
             }
         }
     }

@@ -60,7 +60,10 @@ final class ProxyFile {
     private static ProxyCommand parse(List<String> options) {
         ProxyCommand command = new ProxyCommand();
         try {
-            new CommandLine(command).setOverwrittenOptionsAllowed(true).parseArgs(options.toArray(String[]::new));
+            new CommandLine(command)
+                    .setExpandAtFiles(false)
+                    .setOverwrittenOptionsAllowed(true)
+                    .parseArgs(options.toArray(String[]::new));
             return command;
         } catch (ParameterException e) {
             throw new IllegalArgumentException(e.getMessage(), e);

@@ -2,6 +2,7 @@ package dev.torc.app.proxy;
 
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TlsFiles;
+import dev.torc.nodes.ServerAddress;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.client.Tenant;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -56,11 +58,18 @@ final class ProxyOptions {
     private String bind = "127.0.0.1";
 
     @Option(
-            names = "--nodes",
+            names = "--server",
             converter = ListText.class,
-            paramLabel = "LIST",
-            description = "some nodes of a cluster, which name the others, or one server: host1:7000,host2:7000")
+            paramLabel = "ADDRESS",
+            description =
+                    "the server, or any nodes of its cluster: HOST:PORT,... or redis[s]://[USER:PASSWORD@]HOST:PORT")
     private @Nullable String nodes;
+
+    /** The older name of {@code --server}. picocli also calls this with null, before it reads any option. */
+    @Option(names = "--nodes", converter = ListText.class, hidden = true)
+    void nodes(@Nullable String list) {
+        nodes = list;
+    }
 
     @Option(
             names = "--cluster-managers",
@@ -110,6 +119,18 @@ final class ProxyOptions {
             paramLabel = "FILE",
             description = "its first line is the nodes' setting requirepass, or the password of --node-user")
     private @Nullable Path nodePasswordFile;
+
+    @Option(
+            names = "--node-tls-trusted",
+            paramLabel = "FILE",
+            description = "reach the nodes by TLS; PEM file with the certificates to trust")
+    private @Nullable Path nodeTrusted;
+
+    @Option(
+            names = "--node-tls-keys",
+            paramLabel = "FILE",
+            description = "PEM file with a certificate and its key, to show to the nodes (default: the proxy's own)")
+    private @Nullable Path nodeKeys;
 
     @Option(
             names = "--pool",
@@ -272,7 +293,7 @@ final class ProxyOptions {
             description = "PEM file with the certificates to know these managers by")
     private @Nullable Path clusterTlsTrusted;
 
-    @Option(names = "--node-tls", description = "nodes are reached by TLS")
+    @Option(names = "--node-tls", description = "reach the nodes by TLS, and know them by --tls-ca-cert-file")
     private boolean nodeTls;
 
     /**
@@ -292,7 +313,7 @@ final class ProxyOptions {
             throw new IllegalArgumentException("--hot-keys, " + hotKeys + " (expected: 0 to " + hotKeysMax
                     + ", so that all threads' values fit a quarter of the Java heap)");
         }
-        LinkSettings links = new LinkSettings(nodeUser, firstLine(nodePasswordFile), nodeTls, 1_000, nodeTimeoutMs);
+        LinkSettings links = links();
         ClientSettings clients = new ClientSettings(
                 new Tenants(tenants()), clientsMax, requestsMax, patienceMs, slowMs, hotKeys, itemMax(), links);
         return new ProxySettings(
@@ -304,8 +325,38 @@ final class ProxyOptions {
                 threads,
                 (long) megabytes << 20,
                 tlsPort == 0 ? null : clientTls(),
-                nodeTls ? tlsToNodes() : null,
+                isEncrypted() ? tlsToNodes() : null,
                 clients);
+    }
+
+    /** Options win over the login in the address. */
+    private LinkSettings links() throws IOException {
+        ServerAddress named = nodes == null ? null : address("--server", nodes);
+        return new LinkSettings(
+                nodeUser != null || named == null ? nodeUser : named.user(),
+                nodePasswordFile != null || named == null ? firstLine(nodePasswordFile) : named.password(),
+                isEncrypted(),
+                1_000,
+                nodeTimeoutMs);
+    }
+
+    private boolean isEncrypted() {
+        return nodeTls
+                || nodeTrusted != null
+                || nodeKeys != null
+                || nodes != null && address("--server", nodes).isEncrypted();
+    }
+
+    private static ServerAddress address(String option, String text) {
+        try {
+            ServerAddress address = ServerAddress.parse(text);
+            if (address.group() != null || Objects.requireNonNullElse(address.database(), 0) != 0) {
+                throw new IllegalArgumentException("names a database or a Sentinel (expected: neither, for the proxy)");
+            }
+            return address;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(option + " " + e.getMessage(), e);
+        }
     }
 
     private List<Tenant.Settings> tenants() throws IOException {
@@ -377,16 +428,18 @@ final class ProxyOptions {
     }
 
     private TlsConfig tlsToNodes() {
-        if (authorities == null) {
-            throw new IllegalArgumentException("--node-tls needs --tls-ca-cert-file, to know the nodes by");
+        Path trusted = nodeTrusted != null ? nodeTrusted : authorities;
+        if (trusted == null) {
+            throw new IllegalArgumentException(
+                    "--node-tls-trusted is missing (expected: for TLS, it or --tls-ca-cert-file, to know the nodes by)");
         }
-        Path shown = certificate;
-        Path itsKey = key;
+        Path shown = nodeKeys != null ? nodeKeys : certificate;
+        Path itsKey = nodeKeys != null ? nodeKeys : key;
         if (shown == null || itsKey == null) {
             shown = Path.of("");
             itsKey = Path.of("");
         }
-        return TlsConfig.of(shown, itsKey).withClients(TlsConfig.ClientCertificates.NO, authorities);
+        return TlsConfig.of(shown, itsKey).withClients(TlsConfig.ClientCertificates.NO, trusted);
     }
 
     /**
@@ -410,7 +463,7 @@ final class ProxyOptions {
     Function<Consumer<Placement>, TopologySource> source(ProxySettings settings) throws IOException {
         if (nodes != null && managers != null || nodes == null && managers == null && pools.isEmpty()) {
             throw new IllegalArgumentException(
-                    "--nodes, --cluster-managers or --pool (expected: one of the first two, or pools)");
+                    "--server, --cluster-managers or --pool (expected: one of the first two, or pools)");
         }
         boolean memcached = hasMemcachedPools();
         Function<Consumer<Placement>, TopologySource> followed = regionsSource(settings);
@@ -463,7 +516,7 @@ final class ProxyOptions {
         }
         if (nodes != null || managers != null || !warmUps.isEmpty() || memcachedPort == 0) {
             throw new IllegalArgumentException("--pool-protocol memcached (expected: with --pool and --memcached-port, "
-                    + "and without --nodes, --cluster-managers and --warm-up)");
+                    + "and without --server, --cluster-managers and --warm-up)");
         }
         return true;
     }
@@ -517,7 +570,7 @@ final class ProxyOptions {
                 firstLine(clusterPasswordFile),
                 managersTls(),
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
-        return listener -> new WatchedManagers(settings, nodeTls, zone, listener);
+        return listener -> new WatchedManagers(settings, isEncrypted(), zone, listener);
     }
 
     /** Returns null if there are only pools. */
@@ -528,24 +581,34 @@ final class ProxyOptions {
         }
         if (nodes == null && managers == null) {
             if (!nextRegions.isEmpty()) {
-                throw new IllegalArgumentException("--next-region (expected: with --nodes or --cluster-managers)");
+                throw new IllegalArgumentException("--next-region (expected: with --server or --cluster-managers)");
             }
             return null;
         }
         TlsConfig tls = settings.nodeTls();
-        NodeLogin login = new NodeLogin(
-                nodeUser, settings.clients().nodes().password(), tls == null ? null : TlsClient.sockets(tls));
+        LinkSettings links = settings.clients().nodes();
+        NodeLogin login = new NodeLogin(links.user(), links.password(), tls == null ? null : TlsClient.sockets(tls));
         List<Function<Consumer<Placement>, TopologySource>> regions = new ArrayList<>();
-        regions.add(nodes == null ? managersSource() : nodesSource(nodes, login));
-        nextRegions.forEach(region -> regions.add(nodesSource(region, login)));
+        regions.add(nodes == null ? managersSource() : nodesSource(address("--server", nodes), login));
+        for (String region : nextRegions) {
+            ServerAddress next = address("--next-region", region);
+            if (next.user() != null && !next.user().equals(login.user())
+                    || next.password() != null && !next.password().equals(login.password())
+                    || next.isEncrypted() && tls == null) {
+                throw new IllegalArgumentException(
+                        "--next-region " + next + " has its own login or TLS (expected: those of the first region)");
+            }
+            regions.add(nodesSource(next, login));
+        }
         return nextRegions.isEmpty()
                 ? regions.getFirst()
                 : listener -> new RegionChoice(regions, login, regionTimeoutMs, listener);
     }
 
-    private static Function<Consumer<Placement>, TopologySource> nodesSource(String list, NodeLogin login) {
-        List<NodeAddress> seeds =
-                Stream.of(list.split(",", -1)).map(NodeAddress::parse).toList();
+    private static Function<Consumer<Placement>, TopologySource> nodesSource(ServerAddress address, NodeLogin login) {
+        List<NodeAddress> seeds = address.hosts().stream()
+                .map(host -> NodeAddress.of(host.name(), host.port()))
+                .toList();
         return listener -> new AskedNodes(seeds, login, listener);
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.Tenant;
+import dev.torc.proxy.link.LinkSettings;
+import dev.torc.transport.TlsConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,6 +41,21 @@ class ProxyFileTest {
         assertThat(settings.port()).isEqualTo(7001);
         assertThat(settings.loops()).isEqualTo(3);
         assertThat(settings.clients().clientsMax()).isEqualTo(50);
+    }
+
+    @Test
+    void theNodesAreNamedAsInOtherCommands() throws IOException {
+        ProxyOptions options = read("nodes a:1\nnode-tls-trusted ca.pem\n", "--server=rediss://ann:s%40@b:2");
+        LinkSettings links = options.settings().clients().nodes();
+        assertThat(links.user()).isEqualTo("ann");
+        assertThat(links.password()).isEqualTo("s@");
+        assertThat(options.settings().nodeTls()).extracting(TlsConfig::caFile).isEqualTo(Path.of("ca.pem"));
+        assertThat(read("server a:1\n", "--nodes=b:2").backends()).contains("b:2");
+        assertThatThrownBy(() -> read("server rediss://a\n").settings()).hasMessageStartingWith("--node-tls-trusted");
+        assertThatThrownBy(() -> read("server redis://a/1\n").settings()).hasMessageContaining("names a database");
+        ProxyOptions other = read("server a:1\nnext-region redis://:secret@b:2\n");
+        assertThatThrownBy(() -> other.source(other.settings()))
+                .hasMessageStartingWith("--next-region b:2 has its own");
     }
 
     @Test
@@ -104,7 +121,7 @@ class ProxyFileTest {
                 .hasMessageStartingWith("--pool-protocol memcached (expected: ");
         ProxyOptions nothing = read("port 1\n");
         assertThatThrownBy(() -> nothing.source(settings))
-                .hasMessageStartingWith("--nodes, --cluster-managers or --pool");
+                .hasMessageStartingWith("--server, --cluster-managers or --pool");
         assertThatThrownBy(() -> ProxyFile.read(directory.resolve("missing"), List.of()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("missing");

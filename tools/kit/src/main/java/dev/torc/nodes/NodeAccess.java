@@ -72,7 +72,8 @@ public record NodeAccess(
         return node(host, port, tls != null);
     }
 
-    static Node node(String host, long port, boolean isEncrypted) throws IOException {
+    /** Returns the node at an address whose port speaks TLS, or does not. */
+    public static Node node(String host, long port, boolean isEncrypted) throws IOException {
         if (port < 0 || port > 65_535) {
             throw new IOException(host + ": port " + port + " (expected: 0 to 65535)");
         }
@@ -90,6 +91,14 @@ public record NodeAccess(
     /** Returns a node's address as {@code host:port}. */
     public static String address(Node node) {
         return node.host() + ":" + (node.port() != 0 ? node.port() : node.tlsPort());
+    }
+
+    /**
+     * Returns the password for AUTH, or null to send none. A named user without a password must not act as the default
+     * user, so it sends an empty one. A server accepts that from a user with {@code nopass}.
+     */
+    public @Nullable String passwordToSend() {
+        return password == null && user != null && !user.equals("default") ? "" : password;
     }
 
     /** Leaves the password out. */
@@ -142,7 +151,7 @@ public record NodeAccess(
                 encrypted ? node.tlsPort() : node.port(),
                 encrypted ? tls : null,
                 user,
-                password,
+                passwordToSend(),
                 answerMillis,
                 replyBytesMax);
     }

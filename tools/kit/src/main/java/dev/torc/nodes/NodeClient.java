@@ -53,8 +53,7 @@ public final class NodeClient implements AutoCloseable {
         try {
             socket = ClientSockets.connect(host, port, tls, CONNECT_MS, answerMillis);
             client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, replyBytesMax);
-            // A named user without a password must not act as the default user. The server accepts it if it has nopass.
-            client.authenticate(user, password == null && user != null && !user.equals("default") ? "" : password);
+            client.authenticate(user, password);
         } catch (IOException e) {
             if (socket != null) {
                 socket.close();

@@ -33,6 +33,7 @@ public final class ServerOptions {
     private boolean isRequired;
     private boolean takesDatabase;
     private boolean takesSentinel = true;
+    private boolean takesTls = true;
 
     @SuppressWarnings("NullAway.Init")
     private CommandSpec command;
@@ -87,6 +88,12 @@ public final class ServerOptions {
         return this;
     }
 
+    /** Hides the options for TLS and refuses them with a reason, for a command that cannot use TLS. */
+    public ServerOptions withoutTls() {
+        takesTls = false;
+        return this;
+    }
+
     @Spec(Spec.Target.MIXEE)
     void addTo(CommandSpec mixee) {
         command = mixee;
@@ -94,7 +101,8 @@ public final class ServerOptions {
         add(
                 addresses(name),
                 "ADDRESS",
-                whose + ", or any nodes of its cluster: HOST:PORT,... or redis[s]://[USER:PASSWORD@]HOST:PORT"
+                whose + (takesTls ? ", or any nodes of its cluster: HOST:PORT,... or redis[s]" : ": HOST:PORT or redis")
+                        + "://[USER:PASSWORD@]HOST:PORT"
                         + (takesDatabase ? "[/DB]" : "")
                         + (isRequired && variable == null ? "" : " (default: " + otherwise + ")"));
         if (alias != null) {
@@ -105,8 +113,14 @@ public final class ServerOptions {
                 option("password-file", Path.class),
                 "FILE",
                 "its first line is the password" + (isSide() ? "" : " (default: " + PASSWORD_VARIABLE + ")"));
-        add(option("tls-trusted", Path.class), "FILE", "use TLS; PEM file with the certificates to trust");
-        add(option("tls-keys", Path.class), "FILE", "PEM file with a certificate and its key, to show to " + whose);
+        add(
+                option("tls-trusted", Path.class).hidden(!takesTls),
+                "FILE",
+                "use TLS; PEM file with the certificates to trust");
+        add(
+                option("tls-keys", Path.class).hidden(!takesTls),
+                "FILE",
+                "PEM file with a certificate and its key, to show to " + whose);
     }
 
     private static OptionSpec.Builder addresses(String option) {
@@ -145,16 +159,16 @@ public final class ServerOptions {
      * @throws IOException if a file cannot be read
      */
     public Cluster cluster() throws IOException {
-        ServerAddress address = address(LOCAL, ServerAddress.DEFAULT_PORT);
+        ServerAddress address = address(ServerAddress.DEFAULT_PORT);
         return new Cluster(address, access(address));
     }
 
     /**
-     * Returns the address, for a command that has defaults of its own.
+     * Returns the address, for a command that opens its connections itself.
      *
      * @throws ParameterException if it is wrong
      */
-    public ServerAddress address(String defaultAddress, int defaultPort) {
+    public ServerAddress address(int defaultPort) {
         if (value(name) != null && value(alias) != null) {
             throw wrong(name + " and " + alias + " are the same option (expected: one of them)");
         }
@@ -166,7 +180,7 @@ public final class ServerOptions {
         }
         ServerAddress address;
         try {
-            address = ServerAddress.parse(text == null ? defaultAddress : text, defaultPort);
+            address = ServerAddress.parse(text == null ? LOCAL : text, defaultPort);
         } catch (IllegalArgumentException e) {
             throw wrong(option + " " + e.getMessage());
         }
@@ -188,6 +202,9 @@ public final class ServerOptions {
     public NodeAccess access(ServerAddress address) throws IOException {
         Path trusted = value(prefix + "tls-trusted");
         Path keys = value(prefix + "tls-keys");
+        if (!takesTls && (address.isEncrypted() || trusted != null || keys != null)) {
+            throw wrong("this command does not speak TLS (expected: a port without TLS)");
+        }
         if (trusted == null && (address.isEncrypted() || keys != null)) {
             throw wrong(prefix + "tls-trusted is missing (expected: for TLS, a PEM file with the certificates to know "
                     + whose + " by)");

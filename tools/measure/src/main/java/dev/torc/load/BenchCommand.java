@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             "  torc bench --load --keys 1000000 --mix get:90,set:10 --distribution zipf:0.99 -P 16",
             "  torc bench --rate 50000 --duration 30 --mix get                 a fixed rate, latency from the due time",
             "  torc bench --command 'HSET user:__key__ name __value__' --value-size 16-64",
-            "  torc bench -p 7000 --cluster --load",
+            "  torc bench --server localhost:7000 --cluster --load",
             "",
             "Without --requests and --duration a run ends after 1,000,000 requests or 60 seconds.",
             "Exit code: 0 after a complete run, also if replies were errors (they are counted and shown);",
@@ -160,6 +160,9 @@ public final class BenchCommand implements Callable<Integer> {
             plan = plan();
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            terminal.fail(e);
+            return 1;
         }
         try (LoadRun run = new LoadRun(plan, terminal.progress());
                 Interruption _ = new Interruption(run::stop)) {
@@ -173,7 +176,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private LoadPlan plan() {
+    private LoadPlan plan() throws IOException {
         check("connections", connections, 1, MAX_CONNECTIONS);
         check("threads", threads, 1, Math.min(MAX_THREADS, connections));
         check("pipeline", pipeline, 1, MAX_PIPELINE);
@@ -190,7 +193,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
         Endpoint endpoint = target.endpoint();
         if (cluster && (endpoint.protocol() == Protocol.MEMCACHED || endpoint.socket() != null)) {
-            throw new IllegalArgumentException("--cluster (expected: --host, --port and RESP with it)");
+            throw new IllegalArgumentException("--cluster (expected: --server and RESP with it)");
         }
         KeySpace keySpace = new KeySpace(keyPattern, keys, KeyDistribution.parse(distribution));
         CommandMix.Ingredients ingredients =

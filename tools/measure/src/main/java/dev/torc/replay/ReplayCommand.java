@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  torc replay --port 7000                            a million requests, made from a seed",
+            "  torc replay --server localhost:7000                a million requests, made from a seed",
             "  torc replay --keys 1000000 -n 10000000 --seed 7    more of them, for ten times as many keys",
             "  zstd -dc P6.lis.zst | torc replay -                a recorded trace",
             "  torc replay --ssd 200gb --maxmemory 8gb TRACE      what an SSD would bring; no server is asked",
@@ -156,7 +156,7 @@ public final class ReplayCommand implements Callable<Integer> {
         return 0;
     }
 
-    private ReplayPlan plan() {
+    private ReplayPlan plan() throws IOException {
         long requests = limit != null ? limit : source.generated() ? GENERATED_REQUESTS : Long.MAX_VALUE;
         check("connections", connections, 1, MAX_CONNECTIONS);
         check("batch", batch, 1, MAX_BATCH);

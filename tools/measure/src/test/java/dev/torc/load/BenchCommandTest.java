@@ -84,11 +84,10 @@ class BenchCommandTest {
         try (FakeServer one = new FakeServer();
                 FakeServer two = new FakeServer()) {
             // The first one says that the second has all slots from 5000 on. Those from 10000 on have just moved back.
-            String nodes =
-                    "a 127.0.0.1:%s@1 myself,master - 0 0 1 connected 0 1-4999 [7->-b]\nb :%s@1 master - 0 0 2 connected 5000-16383\nc 127.0.0.1:1@1 slave b 0 0 2 connected\n"
-                            .formatted(one.port(), two.port());
-            one.answer(words ->
-                    words.getFirst().equals("CLUSTER") ? "$" + nodes.length() + "\r\n" + nodes + "\r\n" : null);
+            String slots = "*2 *3 :0 :4999 *2 +127.0.0.1 :%s *4 :5000 :16383 *2 + :%s *2 +127.0.0.1 :1 "
+                    .formatted(one.port(), two.port())
+                    .replace(" ", "\r\n");
+            one.answer(words -> words.getFirst().equals("CLUSTER") ? slots : null);
             two.answer(words -> words.size() > 1 && slot(words) >= 10_000
                     ? "-MOVED " + slot(words) + " 127.0.0.1:" + one.port() + "\r\n"
                     : null);
@@ -104,6 +103,22 @@ class BenchCommandTest {
             // Whoever asked before the answer was there was refused too.
             assertThat(two.seen().stream().filter(words -> slot(words) >= 10_000))
                     .hasSizeLessThan(300);
+        }
+    }
+
+    @Test
+    void theServerIsNamedAsInOtherCommands() throws IOException {
+        try (FakeServer server = new FakeServer()) {
+            server.answer(words -> words.getFirst().equals("AUTH") ? "+OK\r\n" : null);
+            String address = "://ann:se%63ret@127.0.0.1:" + server.port();
+            CommandRunner run = CommandRunner.run(new BenchCommand(), "--server=redis" + address, "-n1", "-c1");
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            assertThat(run.out()).doesNotContain("ann:");
+            assertThat(server.seen().getFirst()).containsExactly("AUTH", "ann", "secret");
+            assertThat(CommandRunner.run(new BenchCommand(), "--server=rediss" + address)
+                            .err())
+                    .startsWith("this command does not speak TLS");
+            assertThat(bench(server, "--server=redis" + address).err()).startsWith("more than one server");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.users.User;
+import dev.torc.nodes.RateLimit;
 import dev.torc.protocol.request.PartialRequest;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser.Outcome;
@@ -74,7 +75,7 @@ class Client implements ConnectionHandler {
     /** Whether the nodes were asked for their users after the next command had arrived. */
     private boolean knowsUsers;
 
-    private final RateLimit rate = new RateLimit();
+    private final RateLimit rate = new RateLimit(0);
 
     private boolean closing;
     private boolean broken;

@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.users.User;
+import dev.torc.nodes.RateLimit;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,7 +22,7 @@ public final class Tenant {
     public record Settings(String name, @Nullable String password, int clientsMax, int requestsMax) {}
 
     private final AtomicInteger clients = new AtomicInteger();
-    private final RateLimit rate = new RateLimit();
+    private final RateLimit rate = new RateLimit(0);
     private volatile Settings settings;
 
     /** The user of the nodes that this is; null for a tenant of the proxy's own. */

@@ -1,8 +1,10 @@
 package dev.torc.proxy.topology;
 
+import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
-import dev.torc.protocol.client.RespValue;
+import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -163,18 +165,13 @@ public final class AskedNodes implements TopologySource {
     private static Placement placement(NodeAddress asked, RespClient client) throws IOException {
         List<ClusterPlacement.Range> ranges = new ArrayList<>();
         try {
-            for (RespValue range : client.call("CLUSTER", "SLOTS").items()) {
-                List<NodeAddress> replicas = new ArrayList<>();
-                for (int i = 3; i < range.items().size(); i++) {
-                    replicas.add(node(asked, range.item(i)));
-                }
-                // sorted, since each node lists them in an order of its own
-                replicas.sort(Comparator.comparing(NodeAddress::toString));
-                ranges.add(new ClusterPlacement.Range(
-                        (int) range.item(0).integer(),
-                        (int) range.item(1).integer(),
-                        node(asked, range.item(2)),
-                        replicas));
+            Node node = NodeAccess.node(asked.host(), asked.port(), false);
+            for (SlotMap.Range range : SlotMap.ranges(client.call("CLUSTER", "SLOTS"), node)) {
+                List<NodeAddress> replicas = range.replicas().stream()
+                        .map(AskedNodes::address)
+                        .sorted(Comparator.comparing(NodeAddress::toString)) // each node lists them in its own order
+                        .toList();
+                ranges.add(new ClusterPlacement.Range(range.first(), range.last(), address(range.primary()), replicas));
             }
         } catch (ErrorReplyException e) {
             if (e.text().contains("cluster support disabled") || e.text().startsWith("ERR unknown command")) {
@@ -185,15 +182,10 @@ public final class AskedNodes implements TopologySource {
         return ClusterPlacement.of(ranges);
     }
 
-    /**
-     * Reads a node's host and port. If a node does not know its own host, the address at which it was asked is used.
-     */
-    private static NodeAddress node(NodeAddress asked, RespValue value) throws IOException {
-        String host = value.item(0).isNull() ? "" : value.item(0).text();
-        NodeAddress node = NodeAddress.of(
-                host.isEmpty() ? asked.host() : host, (int) value.item(1).integer());
-        node.lookUp();
-        return node;
+    private static NodeAddress address(Node node) {
+        NodeAddress address = NodeAddress.of(node.host(), node.port());
+        address.lookUp();
+        return address;
     }
 
     @Override

@@ -47,9 +47,13 @@ public final class Conversation implements AutoCloseable {
      * @throws IOException if no reply arrives
      */
     public String ask(String... words) throws IOException {
-        deadlineNanos = System.nanoTime() + timeout.toNanos();
-        RespValue answer = client.call(words);
+        RespValue answer = call(words);
         return answer.isNull() ? "" : answer.type() == RespType.MAP ? answer.toString() : answer.text();
+    }
+
+    RespValue call(String... words) throws IOException {
+        deadlineNanos = System.nanoTime() + timeout.toNanos();
+        return client.call(words);
     }
 
     /** Sends a line of memcached's protocol and returns the reply. */

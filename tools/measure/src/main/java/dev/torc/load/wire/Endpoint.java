@@ -1,5 +1,6 @@
 package dev.torc.load.wire;
 
+import dev.torc.topology.Node;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -53,15 +54,15 @@ public record Endpoint(
         }
     }
 
-    /**
-     * Returns another node of the same cluster, with the same login. An address without a host means this endpoint's
-     * host.
-     */
-    Endpoint at(String address) {
-        int colon = address.lastIndexOf(':');
-        String other = colon <= 0 ? host : address.substring(0, colon);
-        int otherPort = Integer.parseInt(address.substring(colon + 1));
-        return new Endpoint(other, otherPort, null, protocol, user, password, timeout);
+    /** Returns another node of the same cluster, with the same login. */
+    Endpoint at(Node node) {
+        return new Endpoint(node.host(), node.port(), null, protocol, user, password, timeout);
+    }
+
+    /** Leaves the password out. */
+    @Override
+    public String toString() {
+        return name();
     }
 
     /** Returns {@code host:port}, or the path of the Unix socket. */

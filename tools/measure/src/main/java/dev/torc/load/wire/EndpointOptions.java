@@ -1,47 +1,43 @@
 package dev.torc.load.wire;
 
+import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.ServerAddress;
+import dev.torc.nodes.ServerOptions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command-line options for the server to measure. A picocli mixin. */
 public final class EndpointOptions {
-    @Option(
-            names = "--host",
-            paramLabel = "HOST",
-            defaultValue = "127.0.0.1",
-            description = "server's host (default: ${DEFAULT-VALUE})")
-    private String host = "127.0.0.1";
+    @Mixin
+    private ServerOptions server = ServerOptions.server().withoutSentinel().withoutTls();
+
+    @Option(names = "--host", hidden = true)
+    private @Nullable String host;
 
     @Option(
             names = {"-p", "--port"},
-            paramLabel = "PORT",
-            description = "server's port (default: 6379; memcached: 11211)")
+            hidden = true)
     private @Nullable Integer port;
+
+    @Option(names = "--auth", hidden = true)
+    private @Nullable String password;
 
     @Option(
             names = {"-s", "--socket"},
             paramLabel = "PATH",
-            description = "Unix socket of the server, instead of host and port")
+            description = "Unix socket of the server, instead of --server")
     private @Nullable Path socket;
-
-    @Option(names = "--user", paramLabel = "NAME", description = "user to authenticate as (default: the default user)")
-    private @Nullable String user;
-
-    @Option(
-            names = "--auth",
-            paramLabel = "PASSWORD",
-            description = "password (default: the environment variable REDISCLI_AUTH, which keeps it out of the list of"
-                    + " processes)")
-    private @Nullable String password;
 
     @Option(
             names = "--protocol",
             paramLabel = "NAME",
             converter = Protocol.Converter.class,
             defaultValue = "resp2",
-            description = "resp2, resp3 or memcached (default: ${DEFAULT-VALUE})")
+            description = "resp2, resp3 or memcached, whose default port is 11211 (default: ${DEFAULT-VALUE})")
     private Protocol protocol = Protocol.RESP2;
 
     @Option(names = "--resp3", description = "the same as --protocol resp3")
@@ -55,15 +51,28 @@ public final class EndpointOptions {
                     + " (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = 10;
 
-    public Endpoint endpoint() {
+    /**
+     * @throws IllegalArgumentException if the options contradict each other
+     * @throws IOException if the password file cannot be read
+     */
+    public Endpoint endpoint() throws IOException {
         Protocol spoken = resp3 ? Protocol.RESP3 : protocol;
-        String secret = password != null ? password : System.getenv("REDISCLI_AUTH");
+        ServerAddress address = server.address(spoken.defaultPort());
+        if (server.isGiven()
+                && (host != null
+                        || port != null
+                        || socket != null
+                        || address.hosts().size() > 1)) {
+            throw new IllegalArgumentException("more than one server is named (expected: --server with one address)");
+        }
+        NodeAccess access = server.access(address);
+        String secret = password != null ? password : access.passwordToSend();
         return new Endpoint(
-                host,
-                port == null ? spoken.defaultPort() : port,
+                host != null ? host : address.hosts().getFirst().name(),
+                port != null ? port : address.hosts().getFirst().port(),
                 socket,
                 spoken,
-                user,
+                access.user(),
                 spoken == Protocol.MEMCACHED ? null : secret,
                 Duration.ofSeconds(Math.max(1, timeoutSeconds)));
     }
