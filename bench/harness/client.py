@@ -71,7 +71,7 @@ def torc_latency(port, arguments, cores="1"):
 
 def torc_bench(port, arguments, protocol=None, cores="1"):
     """Runs `torc bench` with the arguments (a string); returns its JSON as a dictionary."""
-    words = TORC + ["bench", "--port", str(port), "--json", "--quiet"] + shlex.split(arguments)
+    words = TORC + ["bench", "--server", f"127.0.0.1:{port}", "--json", "--quiet"] + shlex.split(arguments)
     if protocol:
         words += ["--protocol", protocol]
     return json.loads(_run(words, cores).stdout)
@@ -95,7 +95,7 @@ def measured(result):
 
 def torc_replay(port, arguments, protocol=None, cores="1"):
     """Runs `torc replay` with the arguments (a string), a trace among them or none; returns its JSON as a dictionary."""
-    words = TORC + ["replay", "--port", str(port), "--json", "--quiet"] + shlex.split(arguments)
+    words = TORC + ["replay", "--server", f"127.0.0.1:{port}", "--json", "--quiet"] + shlex.split(arguments)
     if protocol:
         words += ["--protocol", protocol]
     return json.loads(_run(words, cores).stdout)

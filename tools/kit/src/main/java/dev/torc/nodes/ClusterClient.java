@@ -9,9 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,7 +158,8 @@ public final class ClusterClient implements AutoCloseable {
 
     /**
      * Lists the keys of the selected database at all primaries. Slots that get another primary meanwhile are listed
-     * again there. So each key that exists all the time comes at least once.
+     * again there. So each key that exists all the time comes at least once. The exception is a slot that Redis is
+     * moving key by key, and has not finished when the scan leaves its source.
      *
      * @param pattern as for MATCH; null for all keys
      * @param count keys that one SCAN looks at
@@ -163,12 +167,25 @@ public final class ClusterClient implements AutoCloseable {
     public void scan(byte @Nullable [] pattern, int count, Keys keys) throws IOException {
         BitSet left = new BitSet();
         left.set(0, Slots.COUNT);
+        Set<Node> done = new HashSet<>();
         while (!left.isEmpty()) {
-            left.andNot(retry(map -> scan(map.primary(left.nextSetBit(0)), left, pattern, count, keys)));
+            left.andNot(retry(map -> {
+                Node primary = map.primary(left.nextSetBit(0));
+                // The first visit takes keys of any slot, since Redis moves keys before their slot.
+                Predicate<byte[]> isWanted = done.contains(primary) ? key -> left.get(Slots.of(key)) : _ -> true;
+                BitSet listed = scan(
+                        primary,
+                        left,
+                        pattern,
+                        count,
+                        page -> keys.take(page.stream().filter(isWanted).toList()));
+                done.add(primary);
+                return listed;
+            }));
         }
     }
 
-    /** Lists a primary's keys in some slots. Returns those of the slots that it had from beginning to end. */
+    /** Lists a primary's keys. Returns those of some slots that it had from beginning to end. */
     private BitSet scan(Node primary, BitSet slots, byte @Nullable [] pattern, int count, Keys keys)
             throws IOException {
         BitSet own = cluster.asKnownBy(primary).slotsOf(primary);
@@ -176,7 +193,6 @@ public final class ClusterClient implements AutoCloseable {
         KeyScan scan = new KeyScan(own.isEmpty() ? List.of() : List.of(primary), pattern, this::callAt);
         while (!scan.isDone()) {
             List<byte[]> page = scan.next(count);
-            page.removeIf(key -> !own.get(Slots.of(key)));
             try {
                 keys.take(page);
             } catch (IOException e) {

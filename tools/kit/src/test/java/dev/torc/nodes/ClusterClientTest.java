@@ -134,6 +134,21 @@ class ClusterClientTest {
     }
 
     @Test
+    void aScanFindsKeysThatRedisHasMovedBeforeTheirSlot(@TempDir Path directory) throws IOException {
+        try (LocalServers servers = new LocalServers(directory)) {
+            List<Node> nodes = List.of(servers.start(), servers.start());
+            List<byte[]> found = new ArrayList<>();
+            try (ClusterClient client = new ClusterClient(LocalServers.cluster(s -> nodes.get(s % 2)), PATIENCE)) {
+                for (Request set : sets(20)) {
+                    client.callAt(nodes.get(1 - set.slot() % 2), set.words());
+                }
+                client.scan(null, 100, found::addAll);
+            }
+            assertThat(found).hasSize(20);
+        }
+    }
+
+    @Test
     void aScanFindsTheKeysOfSlotsThatMoveToAPrimaryThatIsDone(@TempDir Path directory) throws IOException {
         try (LocalServers servers = new LocalServers(directory)) {
             Node first = servers.start();
