@@ -7,11 +7,9 @@ import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A tool's feed from a shard shows the shard's own slots, and never the deletes that follow a move. */
-@Timeout(120)
 class ShardFeedTest {
     private static final SlotSet MOVED = SlotSet.range(0, 8_000);
 
@@ -56,7 +54,8 @@ class ShardFeedTest {
 
     private static String readUntil(TestClient tool, String wanted) throws IOException {
         StringBuilder all = new StringBuilder();
-        while (all.indexOf(wanted) < 0) {
+        for (int replies = 0; all.indexOf(wanted) < 0; replies++) {
+            assertThat(replies).as("replies without " + wanted).isLessThan(1_200); // a quiet feed sends 20 a second
             all.append('\n').append(tool.reply());
         }
         return all.toString();

@@ -26,6 +26,9 @@ final class ToolSender implements AutoCloseable {
     /** How long changes gather. Each message costs both sides some system calls. */
     private static final long GATHER_NS = 1_000_000;
 
+    /** Time between two looks at a sweep. */
+    private static final long SWEEP_WAIT_NS = 5_000_000;
+
     /** How many sweeps the end of a copy waits for. Invalidations that never pause must not hold it up for ever. */
     private static final int SWEEPS_MAX = 3;
 
@@ -51,7 +54,6 @@ final class ToolSender implements AutoCloseable {
     private final String slotsChecksum;
     private final Effects effects = new Effects();
     private final Buffer body;
-    private boolean hasPassedInvalidation;
 
     /** @param deletesFrom the position from which the journal has the deletes of dead keys */
     ToolSender(ServerState server, ToolRequest request, FeedScope scope, Outbox out, Journal journal, long deletesFrom)
@@ -69,7 +71,9 @@ final class ToolSender implements AutoCloseable {
         long start =
                 from != null && canGoOn(from, deletesFrom) ? from.bookmark().position() : -1;
         this.copies = start < 0;
-        this.hasPassedInvalidation = !copies && from != null && from.isOwedDeletes();
+        if (!copies && request.deadKeys() && from != null && from.isOwedDeletes()) {
+            owed.add();
+        }
         this.feed = new Feed(journal, copies ? journal.endIfOpen() : start);
         this.body = new Buffer(keyspace.pages());
     }
@@ -133,16 +137,11 @@ final class ToolSender implements AutoCloseable {
                 rate.sent(bytes, out);
             }
         });
-        for (int i = 0; i < SWEEPS_MAX && owesDeletes(); i++) {
-            long sweep = owed.sweep();
-            boolean isSwept;
-            do {
-                LockSupport.parkNanos(this, GATHER_NS);
-                isSwept = keyspace.invalidations().isSwept(sweep);
-                feed.readUpTo(journal.endPosition(), frames);
-                sendChanges();
-                out.requireOpen();
-            } while (!isSwept);
+        while (owed.sweepsEnded() < SWEEPS_MAX && owed.areAnyBehind(feed.position())) {
+            LockSupport.parkNanos(this, SWEEP_WAIT_NS);
+            feed.readUpTo(journal.endPosition(), frames);
+            sendChanges();
+            out.requireOpen();
         }
         definitions.addChanges(body);
         send("COPIED");
@@ -173,26 +172,20 @@ final class ToolSender implements AutoCloseable {
 
     // ---- changes
 
-    private void add(long frame) {
+    private void add(long frame) throws Refusal {
         feed.select(frame, scope.slots(), this::wants, body);
+        if (scope.isOnReplica() && owed.areAnyBehind(feed.position())) {
+            throw new Refusal(
+                    "READONLY a replica cannot tell which keys an invalidation has ended (expected: a feed from"
+                            + " its primary)");
+        }
     }
 
     private boolean wants(Change keyless) {
-        hasPassedInvalidation |= keyless.effect() == Change.Effect.INVALIDATE;
-        return !FedDefinitions.isDefinition(keyless);
-    }
-
-    /** Returns whether keys that died before the feed's position are still to be deleted. */
-    private boolean owesDeletes() throws Refusal {
-        if (hasPassedInvalidation && request.deadKeys()) {
-            if (scope.isOnReplica()) {
-                throw new Refusal("READONLY a replica cannot tell which keys an invalidation has ended (expected: a"
-                        + " feed from its primary)");
-            }
+        if (keyless.effect() == Change.Effect.INVALIDATE && request.deadKeys()) {
             owed.add();
         }
-        hasPassedInvalidation = false;
-        return owed.areAnyBehind(feed.position());
+        return !FedDefinitions.isDefinition(keyless);
     }
 
     private void follow() throws IOException, PositionGoneException {
@@ -201,7 +194,7 @@ final class ToolSender implements AutoCloseable {
         while (true) {
             out.requireOpen();
             int read = feed.read((frame, _, _, _) -> add(frame));
-            boolean owes = owesDeletes();
+            boolean owes = owed.areAnyBehind(feed.position());
             long behind = Math.max(feed.bytesBehind(), owes ? 1 : 0);
             long nowNs = System.nanoTime();
             if (read > 0 || wasBehind && behind == 0 || nowNs - nextReportNs >= 0) {
@@ -213,7 +206,7 @@ final class ToolSender implements AutoCloseable {
                 nextReportNs = nowNs + REPORT_NS;
             }
             if (read == 0) {
-                feed.await(owes ? GATHER_NS : nextReportNs - nowNs);
+                feed.await(owes ? SWEEP_WAIT_NS : nextReportNs - nowNs);
             } else if (behind < Feed.MESSAGE) {
                 LockSupport.parkNanos(this, GATHER_NS);
             }
