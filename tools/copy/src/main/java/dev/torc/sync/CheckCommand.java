@@ -1,14 +1,15 @@
 package dev.torc.sync;
 
+import dev.torc.copy.scan.Filter;
+import dev.torc.copy.scan.FilterOptions;
+import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.VisibleText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code torc sync check}: compares two servers or clusters key by key. */
 @Command(
         name = "check",
-        description = "Compare every value, type and expiry time of two sides, and name the keys that differ.",
+        description = "Compare all keys and functions of two sides, and name those that differ.",
         footer = {
             "",
             "Both sides may be in use: a key counts only if it differs several times within two seconds.",
@@ -25,13 +26,13 @@ import picocli.CommandLine.Option;
         })
 final class CheckCommand implements Callable<Integer> {
     @Mixin
-    private Sides sides = new Sides();
+    private ServerOptions from = SyncCommand.source();
 
-    @Option(names = "--db", paramLabel = "N", description = "only this database (default: all)")
-    private @Nullable Integer database;
+    @Mixin
+    private ServerOptions to = SyncCommand.target();
 
-    @Option(names = "--match", paramLabel = "PATTERN", description = "only keys like this, as in SCAN")
-    private String pattern = "";
+    @Mixin
+    private FilterOptions keys = new FilterOptions();
 
     @Option(
             names = "--show",
@@ -44,45 +45,27 @@ final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Filter filter =
-                new Filter(database, new String(pattern.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+        Filter filter = keys.filter(terminal);
         ProgressLine line = terminal.progress();
-        try {
-            Sides.Side from = sides.from(terminal);
-            Sides.Side to = sides.to(terminal);
-            try (Comparison comparison = new Comparison(from, to, filter, keys -> {
-                if (line.due()) {
-                    line.show(String.format(Locale.ROOT, "%,d keys compared", keys));
-                }
-            })) {
-                return report(comparison.run(), line);
+        try (Comparison comparison = new Comparison(from.cluster(), to.cluster(), filter, (_, _) -> false, count -> {
+            if (line.due()) {
+                line.show(String.format(Locale.ROOT, "%,d keys compared", count));
             }
+        })) {
+            comparison.compareAll(true);
+            comparison.confirm();
+            List<String> libraries = comparison.compareFunctions();
+            long count = comparison.count() + libraries.size();
+            line.end();
+            libraries.forEach(library -> terminal.out().println(VisibleText.of(library)));
+            comparison.lines(Math.max(0, shown)).forEach(terminal.out()::println);
+            terminal.out().printf(Locale.ROOT, "%,d keys compared, %,d differ%n", comparison.keys(), count);
+            terminal.out().flush();
+            return count == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (IOException e) {
             line.end();
             terminal.fail(e);
             return ExitCode.SOFTWARE;
         }
-    }
-
-    private int report(Comparison.Result result, ProgressLine line) {
-        line.end();
-        long count = result.differences().size() + result.more();
-        int left = shown;
-        for (Map.Entry<DatabaseKey, String> entry : result.differences().entrySet()) {
-            if (left-- <= 0) {
-                break;
-            }
-            DatabaseKey key = entry.getKey();
-            terminal.out()
-                    .println((key.database() == 0 ? "" : "database " + key.database() + " ") + printable(key) + ": "
-                            + entry.getValue());
-        }
-        terminal.out().printf(Locale.ROOT, "%,d keys compared, %,d differ%n", result.keys(), count);
-        terminal.out().flush();
-        return count == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
-    }
-
-    private static String printable(DatabaseKey key) {
-        return VisibleText.of(new String(key.bytes(), StandardCharsets.UTF_8));
     }
 }

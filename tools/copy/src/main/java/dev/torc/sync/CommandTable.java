@@ -1,5 +1,7 @@
 package dev.torc.sync;
 
+import dev.torc.copy.Command;
+import dev.torc.copy.DatabaseKey;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
@@ -43,10 +45,6 @@ final class CommandTable {
         }
     }
 
-    boolean has(String name) {
-        return byName.containsKey(name);
-    }
-
     /** Returns all names in upper case. Those of subcommands look like {@code XGROUP|CREATE}. */
     Set<String> names() {
         return Set.copyOf(byName.keySet());
@@ -81,8 +79,7 @@ final class CommandTable {
 
     private List<byte[]> ask(List<byte[]> words) throws IOException {
         byte[][] question = new byte[words.size() + 2][];
-        question[0] = Target.ascii("COMMAND");
-        question[1] = Target.ascii("GETKEYS");
+        System.arraycopy(NodeClient.words("COMMAND", "GETKEYS"), 0, question, 0, 2);
         for (int i = 0; i < words.size(); i++) {
             question[i + 2] = words.get(i);
         }

@@ -1,192 +1,228 @@
 package dev.torc.sync;
 
-import dev.torc.nodes.NodeAccess;
-import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.Owners;
-import dev.torc.store.Slots;
+import dev.torc.copy.DatabaseKey;
+import dev.torc.copy.Definitions;
+import dev.torc.copy.Loss;
+import dev.torc.copy.scan.Filter;
+import dev.torc.copy.scan.KeyFetch;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.ClusterClient.Request;
+import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.snapshot.HeldValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares all keys of two sides. Changes may still be on their way, so different keys are compared again. Only keys
- * that differ each time count.
+ * Compares the keys of two sides, and keeps those that differ. Changes may still be on their way, so a key counts only
+ * if it differs again later. One thread uses a comparison.
  */
 final class Comparison implements AutoCloseable {
-    private static final int AT_ONCE = 100;
+    private static final int AT_ONCE = 1_000;
     private static final int AGAIN = 3;
     private static final long PAUSE_MS = 500;
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** Maximum number of keys that are compared again. More keys are only counted. */
-    private static final int AGAIN_MAX = 100_000;
+    /** Maximum number of different keys that are kept. More keys are only counted. */
+    private static final int KEPT_MAX = 100_000;
 
-    /**
-     * The result of a comparison.
-     *
-     * @param keys number of compared keys
-     * @param differences descriptions by key, for the first {@value #AGAIN_MAX} different keys
-     * @param more number of further keys that differ
-     */
-    record Result(long keys, Map<DatabaseKey, String> differences, long more) {}
+    /** Gets the number of keys that were compared so far. It may end the comparison by an exception. */
+    interface Watcher {
+        void compared(long keys) throws IOException;
+    }
 
-    /** One side, with a connection to each of its nodes. */
-    private static final class Opened {
-        private final NodeAccess access;
-        private final Owners.Table owners;
-        private final Map<Node, NodeClient> clients = new HashMap<>();
-        private final Map<Node, ValueReader> readers = new HashMap<>();
+    /** The source or the target. */
+    private final class Side {
+        private final ClusterClient client;
+        private final ClusterClient scanned;
+        private @Nullable KeyFetch fetch;
 
-        Opened(Sides.Side side) throws IOException {
-            access = side.access();
-            owners = side.owners().now();
+        Side(Cluster cluster) {
+            client = new ClusterClient(cluster, PATIENCE);
+            scanned = new ClusterClient(cluster, PATIENCE);
         }
 
-        ValueReader reader(Node node) throws IOException {
-            ValueReader reader = readers.get(node);
-            if (reader == null) {
-                NodeClient client = access.connect(node);
-                clients.put(node, client);
-                reader = new ValueReader(client);
-                readers.put(node, reader);
-            }
-            return reader;
-        }
-
-        boolean isExact() {
-            return readers.values().stream().allMatch(ValueReader::isExact);
-        }
-
-        /** @param keys keys of one database */
-        Map<DatabaseKey, Value> read(List<DatabaseKey> keys) throws IOException {
-            Map<Node, List<DatabaseKey>> byNode = new LinkedHashMap<>();
-            for (DatabaseKey key : keys) {
-                byNode.computeIfAbsent(owners.primary(Slots.of(key.bytes())), _ -> new ArrayList<>())
-                        .add(key);
-            }
+        /** Leaves out keys that change while they are read. */
+        Map<DatabaseKey, Value> read(List<DatabaseKey> some, long nowMs) throws IOException {
             Map<DatabaseKey, Value> values = new HashMap<>();
-            for (Map.Entry<Node, List<DatabaseKey>> entry : byNode.entrySet()) {
-                List<Value> read = reader(entry.getKey()).read(entry.getValue());
-                for (int i = 0; i < read.size(); i++) {
-                    values.put(entry.getValue().get(i), read.get(i));
+            return client.cluster().retry(PATIENCE, map -> {
+                Map<Node, List<DatabaseKey>> byNode =
+                        some.stream().collect(Collectors.groupingBy(key -> map.primary(key.slot())));
+                for (Map.Entry<Node, List<DatabaseKey>> own : byNode.entrySet()) {
+                    client.at(own.getKey(), node -> {
+                        fetch = fetch == null ? new KeyFetch(node, false) : fetch;
+                        isExact &= fetch.isExact();
+                        return fetch.fetch(
+                                node, own.getValue(), read -> values.put(read.key(), Value.of(read, held, nowMs)));
+                    });
                 }
+                return values;
+            });
+        }
+
+        void close() {
+            client.close();
+            scanned.close();
+            if (fetch != null) {
+                fetch.close();
             }
-            return values;
         }
     }
 
-    private final Sides.Side fromSide;
-    private final Sides.Side toSide;
-    private final Opened from;
-    private final Opened to;
+    private final Side from;
+    private final Side to;
     private final Filter filter;
-    private final LongConsumer look;
+    private final BiPredicate<DatabaseKey, Loss> isExcused;
+    private final Watcher watcher;
+    private final HeldValue held = new HeldValue();
+    private final Map<DatabaseKey, String> differences = new LinkedHashMap<>();
+    private boolean isExact = true;
     private long keys;
     private long more;
 
-    /** @param look gets the number of keys that were compared so far */
-    Comparison(Sides.Side fromSide, Sides.Side toSide, Filter filter, LongConsumer look) throws IOException {
-        this.fromSide = fromSide;
-        this.toSide = toSide;
-        this.from = new Opened(fromSide);
-        this.to = new Opened(toSide);
+    /** @param isExcused tells whether a key's difference does not count if this loss explains it */
+    Comparison(
+            Cluster source, Cluster target, Filter filter, BiPredicate<DatabaseKey, Loss> isExcused, Watcher watcher) {
+        this.from = new Side(source);
+        this.to = new Side(target);
         this.filter = filter;
-        this.look = look;
+        this.isExcused = isExcused;
+        this.watcher = watcher;
     }
 
-    /** Compares some random keys of each of the source's nodes. */
-    Result sample(int count) throws IOException {
-        Map<DatabaseKey, String> differences = new LinkedHashMap<>();
-        for (Node node : fromSide.owners().primaries()) {
-            try (NodeClient client = fromSide.access().connect(node)) {
-                for (int database : client.databases().keySet()) {
-                    List<DatabaseKey> some = KeyScan.sample(client, database, filter, count);
-                    keys += some.size();
-                    compare(some, differences);
-                }
-            }
-        }
-        return new Result(keys, differences, more);
+    /** Returns the number of the source's keys in the last {@link #compareAll}. */
+    long keys() {
+        return keys;
     }
 
-    Result run() throws IOException {
-        Map<DatabaseKey, String> differences = new LinkedHashMap<>();
-        scan(fromSide, true, differences);
-        scan(toSide, false, differences);
-        for (int i = 0; i < AGAIN && !differences.isEmpty(); i++) {
-            Pace.pause(PAUSE_MS);
-            Map<Integer, List<DatabaseKey>> byDatabase = new TreeMap<>();
-            differences
-                    .keySet()
-                    .forEach(key -> byDatabase
-                            .computeIfAbsent(key.database(), _ -> new ArrayList<>())
-                            .add(key));
-            differences.clear();
-            for (List<DatabaseKey> some : byDatabase.values()) {
-                compare(some, differences);
-            }
-        }
-        return new Result(keys, differences, more);
+    /** Returns the number of keys that differ. */
+    long count() {
+        return differences.size() + more;
     }
 
-    /** @param all false to look only for keys that the source lacks, because all others have been compared */
-    private void scan(Sides.Side side, boolean all, Map<DatabaseKey, String> differences) throws IOException {
-        for (Node node : side.owners().primaries()) {
-            try (NodeClient client = side.access().connect(node)) {
-                KeyScan.run(client, filter, page -> {
-                    if (all) {
-                        keys += page.size();
-                        compare(page, differences);
-                    } else {
-                        Map<DatabaseKey, Value> sources = from.read(page);
-                        compare(
-                                page.stream()
-                                        .filter(key -> isMissing(sources.get(key)))
-                                        .toList(),
-                                differences);
+    /** Returns whether so many keys differ that only {@link #compareAll} can look at them again. */
+    boolean hasOverflowed() {
+        return more > 0;
+    }
+
+    /** Returns a line for each of the first keys that differ. */
+    List<String> lines(int limit) {
+        return differences.entrySet().stream()
+                .limit(limit)
+                .map(entry -> (entry.getKey().database() == 0
+                                ? ""
+                                : "database " + entry.getKey().database() + " ")
+                        + entry.getKey().visibleName() + ": " + entry.getValue())
+                .toList();
+    }
+
+    /** @param findsExtra whether keys that only the target has differ, too */
+    void compareAll(boolean findsExtra) throws IOException {
+        differences.clear();
+        keys = 0;
+        more = 0;
+        filter.scan(from.scanned, page -> {
+            keys += page.size();
+            compare(page);
+        });
+        if (findsExtra) {
+            filter.scan(to.scanned, page -> {
+                from.client.select(page.getFirst().database());
+                List<RespValue> found = from.client.call(page.stream()
+                        .map(key -> Request.on(key.bytes(), "EXISTS", key.bytes()))
+                        .toList());
+                List<DatabaseKey> extra = new ArrayList<>();
+                for (int i = 0; i < page.size(); i++) {
+                    if (found.get(i).isError() || found.get(i).integer() == 0) {
+                        extra.add(page.get(i));
                     }
-                    look.accept(keys);
-                });
-            }
+                }
+                compare(extra);
+            });
         }
     }
 
-    private static boolean isMissing(@Nullable Value value) {
-        return value == null || value.type().equals("none");
+    /** Compares some keys, and again those that have differed. */
+    void compareAgain(Collection<DatabaseKey> changed) throws IOException {
+        Set<DatabaseKey> all = new LinkedHashSet<>(differences.keySet());
+        all.addAll(changed);
+        compare(List.copyOf(all));
     }
 
-    /** @param all keys of one database */
-    private void compare(List<DatabaseKey> all, Map<DatabaseKey, String> differences) throws IOException {
+    /** Keeps only the keys that differ several times within two seconds. */
+    void confirm() throws IOException {
+        for (int i = 0; i < AGAIN && !differences.isEmpty(); i++) {
+            Progress.pause(PAUSE_MS);
+            compareAgain(List.of());
+        }
+    }
+
+    private void compare(List<DatabaseKey> all) throws IOException {
         for (int i = 0; i < all.size(); i += AT_ONCE) {
             List<DatabaseKey> some = all.subList(i, Math.min(all.size(), i + AT_ONCE));
-            Map<DatabaseKey, Value> here = from.read(some);
-            Map<DatabaseKey, Value> there = to.read(some);
+            long nowMs = System.currentTimeMillis();
+            Map<DatabaseKey, Value> here = from.read(some, nowMs);
+            Map<DatabaseKey, Value> there = to.read(some, nowMs);
             for (DatabaseKey key : some) {
                 Value one = here.get(key);
                 Value other = there.get(key);
-                String difference =
-                        one == null || other == null ? "" : one.differenceTo(other, from.isExact() && to.isExact());
-                if (!difference.isEmpty() && differences.size() < AGAIN_MAX) {
+                String difference = one == null || other == null
+                        ? "its type changes all the time"
+                        : one.differenceTo(other, isExact, reason -> isExcused.test(key, reason));
+                if (difference.isEmpty()) {
+                    differences.remove(key);
+                } else if (differences.size() < KEPT_MAX || differences.containsKey(key)) {
                     differences.put(key, difference);
-                } else if (!difference.isEmpty()) {
+                } else {
                     more++;
                 }
             }
+            watcher.compared(keys);
         }
     }
 
-    @Override
-    public void close() throws IOException {
-        for (Opened side : List.of(from, to)) {
-            for (NodeClient client : side.clients.values()) {
-                client.close();
+    /** Returns a line for each library of functions that differs. */
+    List<String> compareFunctions() throws IOException {
+        Map<String, String> wanted = new TreeMap<>();
+        Map<String, String> lines = new TreeMap<>();
+        try {
+            Definitions.libraries(from.client).forEach(wanted::putAll);
+            for (Map<String, String> present : Definitions.libraries(to.client)) {
+                present.forEach((name, text) -> {
+                    if (!text.equals(wanted.get(name))) {
+                        lines.put(name, wanted.containsKey(name) ? "another text" : "only at the target");
+                    }
+                });
+                wanted.keySet().stream()
+                        .filter(name -> !present.containsKey(name))
+                        .forEach(name -> lines.put(name, "missing at the target"));
             }
+        } catch (RefusedException e) {
+            return List.of("functions cannot be compared: " + e.getMessage());
         }
+        return lines.entrySet().stream()
+                .map(line -> "library " + line.getKey() + ": " + line.getValue())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        from.close();
+        to.close();
+        held.close();
     }
 }

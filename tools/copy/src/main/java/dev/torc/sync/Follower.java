@@ -1,12 +1,16 @@
 package dev.torc.sync;
 
+import dev.torc.copy.Audit;
+import dev.torc.copy.Command;
+import dev.torc.copy.Copier;
+import dev.torc.copy.DatabaseKey;
+import dev.torc.copy.scan.Filter;
+import dev.torc.copy.scan.KeyFetch;
 import dev.torc.nodes.NodeClient;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * that the source had at that moment ({@code unsureUntil}), no command is replayed, and all keys are stale.
  */
 final class Follower {
-    /** Maximum number of stale keys in memory. */
-    private static final int STALE_MAX = 100_000;
-
     /** The target has caught up if there are fewer stale keys at a time. */
     private static final int STALE_FEW = 1_000;
 
@@ -43,35 +44,42 @@ final class Follower {
      */
     private static final String SENTINELS = "__SENTINEL__:HELLO";
 
-    private static final Set<String> NOT_FOR_TARGETS = Set.of("PING", "REPLCONF", "SELECT", "MULTI", "EXEC");
+    /** Commands that are not replayed. Functions are left to the {@link Audit}. */
+    private static final Set<String> NOT_FOR_TARGETS =
+            Set.of("PING", "REPLCONF", "SELECT", "MULTI", "EXEC", "FUNCTION");
 
     private final CommandTable table;
-    private final KeyFetch source;
-    private final Target target;
+    private final NodeClient source;
+    private final KeyFetch fetch;
+    private final Copy copy;
+    private final Copier target;
     private final Filter filter;
-    private final SourceSync.Job job;
-    private final TargetKeys targetKeys;
     private final Set<DatabaseKey> stale;
     private final Map<DatabaseKey, Long> ahead = new LinkedHashMap<>();
-    private Position position = Position.NONE;
     private int database;
     private @Nullable List<Command> transaction;
     private boolean catchesUp = true;
     private long read;
     private long applied;
-    private long emptied;
     private final long unsureUntil;
 
-    /** @param unsureUntil offset until which the target may already have commands */
-    Follower(NodeClient source, Copy copy, long unsureUntil) throws IOException {
+    /**
+     * Starts at the copy's position, and moves it on.
+     *
+     * @param unsureUntil offset until which the target may already have commands
+     */
+    Follower(NodeClient source, KeyFetch fetch, Copy copy, long unsureUntil) throws IOException {
         this.unsureUntil = unsureUntil;
         this.table = new CommandTable(source);
-        this.source = new KeyFetch(source, table, copy, true);
-        this.target = copy.target();
+        this.source = source;
+        this.fetch = fetch;
+        this.copy = copy;
+        this.target = copy.copier();
         this.stale = copy.stale();
-        this.job = copy.job();
-        this.filter = job.filter();
-        this.targetKeys = copy.targetKeys();
+        this.filter = copy.job().filter();
+        this.database = copy.position().database();
+        this.read = copy.position().offset();
+        this.applied = read;
     }
 
     /**
@@ -81,22 +89,6 @@ final class Follower {
     void end() {
         forgetBefore(applied);
         stale.addAll(ahead.keySet());
-    }
-
-    /** Starts at a position of the source. */
-    void startAt(Position start, boolean isBehind) {
-        position = start;
-        database = start.database();
-        transaction = null;
-        catchesUp = catchesUp || isBehind;
-        read = start.offset();
-        applied = read;
-        ahead.clear();
-    }
-
-    /** Returns the position after the last change that was taken. Another connection can continue there. */
-    Position position() {
-        return position;
     }
 
     /** Returns the offset after the last complete command or transaction that was taken. */
@@ -116,11 +108,6 @@ final class Follower {
 
     boolean catchesUp() {
         return catchesUp;
-    }
-
-    /** Returns how often the source was emptied but the target was not, because it also has keys of others. */
-    long emptied() {
-        return emptied;
     }
 
     /** @param end offset after the command */
@@ -146,10 +133,10 @@ final class Follower {
         }
         // A new primary may not have got the old one's last PING. So the position stays before it.
         if (transaction == null && (name.equals("EXEC") || !changesNothing(name, words))) {
-            position = new Position(position.history(), end, database);
+            copy.position(new Position(copy.position().history(), end, database));
         }
         forgetBefore(applied);
-        if (stale.size() >= STALE_MAX) {
+        if (stale.size() >= Copy.STALE_MAX) {
             settle();
         }
     }
@@ -205,7 +192,7 @@ final class Follower {
         if (commands.size() > 1
                 && !target.isCluster()
                 && commands.stream().allMatch(command -> !command.keys().isEmpty() && canReplay(command, end))) {
-            target.runTransaction(commands);
+            target.run(commands);
             return;
         }
         for (Command command : commands) {
@@ -215,9 +202,14 @@ final class Follower {
 
     private void run(Command command, long end) throws IOException {
         switch (command.name()) {
-            case "FLUSHALL" -> empty(command, -1, end);
-            case "FLUSHDB" -> empty(command, command.database(), end);
-            case "SWAPDB" -> swap(command, end);
+            case "FLUSHALL" -> copy.empty(-1, aheadOf(end));
+            case "FLUSHDB" -> copy.empty(command.database(), aheadOf(end));
+            case "SWAPDB" ->
+                copy.swap(
+                        Integer.parseInt(Command.word(command.words(), 1)),
+                        Integer.parseInt(Command.word(command.words(), 2)),
+                        end <= unsureUntil,
+                        aheadOf(end));
             case "PUBLISH", "SPUBLISH" -> {
                 if (end > unsureUntil) {
                     target.run(new Command(0, command.words(), List.of()));
@@ -225,7 +217,7 @@ final class Follower {
             }
             default -> {
                 if (command.keys().isEmpty()) {
-                    target.runEverywhere(new Command(0, command.words(), List.of())); // functions and scripts
+                    target.runEverywhere(new Command(0, command.words(), List.of()), true); // such as SCRIPT LOAD
                 } else if (canReplay(command, end)) {
                     target.run(command);
                 } else if (!command.keys().stream().allMatch(key -> isAhead(key, end))) {
@@ -259,92 +251,17 @@ final class Follower {
         }
     }
 
-    /** @param only number of a database, or -1 for all */
-    private void empty(Command command, int only, long end) throws IOException {
-        if (only >= 0 && !filter.hasDatabase(only)) {
-            return;
-        }
-        if (!job.mayEmpty()) {
-            emptied++;
-            return;
-        }
-        if (!job.isAlone()) {
-            target.drain();
-            targetKeys.addAll(stale); // the target also has keys of other primaries
-            return;
-        }
-        if (filter.database() == null || only >= 0) {
-            target.runEverywhere(command);
-        } else {
-            target.runEverywhere(new Command(filter.database(), List.of(Target.ascii("FLUSHDB")), List.of()));
-        }
-        for (Map.Entry<DatabaseKey, Long> entry : ahead.entrySet()) {
-            if (entry.getValue() >= end && (only < 0 || entry.getKey().database() == only)) {
-                stale.add(entry.getKey()); // the fetched value is newer than the command
-            }
-        }
-    }
-
-    private void swap(Command command, long end) throws IOException {
-        int one = Integer.parseInt(Command.word(command.words(), 1));
-        int other = Integer.parseInt(Command.word(command.words(), 2));
-        if (!filter.isAll() || !job.mayEmpty()) {
-            throw new IOException("SWAPDB at the source exchanged databases " + one + " and " + other
-                    + " (expected: none, while --db, --match or --into-data is given). Start again");
-        }
-        if (end <= unsureUntil || target.isCluster()) {
-            throw new CopyAgainException("databases were exchanged, which the target has done already, or cannot do");
-        }
-        target.drain(); // failed commands name their keys with the old numbers of databases
-        target.runEverywhere(command);
-        Set<DatabaseKey> unsure = new LinkedHashSet<>(stale);
-        ahead.forEach((key, offset) -> {
-            if (offset >= end) {
-                unsure.add(key);
-            }
-        });
-        for (DatabaseKey key : unsure) {
-            if (key.database() == one || key.database() == other) {
-                stale.add(new DatabaseKey(one, key.name()));
-                stale.add(new DatabaseKey(other, key.name()));
-            }
-        }
+    private List<DatabaseKey> aheadOf(long end) {
+        return ahead.keySet().stream().filter(key -> isAhead(key, end)).toList();
     }
 
     /** Waits until the target has everything that was taken, as far as that is possible now. */
     void settle() throws IOException {
-        target.drain();
-        if (stale.isEmpty()) {
-            catchesUp = false;
-            return;
-        }
-        List<DatabaseKey> keys = new ArrayList<>(stale);
-        keys.sort(Comparator.comparingInt(DatabaseKey::database));
-        stale.clear();
-        try {
-            target.refreshIfUnsure();
-            source.fetch(keys, this::take);
-            target.finishValues();
-        } catch (IOException e) {
-            stale.addAll(keys);
-            throw e;
-        }
-        target.drain();
-        catchesUp = catchesUp && keys.size() >= STALE_FEW;
-    }
-
-    private void take(DatabaseKey key, byte @Nullable [] payload, long expireAtMs, long offset) throws IOException {
-        if (payload == null) {
-            target.run(new Command(key.database(), List.of(Target.ascii("DEL"), key.bytes()), List.of(key)));
-        } else {
-            target.restore(key, expireAtMs, payload);
-        }
-        ahead.remove(key);
-        ahead.put(key, offset);
-    }
-
-    /** Returns whether the target has everything that was taken. */
-    boolean isSettled() {
-        return stale.isEmpty();
+        boolean areMany = stale.size() >= STALE_FEW;
+        copy.settle(source, fetch, value -> {
+            ahead.remove(value.key());
+            ahead.put(value.key(), value.offset());
+        });
+        catchesUp &= areMany;
     }
 }

@@ -1,5 +1,6 @@
 package dev.torc.sync;
 
+import dev.torc.copy.DatabaseKey;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;

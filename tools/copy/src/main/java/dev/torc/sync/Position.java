@@ -1,8 +1,8 @@
 package dev.torc.sync;
 
 /**
- * A position in the commands that a source sends to its replicas. Torc names changed keys instead: then {@code history}
- * is Torc's own position, and the other fields are 0.
+ * A position in the commands that a source sends to its replicas. For Torc, {@code history} is the position of its
+ * feed, and the other fields are 0.
  *
  * @param history replication id of the source
  * @param offset offset of the next command in bytes

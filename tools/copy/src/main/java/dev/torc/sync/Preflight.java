@@ -1,14 +1,22 @@
 package dev.torc.sync;
 
+import dev.torc.copy.Copier;
+import dev.torc.copy.DatabaseKey;
+import dev.torc.copy.Info;
+import dev.torc.copy.scan.Filter;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -29,11 +37,9 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
     private static final Set<String> OF_OPERATORS = Set.of(
             "PSYNC", "SYNC", "REPLCONF", "DEBUG", "BGREWRITEAOF", "MODULE", "LATENCY", "MONITOR", "SLAVEOF", "TORC");
 
-    static Preflight of(Sides.Side from, Sides.Side to, Filter filter) throws IOException {
-        from.owners().now();
-        to.owners().now();
-        List<Node> sources = from.owners().primaries();
-        List<Node> targets = to.owners().primaries();
+    static Preflight of(Cluster from, Cluster to, Filter filter) throws IOException {
+        List<Node> sources = from.now().primaries();
+        List<Node> targets = to.now().primaries();
         Set<String> used = new TreeSet<>();
         Set<Integer> databases = new TreeSet<>();
         Set<String> modules = new TreeSet<>();
@@ -62,8 +68,6 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         long room = 0;
         boolean isLimited = true;
         String targetVersion = "";
-        int last = databases.isEmpty() ? 0 : Collections.max(databases);
-        boolean hasDatabases = true;
         for (Node node : targets) {
             try (NodeClient client = to.access().connect(node)) {
                 Info info = Info.of(client, "server", "memory");
@@ -71,10 +75,9 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
                 long limit = info.number("maxmemory");
                 isLimited &= limit > 0;
                 room += limit - info.number("used_memory");
-                targetKeys += keys(client, new Filter(null, ""));
+                targetKeys += keys(client, Filter.ALL);
                 used.removeAll(new CommandTable(client).names());
                 modules.removeAll(modules(client));
-                hasDatabases &= hasDatabase(client, last);
             }
         }
         used.removeAll(OF_OPERATORS);
@@ -83,13 +86,12 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         lines.add(String.format(
                 Locale.ROOT,
                 "from %s (%s, %s): %,d keys, %s of memory",
-                from.address(),
+                from,
                 version,
                 servers(from),
                 sourceKeys,
                 Quantity.written(sourceBytes)));
-        lines.add(String.format(
-                Locale.ROOT, "to   %s (%s, %s): %,d keys", to.address(), targetVersion, servers(to), targetKeys));
+        lines.add(String.format(Locale.ROOT, "to   %s (%s, %s): %,d keys", to, targetVersion, servers(to), targetKeys));
         if (!used.isEmpty()) {
             lines.add("The target lacks commands that the source's clients used: " + String.join(", ", used));
         }
@@ -99,7 +101,7 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         if (!types.isEmpty() && !targetVersion.equals(version)) {
             lines.add("The source has types that the target may lack: " + String.join(", ", types));
         }
-        if (isLimited && room < sourceBytes && filter.isAll()) {
+        if (isLimited && room < sourceBytes && filter.equals(Filter.ALL)) {
             lines.add("The target has room for " + Quantity.written(Math.max(0, room))
                     + " up to its maxmemory: keys may be evicted or refused");
         }
@@ -107,41 +109,31 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
             return new Preflight(
                     lines, sourceKeys, targetKeys, "the target is " + targetVersion + " (expected: 5.0 or later)");
         }
-        return new Preflight(
-                lines,
-                sourceKeys,
-                targetKeys,
-                hasDatabases
-                        ? ""
-                        : "the source has keys in databases " + databases + ", and the target has no database " + last
-                                + " (--db N copies one; "
-                                + (to.owners().isCluster() ? "cluster-databases" : "databases")
-                                + " in the target's configuration says how many there are)");
+        return new Preflight(lines, sourceKeys, targetKeys, Copier.missingDatabase(to, databases));
     }
 
-    private static boolean hasDatabase(NodeClient client, int database) throws IOException {
-        try {
-            client.select(database);
-            return true;
-        } catch (RefusedException e) {
-            return false;
-        }
+    /** Returns the findings for scripts. */
+    Json json() {
+        return new Json()
+                .put("source_keys", sourceKeys)
+                .put("target_keys", targetKeys)
+                .put("lines", lines)
+                .put("problem", problem);
     }
 
-    private static String servers(Sides.Side side) {
-        int count = side.owners().primaries().size();
-        return side.owners().isCluster() ? "a cluster of " + count : "a single server";
+    Preflight withProblem(String text) {
+        return problem.isEmpty() ? new Preflight(lines, sourceKeys, targetKeys, text) : this;
+    }
+
+    private static String servers(Cluster side) throws IOException {
+        return side.map().isCluster() ? "a cluster of " + side.map().primaries().size() : "a single server";
     }
 
     private static long keys(NodeClient client, Filter filter) throws IOException {
-        long keys = 0;
-        for (int database : client.databases().keySet()) {
-            if (filter.hasDatabase(database)) {
-                client.select(database);
-                keys += client.call("DBSIZE").integer();
-            }
-        }
-        return keys;
+        return client.databases().entrySet().stream()
+                .filter(db -> filter.hasDatabase(db.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 
     private static Set<String> modules(NodeClient client) throws IOException {
@@ -163,9 +155,20 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
     private static Set<String> unusualTypes(NodeClient client, Filter filter) throws IOException {
         Set<String> types = new TreeSet<>();
         for (int database : client.databases().keySet()) {
-            List<DatabaseKey> keys = KeyScan.sample(client, database, filter, SAMPLE);
+            client.select(database);
+            for (int i = 0; i < SAMPLE; i++) {
+                client.send(NodeClient.words("RANDOMKEY"));
+            }
+            Set<DatabaseKey> keys = new HashSet<>();
+            for (int i = 0; i < SAMPLE; i++) {
+                RespValue answer = client.receive();
+                byte[] name = answer.isError() ? null : answer.bytes(); // a server may forbid RANDOMKEY
+                if (name != null && filter.has(DatabaseKey.of(database, name))) {
+                    keys.add(DatabaseKey.of(database, name));
+                }
+            }
             for (DatabaseKey key : keys) {
-                client.send(Target.ascii("TYPE"), key.bytes());
+                client.send(NodeClient.words("TYPE", key.bytes()));
             }
             for (int i = 0; i < keys.size(); i++) {
                 types.add(client.answer().text());

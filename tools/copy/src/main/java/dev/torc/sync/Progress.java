@@ -1,8 +1,10 @@
 package dev.torc.sync;
 
+import dev.torc.copy.Losses;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The progress of a copy. Several threads report to it, one for each primary of the source. */
@@ -24,10 +26,15 @@ final class Progress {
         }
     }
 
+    static final String STOPPED = "stopped before everything was copied: the target has a part of the keys";
+
     private final AtomicLong keys = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong commands = new AtomicLong();
     private final AtomicLong commandBytes = new AtomicLong();
+    private final AtomicLong ended = new AtomicLong();
+    private final Losses losses = new Losses();
+    private final ChangedKeys changed = new ChangedKeys();
     private final Phase[] phases;
     private final long[] behindBytes;
     private final long[] currentAtNanos;
@@ -52,8 +59,16 @@ final class Progress {
         }
     }
 
-    void copied(long size) {
-        keys.incrementAndGet();
+    Losses losses() {
+        return losses;
+    }
+
+    ChangedKeys changed() {
+        return changed;
+    }
+
+    void copied(int count, long size) {
+        keys.addAndGet(count);
         bytes.addAndGet(size);
     }
 
@@ -113,7 +128,7 @@ final class Progress {
         return bytes.get();
     }
 
-    /** Returns for how many seconds the target has not had everything, or 0 if it has. */
+    /** Returns for how many seconds the target has been behind, or 0 if it is not. */
     synchronized double behindSeconds() {
         double most = 0;
         for (int i = 0; i < phases.length; i++) {
@@ -133,6 +148,15 @@ final class Progress {
         isEnding = true;
     }
 
+    /** Called by each copy that ends without a failure. */
+    void ended() {
+        ended.incrementAndGet();
+    }
+
+    boolean hasEnded() {
+        return ended.get() == phases.length && !isStopped;
+    }
+
     boolean isEnding() {
         return isEnding;
     }
@@ -141,9 +165,18 @@ final class Progress {
         return isStopped;
     }
 
-    void checkStopped() throws StoppedException {
+    void checkStopped() throws FatalException {
         if (isStopped) {
-            throw new StoppedException();
+            throw new FatalException(STOPPED);
+        }
+    }
+
+    static void pause(long millis) throws FatalException {
+        try {
+            TimeUnit.MILLISECONDS.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new FatalException(STOPPED);
         }
     }
 
@@ -172,7 +205,7 @@ final class Progress {
         double left = secondsLeft();
         return String.format(
                 Locale.ROOT,
-                "%s  %,d keys copied%s, %,d commands followed, %s (%s/s), lag %.1f s (%,d commands, %s)",
+                "%s  %,d keys copied%s, %,d commands followed, %s (%s/s), lag %.1f s (%,d commands, %s)%s",
                 phase().label().replace('_', ' '),
                 keys.get(),
                 left < 0 ? "" : String.format(Locale.ROOT, " of %,d, %.0f s left", expectedKeys, left),
@@ -181,7 +214,8 @@ final class Progress {
                 Quantity.written((long) rate()),
                 behindSeconds(),
                 behindCommands(),
-                Quantity.written(behindBytes()));
+                Quantity.written(behindBytes()),
+                losses.note());
     }
 
     Json json() {
@@ -194,6 +228,8 @@ final class Progress {
                 .put("expected_keys", expectedKeys)
                 .put("lag_seconds", behindSeconds())
                 .put("lag_commands", behindCommands())
-                .put("lag_bytes", behindBytes());
+                .put("lag_bytes", behindBytes())
+                .put("not_copied", losses.count())
+                .put("not_copied_by_reason", losses.json());
     }
 }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 final class ReplicaLink implements AutoCloseable {
     /** A source is lost if it is silent for this long. It pings its replicas every ten seconds. */
-    private static final int SILENCE_MS = 60_000;
+    static final int SILENCE_MS = 60_000;
 
     private static final int BUFFER = 256 << 10;
     private static final int MARK_BYTES = 40;
@@ -79,10 +79,13 @@ final class ReplicaLink implements AutoCloseable {
                     ascii(isNew ? "-1" : Long.toString(since.offset() + 1)));
             return client.line();
         } catch (RefusedException e) {
-            boolean mayPass =
-                    e.isForTheMoment() || String.valueOf(e.getMessage()).contains("NOMASTERLINK");
-            throw mayPass ? e : new PsyncRefusedException(e);
+            throw passes(e) ? e : new PsyncRefusedException(e);
         }
+    }
+
+    /** Returns whether a refusal goes away. A replica refuses PSYNC while it has lost its primary. */
+    static boolean passes(RefusedException e) {
+        return e.isForTheMoment() || e.error().startsWith("NOMASTERLINK");
     }
 
     private static byte[] ascii(String text) {

@@ -1,7 +1,14 @@
 package dev.torc.sync;
 
+import dev.torc.copy.Audit;
+import dev.torc.copy.Loss;
+import dev.torc.copy.Losses;
+import dev.torc.copy.StateFile;
+import dev.torc.copy.scan.Filter;
+import dev.torc.copy.scan.FilterOptions;
+import dev.torc.nodes.RateLimit;
+import dev.torc.nodes.ServerOptions;
 import dev.torc.server.admin.AdminServer;
-import dev.torc.sync.SourceSync.Job;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
@@ -12,7 +19,12 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -26,7 +38,7 @@ import picocli.CommandLine.Option;
         description = "Copy a server or a cluster into another one, and follow its changes until Ctrl-C.",
         footer = {
             "",
-            "Both sides may be Redis, Valkey or Torc. The target has the source's keys, values and expiry times, and gets",
+            "Both sides may be Redis, Valkey or Torc. The target has the source's keys and functions, and gets",
             "each change as it is made. Write only to the source meanwhile. Examples:",
             "  torc sync --from redis://old:6379 --to redis://new:6379 --dry-run",
             "  torc sync --from redis://old:6379 --to redis://new:6379",
@@ -35,7 +47,10 @@ import picocli.CommandLine.Option;
         })
 public final class SyncCommand implements Callable<Integer> {
     @Mixin
-    private Sides sides = new Sides();
+    private ServerOptions from = source();
+
+    @Mixin
+    private ServerOptions to = target();
 
     @Option(names = "--dry-run", description = "only look at both, and say what the target lacks")
     private boolean dryRun;
@@ -48,11 +63,11 @@ public final class SyncCommand implements Callable<Integer> {
             })
     private boolean intoData;
 
-    @Option(names = "--db", paramLabel = "N", description = "only this database (default: all)")
-    private @Nullable Integer database;
+    @Mixin
+    private FilterOptions keys = new FilterOptions();
 
-    @Option(names = "--match", paramLabel = "PATTERN", description = "only keys like this, as in SCAN")
-    private String pattern = "";
+    @Option(names = "--users", description = "create the source's users that the target lacks, with their passwords")
+    private boolean addsUsers;
 
     @Option(
             names = "--max-rate",
@@ -82,10 +97,20 @@ public final class SyncCommand implements Callable<Integer> {
             names = "--switch",
             paramLabel = "SECONDS",
             description = {
-                "once the target has caught up, pause the source's writers for so long, say when",
-                "applications can go over, and end"
+                "once the target has caught up and all keys are compared, pause the source's writers for so long, say when applications can go over, and end"
             })
     private int switchSeconds;
+
+    @Option(names = "--once", description = "end when the target has caught up, and pause nobody")
+    private boolean once;
+
+    @Option(
+            names = "--accept-loss",
+            paramLabel = "REASON",
+            split = ",",
+            description = "let --switch and --once succeed although something was not copied: types, refused, evicted,"
+                    + " field-ttls, attributes, functions, users, scripts, commands")
+    private List<String> acceptedLabels = new ArrayList<>();
 
     @Option(
             names = "--state",
@@ -105,10 +130,18 @@ public final class SyncCommand implements Callable<Integer> {
     @Mixin
     private Terminal terminal = new Terminal();
 
+    static ServerOptions source() {
+        return ServerOptions.side("from", "the source").required().orVariable("TORC_SYNC_FROM");
+    }
+
+    static ServerOptions target() {
+        return ServerOptions.side("to", "the target").required().orVariable("TORC_SYNC_TO");
+    }
+
     @Override
     public Integer call() {
-        if (database != null && database < 0) {
-            throw terminal.wrongOption("--db " + database + " (expected: 0 or more)");
+        if (once && switchSeconds > 0) {
+            throw terminal.wrongOption("--once and --switch (expected: one of them)");
         }
         if (switchSeconds < 0 || switchSeconds > 3_600) {
             throw terminal.wrongOption("--switch " + switchSeconds + " (expected: 1 to 3600 seconds)");
@@ -116,52 +149,47 @@ public final class SyncCommand implements Callable<Integer> {
         if (metricsPort < 0 || metricsPort > 65_535) {
             throw terminal.wrongOption("--metrics-port " + metricsPort + " (expected: 1 to 65535)");
         }
-        Filter filter =
-                new Filter(database, new String(pattern.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+        Filter filter = keys.filter(terminal);
+        Set<Loss> accepted = accepted();
         long rate = size("--max-rate", maxRate);
         long room = Math.max(1 << 20, size("--spool-max", spoolMax));
         if (!Files.isDirectory(spool)) {
             throw terminal.wrongOption("--spool " + spool + " (expected: a directory)");
         }
         try {
-            Sides.Side from = sides.from(terminal);
-            Sides.Side to = sides.to(terminal);
-            String only = database == null ? "" : " --db " + database;
-            Positions positions = new Positions(
+            Job job = new Job(
+                    from.cluster(),
+                    to.cluster(),
+                    filter,
+                    !intoData,
+                    !fromPrimary,
+                    new RateLimit((double) rate),
+                    spool,
+                    room,
+                    this::tell);
+            String sides = (job.from() + " " + job.to()).replaceAll("[\\[\\]]", "");
+            StateFile positions = SyncRun.state(
                     state,
-                    "torc-sync 1 " + from.address() + " " + to.address() + only + (intoData ? " --into-data" : "") + " "
-                            + URLEncoder.encode(pattern, StandardCharsets.UTF_8));
-            Preflight found = Preflight.of(from, to, filter);
+                    "torc-sync 1 " + sides + keys.databaseOption() + (intoData ? " --into-data " : " ")
+                            + URLEncoder.encode(keys.pattern(), StandardCharsets.UTF_8));
+            Preflight found = Preflight.of(job.from(), job.to(), filter);
+            if (found.targetKeys() > 0 && !intoData && !positions.existed()) {
+                found = found.withProblem("the target is not empty. --into-data overwrites its keys that have the"
+                        + " source's names, and keeps all others");
+            }
+            if (found.problem().isEmpty() && (dryRun || switchSeconds > 0)) {
+                found = foresee(job, found, accepted);
+            }
             if (!json) {
-                found.lines().forEach(line -> terminal.out().println(VisibleText.ofLines(line)));
-                terminal.out().flush();
+                found.lines().forEach(this::print);
+            } else if (dryRun || !found.problem().isEmpty()) {
+                print(found.json().toString());
             }
             if (!found.problem().isEmpty()) {
-                terminal.fail(found.problem());
-                return ExitCode.SOFTWARE;
-            }
-            if (found.targetKeys() > 0 && !intoData && !positions.isKnown()) {
-                terminal.fail("the target is not empty. --into-data overwrites its keys that have the source's names,"
-                        + " and keeps all others");
-                return ExitCode.SOFTWARE;
-            }
-            if (found.targetKeys() == 0) {
-                positions.forget(); // the target was emptied since
+                throw new IOException(found.problem());
             }
             if (!dryRun) {
-                follow(
-                        from,
-                        to,
-                        positions,
-                        pattern.isEmpty() ? found.sourceKeys() : 0,
-                        new Job(
-                                filter,
-                                !intoData,
-                                from.owners().primaries().size() == 1,
-                                !fromPrimary,
-                                new Pace(rate),
-                                spool,
-                                room));
+                follow(job, positions, found, accepted);
             }
             return ExitCode.OK;
         } catch (IOException e) {
@@ -170,32 +198,73 @@ public final class SyncCommand implements Callable<Integer> {
         }
     }
 
-    private void follow(Sides.Side from, Sides.Side to, Positions positions, long expectedKeys, Job job)
-            throws IOException {
-        Progress progress = new Progress(from.owners().primaries().size(), expectedKeys);
+    /** Names what will stay behind, so that a switch does not fail for it after hours of copying. */
+    private Preflight foresee(Job job, Preflight found, Set<Loss> accepted) throws IOException {
+        Losses losses = new Losses();
+        try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, losses)) {
+            audit.foresee();
+        }
+        String problem = switchSeconds > 0 ? Switch.unaccepted(losses, accepted) : "";
+        if (dryRun || !problem.isEmpty()) {
+            found.lines().addAll(losses.lines());
+        }
+        return problem.isEmpty() ? found : found.withProblem("no switch: " + problem);
+    }
+
+    private Set<Loss> accepted() {
+        List<String> labels = Stream.of(Loss.values()).map(Loss::label).toList();
+        Set<Loss> accepted = EnumSet.noneOf(Loss.class);
+        for (String label : acceptedLabels) {
+            if (!labels.contains(label)) {
+                throw terminal.wrongOption("--accept-loss " + label + " (expected: " + String.join(", ", labels) + ")");
+            }
+            accepted.add(Loss.values()[labels.indexOf(label)]);
+        }
+        return accepted;
+    }
+
+    private void follow(Job job, StateFile positions, Preflight found, Set<Loss> accepted) throws IOException {
+        Progress progress =
+                new Progress(job.from().map().primaries().size(), keys.pattern().isEmpty() ? found.sourceKeys() : 0);
         ProgressLine line = terminal.progress();
-        SyncRun run = new SyncRun(from, to, job, positions, progress, this::tell);
-        Switch change = new Switch(from, to, job.filter(), switchSeconds, progress);
-        try (AdminServer _ = metricsPort == 0 ? null : SyncMetrics.serve(metricsPort, progress);
+        try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, progress.losses());
+                AdminServer _ = metricsPort == 0 ? null : SyncMetrics.serve(metricsPort, progress);
                 Interruption _ = new Interruption(progress::stop)) {
+            SyncRun run = new SyncRun(job, positions, found.targetKeys() > 0, progress, audit);
+            Switch change = new Switch(job, switchSeconds, accepted, progress, audit);
             try {
-                run.run(() -> {
-                    show(line, progress);
-                    if (switchSeconds > 0) {
-                        change.look();
-                    }
-                });
+                run.run(() -> show(line, progress), switchSeconds > 0 ? change::run : () -> endOnce(progress));
+                if (once && progress.hasEnded()) {
+                    audit.run();
+                }
             } finally {
                 line.end();
+                change.resumeUnlessDone();
+                progress.losses().lines().forEach(json ? this::tell : this::print);
             }
-            change.checkPause();
-            if (progress.isEnding() && !progress.isStopped()) {
-                terminal.out().println(change.now());
-                positions.end();
+            String now = change.result();
+            if (!now.isEmpty()) {
+                print(now);
+                positions.delete(); // the target is independent from now on
             }
-            terminal.out().println(json ? progress.json().toString() : "Stopped: " + progress.line());
-            terminal.out().flush();
+            print(json ? progress.json().toString() : "Stopped: " + progress.line());
+            String problem = once ? Switch.unaccepted(progress.losses(), accepted) : "";
+            if (!problem.isEmpty()) {
+                throw new IOException(problem);
+            }
         }
+    }
+
+    private void endOnce(Progress progress) throws IOException {
+        if (once) {
+            Switch.awaitCaughtUp(progress);
+            progress.end();
+        }
+    }
+
+    private void print(String text) {
+        terminal.out().println(VisibleText.ofLines(text));
+        terminal.out().flush();
     }
 
     private void show(ProgressLine line, Progress progress) {
@@ -203,8 +272,7 @@ public final class SyncCommand implements Callable<Integer> {
             return;
         }
         if (json) {
-            terminal.out().println(progress.json());
-            terminal.out().flush();
+            print(progress.json().toString());
         } else {
             line.show(progress.line());
         }

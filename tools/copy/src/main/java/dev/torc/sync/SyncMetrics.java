@@ -1,5 +1,6 @@
 package dev.torc.sync;
 
+import dev.torc.copy.Loss;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.server.admin.Exposition;
 import java.io.IOException;
@@ -28,6 +29,14 @@ final class SyncMetrics {
                     progress.phase() == phase ? 1 : 0,
                     "phase",
                     phase.label());
+        }
+        for (Loss reason : Loss.values()) {
+            page.gauge(
+                    "torc_sync_not_copied",
+                    "What the target lacks of the source.",
+                    progress.losses().count(reason),
+                    "reason",
+                    reason.label());
         }
         return page.gauge("torc_sync_lag_seconds", "How long the target has lacked changes.", progress.behindSeconds())
                 .gauge("torc_sync_lag_bytes", "Changes that the target has yet to get.", progress.behindBytes())

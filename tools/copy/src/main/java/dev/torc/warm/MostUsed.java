@@ -1,11 +1,11 @@
 package dev.torc.warm;
 
+import dev.torc.copy.DatabaseKey;
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespType;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -22,7 +22,7 @@ final class MostUsed {
     /** Most bytes of names in memory. Beyond it, the least used ones are dropped. */
     private static final long BYTES_MAX = 256 << 20;
 
-    private record Entry(long score, int database, byte[] name) {}
+    private record Entry(long score, DatabaseKey key) {}
 
     private final int count;
     private final PriorityQueue<Entry> best = new PriorityQueue<>(Comparator.comparingLong(Entry::score));
@@ -34,23 +34,24 @@ final class MostUsed {
         this.count = count;
     }
 
-    void look(NodeClient from, int database, List<byte[]> names) throws IOException {
-        for (byte[] name : names) {
+    void look(NodeClient from, List<DatabaseKey> keys) throws IOException {
+        for (DatabaseKey key : keys) {
+            byte[] name = key.bytes();
             if (!isDecided) {
                 countsUses = countsUses(from, name);
                 isDecided = true;
             }
             from.send(OBJECT, countsUses ? FREQ : IDLETIME, name);
         }
-        for (byte[] name : names) {
+        for (DatabaseKey key : keys) {
             RespValue answer = from.answer();
             if (answer.type() == RespType.INTEGER) {
                 long value = answer.integer();
-                best.add(new Entry(countsUses ? value : -value, database, name));
-                bytes += name.length;
+                best.add(new Entry(countsUses ? value : -value, key));
+                bytes += key.name().length();
             }
             while (best.size() > count || bytes > BYTES_MAX) {
-                bytes -= best.remove().name.length;
+                bytes -= best.remove().key.name().length();
             }
         }
     }
@@ -60,16 +61,11 @@ final class MostUsed {
         return !from.receive().isError(); // the reply is an error if the server's policy does not count uses
     }
 
-    /**
-     * Returns the chosen keys of a database, the most used first: if the target is full, the less used ones are
-     * missing.
-     */
-    List<byte[]> names(int database) {
-        List<Entry> sorted = new ArrayList<>(best);
-        sorted.sort(Comparator.comparingLong(Entry::score).reversed());
-        return sorted.stream()
-                .filter(entry -> entry.database == database)
-                .map(Entry::name)
+    /** Returns the chosen keys, the most used first: if the target is full, the less used ones are missing. */
+    List<DatabaseKey> keys() {
+        return best.stream()
+                .sorted(Comparator.comparingLong(Entry::score).reversed())
+                .map(Entry::key)
                 .toList();
     }
 }

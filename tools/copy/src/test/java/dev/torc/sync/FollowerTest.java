@@ -3,15 +3,15 @@ package dev.torc.sync;
 import static dev.torc.nodes.LocalServers.ACCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.nodes.AskedOwners;
+import dev.torc.copy.Command;
+import dev.torc.copy.DatabaseKey;
+import dev.torc.copy.scan.KeyFetch;
 import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.SlotMap;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,26 +25,20 @@ class FollowerTest {
             lab.replicaOf(source, "redis7"); // offsets grow only with a replica
             RedisServer to = lab.start("redis7");
             source.command("INCR", "n");
-            AskedOwners targets = new AskedOwners(ACCESS, "127.0.0.1", to.port());
-            Set<DatabaseKey> stale = new HashSet<>(Set.of(new DatabaseKey(0, "n")));
-            Filter all = new Filter(null, "");
-            SourceSync.Job job = new SourceSync.Job(all, true, true, false, new Pace(0), directory, 1 << 20);
-            try (NodeClient client = ACCESS.connect(new AskedOwners(ACCESS, "127.0.0.1", source.port())
-                            .now()
-                            .primary(0));
-                    Target target = new Target(ACCESS, targets, failed -> stale.addAll(failed.keys()))) {
-                Copy copy = new Copy(
-                        job, target, new TargetKeys(ACCESS, targets, all, _ -> true), stale, new Progress(1, 0), 0);
-                Position beforeIncrement = new Position("history", 0, 0);
-                Follower first = new Follower(client, copy, 0);
-                first.startAt(beforeIncrement, true);
+            Job job = lab.job(source.port(), to.port());
+            SlotMap map = job.from().map();
+            Position beforeIncrement = new Position("history", 0, 0);
+            try (NodeClient client = ACCESS.connect(map.primary(0));
+                    KeyFetch fetch = new KeyFetch(client, true);
+                    Copy copy = new Copy(
+                            job, map.slotsOf(map.primary(0)), new Progress(1, 0), 0, beforeIncrement, _ -> {})) {
+                copy.stale().add(new DatabaseKey(0, "n"));
+                Follower first = new Follower(client, fetch, copy, 0);
                 first.settle();
                 first.end();
-
-                Follower second = new Follower(client, copy, 0);
-                second.startAt(beforeIncrement, true);
+                Follower second = new Follower(client, fetch, copy, 0);
                 second.settle();
-                second.next(List.of(Target.ascii("INCR"), Target.ascii("n")), 1);
+                second.next(List.of(NodeClient.words("INCR", "n")), 1);
                 second.settle();
             }
             assertThat(to.text("GET", "n")).isEqualTo("1");
@@ -61,8 +55,7 @@ class FollowerTest {
         "RESTORE k 5 v ABSTTL, false"
     })
     void relativeExpiryTimesAreRecognised(String line, boolean isRelative) {
-        List<byte[]> words =
-                Arrays.stream(line.split(" ", -1)).map(Target::ascii).toList();
+        List<byte[]> words = List.of(NodeClient.words((Object[]) line.split(" ", -1)));
         assertThat(new Command(0, words, List.of()).hasRelativeExpiry()).isEqualTo(isRelative);
     }
 }

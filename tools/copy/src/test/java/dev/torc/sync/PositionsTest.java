@@ -1,55 +1,54 @@
 package dev.torc.sync;
 
+import static dev.torc.sync.SyncLab.ask;
+import static dev.torc.sync.SyncLab.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The state file of {@code torc sync}. */
 class PositionsTest {
     private static final String JOB = "torc-sync 1 old:1 new:2 user%3A*";
-    private static final Position REACHED = new Position("8f3a", 1_234, 5);
 
     @TempDir
     Path directory;
 
+    /** Releases stored the text of CLIENT POSITION. */
     @Test
-    void aRestartedCommandFindsItsPosition() throws IOException {
-        Path file = directory.resolve("state");
-        Positions first = new Positions(file, JOB);
-        assertThat(first.isKnown()).isFalse();
-        first.save(Map.of("0", REACHED, "8192", Position.NONE, "9000", REACHED.atLeast()));
+    void theStateFileOfAReleaseGoesOn() throws IOException {
+        try (SyncLab lab = new SyncLab(directory)) {
+            int source = lab.port("torc");
+            int target = lab.port("torc");
+            ask(source, "RPUSH", "list", "a");
+            ask(target, "RPUSH", "list", "a", "b"); // the target is ahead of the stored position
+            ask(target, "SET", "witness", "a new copy would delete this");
+            Path file = directory.resolve("state");
+            Files.writeString(
+                    file,
+                    "torc-sync 1 127.0.0.1:" + source + " 127.0.0.1:" + target + " \r\n0 "
+                            + ask(source, "CLIENT", "POSITION") + " 0 0\r\n");
+            ask(source, "RPUSH", "list", "b");
+            ask(source, "RPUSH", "list", "c");
 
-        Positions second = new Positions(file, JOB);
-        assertThat(second.isKnown()).isTrue();
-        assertThat(second.of("0")).isEqualTo(REACHED);
-        assertThat(second.of("8192")).isEqualTo(Position.NONE);
-        assertThat(second.of("9000")).isEqualTo(REACHED.atLeast()).isNotEqualTo(REACHED);
-        assertThatThrownBy(() -> new Positions(file, "torc-sync 1 other:1 new:2 "))
+            assertThat(run(source, target, "--once", "--state=" + file))
+                    .startsWith("0 ")
+                    .doesNotContain("again");
+            assertThat(ask(target, "LLEN", "list")).isEqualTo("3");
+            assertThat(ask(target, "EXISTS", "witness")).isEqualTo("1");
+            assertThat(Files.readAllLines(file)).hasSize(2).last().asString().matches("0 \\S+ 0 0");
+        }
+    }
+
+    @Test
+    void otherCopiesAndMalformedLinesAreReported() throws IOException {
+        Path file = Files.writeString(directory.resolve("state"), JOB + "\n0 8f3a many 5\n");
+        assertThatThrownBy(() -> SyncRun.state(file, JOB)).hasMessageContaining("'0 8f3a many 5' (expected: ");
+        assertThatThrownBy(() -> SyncRun.state(file, "torc-sync 1 other:1 new:2 "))
                 .hasMessageContaining("another copy");
-        second.end();
-        assertThat(file).doesNotExist();
-    }
-
-    @Test
-    void malformedLinesAreReported() throws IOException {
-        Path file = directory.resolve("state");
-        Files.writeString(file, JOB + "\r\n0 8f3a 1234 5\r\n");
-        assertThat(new Positions(file, JOB).of("0")).as("saved by Windows").isEqualTo(REACHED);
-        Files.writeString(file, JOB + "\n0 8f3a many 5\n");
-        assertThatThrownBy(() -> new Positions(file, JOB)).hasMessageContaining("'0 8f3a many 5' (expected: ");
-    }
-
-    @Test
-    void withoutAFileNoPositionIsStored() throws IOException {
-        Positions none = new Positions(null, JOB);
-        none.save(Map.of("0", REACHED));
-        none.end();
-        assertThat(none.isKnown()).isFalse();
-        assertThat(directory).isEmptyDirectory();
     }
 }

@@ -84,10 +84,13 @@ class ProductsTest {
         lab.follow(source.port(), torc);
         writer.write(2_000);
         lab.follow(torc, last);
+        int second = lab.port("torc");
+        lab.follow(torc, second);
         writer.write(2_000);
         source.command("SWAPDB", "0", "1");
         writer.write(500);
         lab.awaitEqual(source.port(), last);
+        lab.awaitEqual(source.port(), second);
     }
 
     @Test
@@ -108,7 +111,8 @@ class ProductsTest {
                 .startsWith("1 ")
                 .contains(
                         "types that the target may lack: array",
-                        "cannot store these values",
+                        "1 keys whose values the target cannot store",
+                        "1 hashes whose fields do not expire",
                         "'h'",
                         "'a'",
                         "no switch");

@@ -2,6 +2,7 @@ package dev.torc.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.copy.Loss;
 import dev.torc.server.admin.AdminServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,8 +14,10 @@ class ProgressTest {
     @Test
     void metricsShowTheProgress() throws IOException {
         Progress progress = new Progress(1, 40);
-        progress.copied(1_000);
+        progress.copied(1, 1_000);
         progress.followed(24);
+        progress.losses().add(Loss.USERS, "ann");
+        assertThat(progress.line()).endsWith(", 1 not copied");
         progress.reached(0, Progress.Phase.FOLLOWS, 12);
         assertThat(progress.json().toString()).contains("\"lag_commands\":1");
         try (AdminServer server = SyncMetrics.serve(0, progress);
@@ -25,6 +28,7 @@ class ProgressTest {
                     .contains(
                             "torc_sync_phase{phase=\"follows\"} 1\n",
                             "torc_sync_phase{phase=\"copies\"} 0\n",
+                            "torc_sync_not_copied{reason=\"users\"} 1\n",
                             "torc_sync_keys_total 1\n",
                             "torc_sync_expected_keys 40\n",
                             "torc_sync_commands_total 1\n",
@@ -38,7 +42,7 @@ class ProgressTest {
         Progress progress = new Progress(1, 1_000);
         assertThat(progress.line()).startsWith("copies  0 keys copied, 0 commands followed, 0 B");
         for (int i = 0; i < 1_000; i++) {
-            progress.copied(2_000);
+            progress.copied(1, 2_000);
         }
         assertThat(progress.line()).contains("1,000 keys copied of 1,000, 0 s left, ");
         progress.reached(0, Progress.Phase.FOLLOWS, 0);
@@ -49,7 +53,7 @@ class ProgressTest {
     @Test
     void anUnknownNumberOfKeysGivesNoEstimate() {
         Progress progress = new Progress(1, 0);
-        progress.copied(10);
+        progress.copied(1, 10);
         assertThat(progress.line()).startsWith("copies  1 keys copied, ");
     }
 }

@@ -69,9 +69,10 @@ class ReplicaSourceTest {
         lab.follow(primary.port(), target);
         primary.command("EXPIRE", "a", "1000");
 
-        lab.awaitEqual(primary.port(), target);
+        soon().until(() -> !SyncLab.ask(target, "TTL", "a").startsWith("-"));
         soon().until(() -> replica.text("INFO", "commandstats").contains("cmdstat_exec"));
         assertThat(primary.text("INFO", "commandstats")).doesNotContain("cmdstat_dump");
+        lab.awaitEqual(primary.port(), target);
     }
 
     @Test

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.nodes.AskedOwners;
+import dev.torc.copy.scan.Filter;
 import dev.torc.nodes.LocalServers;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.RateLimit;
+import dev.torc.nodes.SlotMap;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.Node;
@@ -26,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 class SyncCommandTest {
-    private static final NodeAccess ACCESS = new NodeAccess(null, null);
-    private static final Filter ALL = new Filter(null, "");
+    private static final Filter ALL = Filter.ALL;
 
     @TempDir
     Path directory;
@@ -72,16 +72,6 @@ class SyncCommandTest {
                 .execute(arguments);
     }
 
-    private static Sides.Side side(int port) {
-        return new Sides.Side(Address.parse(url(port)), ACCESS);
-    }
-
-    private static Comparison.Result compare(int from, int to) throws IOException {
-        try (Comparison comparison = new Comparison(side(from), side(to), ALL, _ -> {})) {
-            return comparison.run();
-        }
-    }
-
     /** A running {@code torc sync}. Closing this ends it. */
     private final class Running implements AutoCloseable {
         private final Progress progress = new Progress(1, 0);
@@ -97,11 +87,18 @@ class SyncCommandTest {
         }
 
         Running(String from, int to, Filter filter, boolean mayEmpty, Position since) throws IOException {
-            AskedOwners targets = new AskedOwners(ACCESS, "127.0.0.1", to);
-            SourceSync.Job job = new SourceSync.Job(filter, mayEmpty, true, true, new Pace(0), directory, 1 << 30);
-            AskedOwners sources = new Sides.Side(Address.parse(from), ACCESS).owners();
-            sync = new SourceSync(
-                    job, ACCESS, sources, 0, _ -> true, ACCESS, targets, since, progress, 0, messages::add);
+            Job job = new Job(
+                    SyncLab.side(from),
+                    SyncLab.side(to),
+                    filter,
+                    mayEmpty,
+                    true,
+                    new RateLimit(0),
+                    directory,
+                    1 << 30,
+                    messages::add);
+            SlotMap map = job.from().map();
+            sync = new SourceSync(job, map.primary(0), map.slotsOf(map.primary(0)), since, progress, 0);
             end = CompletableFuture.runAsync(() -> {
                 try {
                     sync.run();
@@ -145,9 +142,7 @@ class SyncCommandTest {
 
     private static void assertEqual(int from, int to) {
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            Comparison.Result result = compare(from, to);
-            assertThat(result.keys()).isPositive();
-            assertThat(result.differences()).isEmpty();
+            assertThat(SyncLab.differences(from, to)).isEmpty();
         });
     }
 
@@ -400,12 +395,13 @@ class SyncCommandTest {
     @Test
     void switchPausesWritersAndEndsWithEverythingCopied() throws IOException {
         new RandomWriter(source, 3).write(2_000);
+        source.command("SCRIPT", "FLUSH");
         try (RedisServer target = redis("target")) {
             assertThat(execute("--from", url(source.port()), "--to", url(target.port()), "--switch", "60"))
                     .as(errors.toString())
                     .isZero();
             assertThat(out.toString()).contains("Now: the target has everything.");
-            assertThat(compare(source.port(), target.port()).differences()).isEmpty();
+            assertThat(SyncLab.run(source.port(), target.port(), "check")).startsWith("0 ");
         }
     }
 
@@ -441,6 +437,6 @@ class SyncCommandTest {
     @Test
     void refusesWrongAddresses() {
         assertThat(execute("--from", "http://x", "--to", "b:1")).isEqualTo(CommandLine.ExitCode.USAGE);
-        assertThat(errors.toString()).contains("--from is no address (expected: redis://HOST:PORT");
+        assertThat(errors.toString()).contains("--from has the scheme http (expected: ");
     }
 }

@@ -3,10 +3,16 @@ package dev.torc.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.copy.Audit;
+import dev.torc.copy.scan.Filter;
 import dev.torc.links.SocketConnector;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
+import dev.torc.nodes.RateLimit;
+import dev.torc.nodes.ServerAddress;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RedisServer;
+import dev.torc.peers.RespConnection;
 import dev.torc.replication.ReplicationNode;
 import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
@@ -28,7 +34,6 @@ import picocli.CommandLine;
 
 /** The servers and copies of one test. Closing the lab ends all of them. */
 final class SyncLab implements AutoCloseable {
-    private static final Filter ALL = new Filter(null, "");
 
     final List<String> messages = new CopyOnWriteArrayList<>();
     private final Path directory;
@@ -92,32 +97,65 @@ final class SyncLab implements AutoCloseable {
         assertThat(primary.command("WAIT", "1", "50000")).isEqualTo(1L);
     }
 
+    /** Returns a server's reply as text, also if it is an error. */
+    static String ask(int port, String... command) throws IOException {
+        try (RespConnection connection = new RespConnection("127.0.0.1", port)) {
+            return connection.call(command).text();
+        }
+    }
+
+    /** Returns the progress of the only copy. */
+    String json() {
+        return copies.keySet().iterator().next().json().toString();
+    }
+
     static ConditionFactory soon() {
         return await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(20));
     }
 
-    private static Sides.Side side(int port) throws IOException {
-        Sides.Side side = new Sides.Side(Address.parse("127.0.0.1:" + port), LocalServers.ACCESS);
-        side.owners().now();
-        return side;
+    static Cluster side(String address) {
+        return new Cluster(ServerAddress.parse(address), LocalServers.ACCESS);
+    }
+
+    static Cluster side(int port) {
+        return side("127.0.0.1:" + port);
+    }
+
+    Job job(int from, int to) {
+        return new Job(side(from), side(to), Filter.ALL, true, true, new RateLimit(0), directory, 1 << 30, this::hear);
+    }
+
+    private void hear(String message) {
+        if (!message.contains("cached scripts")) { // a random writer runs some
+            messages.add(message);
+        }
+    }
+
+    /** Returns the keys that differ. The source must have some. */
+    static List<String> differences(int from, int to) throws IOException {
+        try (Comparison comparison = new Comparison(side(from), side(to), Filter.ALL, (_, _) -> false, _ -> {})) {
+            comparison.compareAll(true);
+            assertThat(comparison.keys()).isPositive();
+            return comparison.lines(100);
+        }
     }
 
     /** Starts a copy, and returns when it follows. */
     void follow(int from, int to) throws IOException {
-        Sides.Side source = side(from);
-        int primaries = source.owners().primaries().size();
-        Progress progress = new Progress(primaries, 0);
-        SourceSync.Job job = new SourceSync.Job(ALL, true, primaries == 1, true, new Pace(0), directory, 1 << 30);
-        SyncRun run = new SyncRun(source, side(to), job, new Positions(null, ""), progress, messages::add);
+        Job job = job(from, to);
+        Progress progress = new Progress(job.from().map().primaries().size(), 0);
+        Audit audit = new Audit(job.from(), job.to(), true, false, progress.losses());
+        SyncRun run = new SyncRun(job, SyncRun.state(null, ""), false, progress, audit);
         CompletableFuture<Void> end = new CompletableFuture<>();
         copies.put(progress, end);
         Thread.ofPlatform().start(() -> {
             try {
-                run.run(() -> {});
-                end.complete(null);
-            } catch (StoppedException e) {
+                run.run(() -> {}, () -> {});
                 end.complete(null);
             } catch (IOException | RuntimeException e) {
+                if (Progress.STOPPED.equals(e.getMessage())) {
+                    end.complete(null);
+                }
                 end.completeExceptionally(e);
             }
         });
@@ -128,11 +166,7 @@ final class SyncLab implements AutoCloseable {
     void awaitEqual(int from, int to) {
         soon().untilAsserted(() -> {
             copies.values().stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
-            try (Comparison comparison = new Comparison(side(from), side(to), ALL, _ -> {})) {
-                Comparison.Result result = comparison.run();
-                assertThat(result.keys()).isPositive();
-                assertThat(result.differences()).as("%s", messages).isEmpty();
-            }
+            assertThat(differences(from, to)).as("%s", messages).isEmpty();
         });
     }
 

@@ -86,6 +86,38 @@ class WarmCommandTest {
     }
 
     @Test
+    void copiesFunctionsAndKeepsThoseOfTheTarget() throws IOException {
+        Node from = servers.start();
+        Node to = servers.start();
+        String library = "#!lua name=%1$s\nredis.register_function('%1$s', function() return %2$d end)";
+        ask(from, "FUNCTION", "LOAD", library.formatted("missing", 1));
+        ask(from, "FUNCTION", "LOAD", library.formatted("newer", 1));
+        ask(to, "FUNCTION", "LOAD", library.formatted("newer", 2));
+
+        warm(from, to);
+        assertThat(ask(to, "FCALL", "missing", "0")).isEqualTo("1");
+        assertThat(ask(to, "FCALL", "newer", "0")).isEqualTo("2");
+        warm(from, to, "--replace");
+        assertThat(ask(to, "FCALL", "newer", "0")).isEqualTo("1");
+    }
+
+    @Test
+    void logsInAsAUserAndNamesUsersThatStayBehind() throws IOException {
+        Node from = servers.start();
+        Node to = servers.start();
+        ask(from, "SET", "a", "1");
+        ask(from, "ACL", "SETUSER", "ann", "on", ">secret", "~*", "+@all");
+        ask(from, "ACL", "SETUSER", "default", "off");
+
+        StringWriter out = new StringWriter();
+        assertThat(execute(out, "--from", "redis://ann:secret@" + address(from), "--to", address(to)))
+                .as(errors.toString())
+                .isZero();
+        assertThat(ask(to, "GET", "a")).isEqualTo("1");
+        assertThat(out.toString()).contains("1 users", "ann").doesNotContain("secret");
+    }
+
+    @Test
     void copiesAllDatabases() throws IOException {
         Node from = servers.start();
         Node to = servers.start();

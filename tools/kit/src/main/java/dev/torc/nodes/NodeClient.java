@@ -21,6 +21,7 @@ public final class NodeClient implements AutoCloseable {
     /** The line of a database in INFO. */
     private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]{1,9}):keys=([0-9]{1,18}),");
 
+    private static final int DATABASES_MAX = 1 << 16;
     private static final int CONNECT_MS = 5_000;
 
     /**
@@ -120,11 +121,53 @@ public final class NodeClient implements AutoCloseable {
     /** Returns the number of keys in each database that has any. */
     public SortedMap<Integer, Long> databases() throws IOException {
         SortedMap<Integer, Long> keys = new TreeMap<>();
-        Matcher databases = DATABASE.matcher(call("INFO", "keyspace").text());
+        String info = call("INFO", "keyspace").text();
+        Matcher databases = DATABASE.matcher(info);
         while (databases.find()) {
             keys.put(Integer.valueOf(databases.group(1)), Long.valueOf(databases.group(2)));
         }
+        return keys.isEmpty() && !info.contains("# Keyspace") ? countDatabases() : keys;
+    }
+
+    /** Asks each database for its size, because some servers have no section "keyspace" in INFO. */
+    private SortedMap<Integer, Long> countDatabases() throws IOException {
+        SortedMap<Integer, Long> keys = new TreeMap<>();
+        int before = database;
+        for (int number = 0; number < DATABASES_MAX && trySelect(number); number++) {
+            keys.put(number, call("DBSIZE").integer());
+        }
+        use(before);
+        keys.values().removeIf(count -> count == 0);
         return keys;
+    }
+
+    private boolean trySelect(int number) throws IOException {
+        try {
+            use(number);
+            return true;
+        } catch (RefusedException e) {
+            if (e.isForTheMoment()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Switches the connection to a database, unless it is there. */
+    public void use(int number) throws IOException {
+        if (database != number) {
+            select(number);
+        }
+    }
+
+    /**
+     * Sends a command, from words as {@link #words} takes them, and returns its reply.
+     *
+     * @throws RefusedException if the reply is an error
+     */
+    public RespValue ask(Object... words) throws IOException {
+        send(words(words));
+        return answer();
     }
 
     /** Switches the connection to another database. */

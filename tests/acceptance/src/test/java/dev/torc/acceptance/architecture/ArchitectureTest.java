@@ -219,6 +219,7 @@ class ArchitectureTest {
                         "dev.torc.plan..",
                         "dev.torc.warm..",
                         "dev.torc.sync..",
+                        "dev.torc.copy..",
                         "dev.torc.backup..",
                         "dev.torc.objects..",
                         "dev.torc.nodes..",
@@ -388,7 +389,9 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture tools() {
-        return packages("replay", "load", "plan", "warm", "sync", "backup", "objects", "nodes", "terminal")
+        return packages("replay", "load", "plan", "warm", "sync", "backup", "copy", "objects", "nodes", "terminal")
+                .whereLayer("copy")
+                .mayOnlyAccessLayers("nodes", "terminal")
                 .whereLayer("replay")
                 .mayOnlyAccessLayers("load", "nodes", "terminal")
                 .whereLayer("load")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.sync.SyncCommand;
+import dev.torc.warm.WarmCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -127,6 +128,12 @@ class SyncFaultsTest {
                 assertThat(log).content().contains("the target has no database 5", "cluster-databases");
                 source.command("FLUSHDB");
                 fill(source, 3);
+                String[] warm = {"--from", url(source.port()), "--to", url(target.port(0))};
+                assertThat(new CommandLine(new WarmCommand()).execute(warm)).isZero();
+                awaitEqual(source.port(), target.port(0));
+                try (RespConnection node = new RespConnection(TestCluster.HOST, target.port(0))) {
+                    node.expect("FLUSHALL");
+                }
                 running.start(sync);
                 TestCluster.await("it follows, see " + home)
                         .until(() -> Files.readString(log).contains("\"follows\""));

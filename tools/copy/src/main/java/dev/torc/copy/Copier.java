@@ -1,0 +1,240 @@
+package dev.torc.copy;
+
+import dev.torc.journal.Effects;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.Change;
+import dev.torc.store.MisfitException;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a source's entries and changes to any server or cluster, and counts in {@link Losses} what the target cannot
+ * take. One thread uses a copier. Nothing is certain to be written before {@link #finish} returns.
+ *
+ * <p><b>Two lanes.</b> Whole values may be written twice, so they are sent again until the slot's primary has them
+ * ({@link ValueWriter}). Commands that change a value must not run twice, so they are sent once
+ * ({@link CommandWriter}). If one fails, its keys become <em>stale</em>: the source must read them again.
+ *
+ * <p><b>Order.</b> No value is sent while commands are unanswered, and no command while a value of its keys waits. So
+ * the target gets each key's writes in their order, and commands of a broken link never land after a new copy.
+ */
+public final class Copier implements AutoCloseable {
+    /** For how long a target may be without a primary. */
+    public static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final Losses losses;
+    private final @Nullable Set<DatabaseKey> stale;
+    private final ClusterClient client;
+    private final CommandWriter commands;
+    private final ValueWriter values;
+    private final RecentKeys recent = new RecentKeys();
+    private Consumer<DatabaseKey> listener = _ -> {};
+
+    /**
+     * Creates a copier for a source that cannot read keys again. Keys that would be stale count as refused.
+     *
+     * @param replaces whether {@link #restore} overwrites keys that the target has
+     */
+    public Copier(Cluster target, boolean replaces, Losses losses) throws IOException {
+        this(target, replaces, losses, null);
+    }
+
+    /** Creates a copier that overwrites keys, and adds those that the source must read again to {@code stale}. */
+    public Copier(Cluster target, Set<DatabaseKey> stale, Losses losses) throws IOException {
+        this(target, true, losses, stale);
+    }
+
+    private Copier(Cluster target, boolean replaces, Losses losses, @Nullable Set<DatabaseKey> stale)
+            throws IOException {
+        this.losses = losses;
+        this.stale = stale;
+        this.client = new ClusterClient(target, PATIENCE);
+        this.commands = new CommandWriter(target, this::failed, this::doubt);
+        this.values = new ValueWriter(client, replaces, losses, commands);
+        client.onDoubt(this::doubt);
+    }
+
+    /** Returns a message if a target lacks one of a source's databases, or else an empty text. */
+    public static String missingDatabase(Cluster target, Set<Integer> databases) throws IOException {
+        int last = databases.isEmpty() ? 0 : Collections.max(databases);
+        try (ClusterClient client = new ClusterClient(target, PATIENCE)) {
+            client.select(last);
+            client.atAll(_ -> true);
+            return "";
+        } catch (RefusedException e) {
+            if (last == 0 || !e.error().startsWith("ERR")) {
+                throw e;
+            }
+            return "the source has keys in databases " + databases + ", and the target has no database " + last
+                    + " (--db N copies one; " + (target.map().isCluster() ? "cluster-databases" : "databases")
+                    + " in the target's configuration says how many there are)";
+        }
+    }
+
+    /** Sets who is told each key that this copier writes, deletes or leaves out. */
+    public void onWrite(Consumer<DatabaseKey> told) {
+        listener = told;
+    }
+
+    /**
+     * Writes a value of any server's DUMP.
+     *
+     * @param expireAtMs Unix milliseconds, or 0 for never
+     * @param payload null deletes the key
+     */
+    public void restore(DatabaseKey key, long expireAtMs, byte @Nullable [] payload) throws IOException {
+        note(key);
+        values.restore(key, expireAtMs, payload);
+    }
+
+    /**
+     * Makes an effect of one key in the native form. A SET and the pieces that directly follow it are written as one
+     * value.
+     */
+    public void change(Change effect) throws IOException {
+        DatabaseKey key = DatabaseKey.of(effect.db(), effect.keyToArray());
+        note(key);
+        try {
+            if (effect.effect() == Change.Effect.DELETE) {
+                values.restore(key, 0, null);
+            } else if (effect.effect() == Change.Effect.SET || values.isOpen(key)) {
+                values.apply(key, effect);
+            } else if (values.takesEntries() && !losses.has(key)) {
+                byte[][] words = NodeClient.words("ENTRY", "APPLY", key.bytes(), Effects.toArray(effect));
+                run(new Command(key.database(), List.of(words), List.of(key)));
+            } else if (stale != null) {
+                stale.add(key);
+            } else if (values.reopen(key)) {
+                values.apply(key, effect);
+            } else if (!losses.has(key)) {
+                fail(key, "it changes after it has ended");
+            }
+        } catch (MisfitException e) {
+            fail(key, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Counts a key that cannot be carried, and deletes the older value that the target may have. */
+    public void leaveOut(DatabaseKey key, Loss reason, String why) throws IOException {
+        note(key);
+        values.leaveOut(key, reason, why);
+    }
+
+    /** Returns whether a command can run at the target, which needs its keys whole and at one node. */
+    public boolean canRun(Command command) {
+        return command.keys().stream().noneMatch(key -> losses.has(key) || isCluster() && key.slot() != command.slot());
+    }
+
+    public boolean isCluster() {
+        return commands.isCluster();
+    }
+
+    /** Replays a command of the source. */
+    public void run(Command command) throws IOException {
+        run(List.of(command));
+    }
+
+    /** Replays commands as one transaction. More than one need a target that is no cluster. */
+    public void run(List<Command> transaction) throws IOException {
+        for (Command command : transaction) {
+            for (DatabaseKey key : command.keys()) {
+                note(key);
+                if (values.isWaiting(key)) {
+                    values.finish();
+                }
+            }
+        }
+        commands.send(transaction);
+    }
+
+    /**
+     * Runs a command without keys at all primaries, after all earlier writes. Returns false, and counts it, if one
+     * refuses it.
+     *
+     * @param isRepeatable whether the command may be sent again after a connection has broken
+     */
+    public boolean runEverywhere(Command command, boolean isRepeatable) throws IOException {
+        finish();
+        client.select(command.database());
+        ClusterClient.Dialogue<RespValue> dialogue =
+                node -> node.ask(command.words().toArray());
+        try {
+            if (isRepeatable) {
+                client.atAll(dialogue);
+            } else {
+                for (Node primary : client.cluster().map().primaries()) {
+                    client.at(primary, dialogue);
+                }
+            }
+            return true;
+        } catch (RefusedException e) {
+            failed(command, e.error());
+            return false;
+        }
+    }
+
+    /** Waits until the target has answered everything. */
+    public void finish() throws IOException {
+        values.finish();
+    }
+
+    /** Returns how many values the target has taken. */
+    public long written() {
+        return values.written();
+    }
+
+    /** Returns how many values were not written because the target had their keys already. */
+    public long kept() {
+        return values.kept();
+    }
+
+    private void note(DatabaseKey key) {
+        listener.accept(key);
+        if (stale != null) {
+            recent.add(key);
+        }
+    }
+
+    private void failed(Command command, String why) {
+        if (command.keys().isEmpty()) {
+            losses.add(Loss.COMMANDS, command.name() + " (" + why + ")");
+        }
+        for (DatabaseKey key : command.keys()) {
+            if (stale != null || !values.isWaiting(key)) { // a waiting value is newer than the command
+                fail(key, why);
+            }
+        }
+    }
+
+    private void fail(DatabaseKey key, String why) {
+        if (stale != null) {
+            stale.add(key);
+        } else {
+            values.discard(key, why);
+        }
+    }
+
+    /** Makes the latest keys stale, because a failed primary may have acknowledged writes that its replica lacks. */
+    private void doubt() {
+        if (stale != null) {
+            stale.addAll(recent.take());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        client.close();
+        values.close();
+        commands.close();
+    }
+}

@@ -1,0 +1,303 @@
+package dev.torc.copy;
+
+import dev.torc.journal.Effects;
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.ClusterClient.Request;
+import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.snapshot.HeldValue;
+import dev.torc.snapshot.rdb.RdbFormatException;
+import dev.torc.store.Change;
+import dev.torc.store.Record;
+import dev.torc.store.types.Dialect;
+import dev.torc.store.types.ExpiringHashType;
+import dev.torc.store.types.StreamType;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes whole values, each in the best form that the target takes: native entries by ENTRY APPLY, payloads by RESTORE,
+ * and large values in pieces ({@link Draft}). A key's later value replaces one that still waits, so values can be sent
+ * again in any order.
+ */
+final class ValueWriter implements AutoCloseable {
+    private static final long BATCH_BYTES = 1 << 20;
+    private static final int BATCH_KEYS = 1_000;
+
+    /** Least size in bytes of a value that goes in pieces. One RESTORE of 200,000 elements takes a second. */
+    private static final int LARGE_BYTES = 256 << 10;
+
+    /** How a server refuses a value whose type or encoding it does not know. */
+    private static final Pattern UNKNOWN = Pattern.compile("ERR (?:Bad data format(?:, )?(.*)|DUMP payload version.*)");
+
+    /** A command that gives a key its value, or deletes it. */
+    private record Write(DatabaseKey key, Request request, boolean hasValue) {}
+
+    private final ClusterClient client;
+    private final boolean replaces;
+    private final Losses losses;
+    private final CommandWriter commands;
+    private final Dialect dialect;
+    private final boolean takesEntries;
+    private final HeldValue held;
+    private final Map<DatabaseKey, Write> batch = new LinkedHashMap<>();
+    private long batchBytes;
+
+    /** The key whose value is in {@link #held} and may get more pieces. */
+    private @Nullable DatabaseKey open;
+
+    private long openBytes;
+    private long written;
+    private long kept;
+
+    /** @param commands drained before any value is sent */
+    ValueWriter(ClusterClient client, boolean replaces, Losses losses, CommandWriter commands) throws IOException {
+        this.client = client;
+        this.replaces = replaces;
+        this.losses = losses;
+        this.commands = commands;
+        this.dialect =
+                Dialect.of(client.atSlot(0, node -> node.call("INFO", "server")).text());
+        this.takesEntries =
+                dialect.isTorc() && !client.atAll(ValueWriter::hasEntry).contains(false);
+        this.held = new HeldValue();
+    }
+
+    private static boolean hasEntry(NodeClient node) throws IOException {
+        node.send(NodeClient.words("COMMAND", "INFO", "ENTRY"));
+        RespValue reply = node.receive();
+        return !reply.isError() && !reply.item(0).isNull();
+    }
+
+    /** Returns whether the target has ENTRY APPLY. */
+    boolean takesEntries() {
+        return takesEntries;
+    }
+
+    long written() {
+        return written;
+    }
+
+    long kept() {
+        return kept;
+    }
+
+    boolean isOpen(DatabaseKey key) {
+        return key.equals(open);
+    }
+
+    boolean isWaiting(DatabaseKey key) {
+        return isOpen(key) || batch.containsKey(key);
+    }
+
+    void restore(DatabaseKey key, long expireAtMs, byte @Nullable [] payload) throws IOException {
+        writeOpen();
+        losses.forget(key);
+        if (payload == null) {
+            delete(key);
+        } else if (payload.length >= LARGE_BYTES && holdCollection(payload)) {
+            writeHeld(key, expireAtMs, true);
+        } else {
+            byte[] converted = held.convert(payload, dialect, what -> lose(key, what));
+            restoreOrBuild(key, expireAtMs, converted);
+        }
+        finishIfFull();
+    }
+
+    private boolean holdCollection(byte[] payload) {
+        try {
+            boolean isString = payload[0] == 0;
+            return !isString && held.read(payload).type() != null;
+        } catch (RdbFormatException e) {
+            return false; // the target may know the type, or says what is wrong
+        }
+    }
+
+    /** Begins a value with a SET, or adds an effect to the open value. */
+    void apply(DatabaseKey key, Change effect) throws IOException {
+        if (effect.effect() == Change.Effect.SET) {
+            writeOpen();
+            finishIfFull();
+            losses.forget(key);
+        }
+        open = null; // an effect that does not fit drops the value
+        held.apply(effect);
+        open = key;
+        openBytes += effect.valueLength();
+    }
+
+    /** Reads a key back from the target, so that it takes effects. Returns false if the target lacks it. */
+    boolean reopen(DatabaseKey key) throws IOException {
+        finish();
+        client.select(key.database());
+        byte[] name = key.bytes();
+        RespValue exact =
+                client.call(List.of(Request.on(name, "PEXPIRETIME", name))).getFirst();
+        long expireAtMs =
+                exact.isError() ? client.call(Request.on(name, "PTTL", name)).integer() : exact.integer();
+        if (exact.isError() && expireAtMs >= 0) {
+            expireAtMs += System.currentTimeMillis(); // Redis before 7 tells only the remaining time
+        }
+        byte[] payload = client.call(Request.on(name, "DUMP", name)).bytes();
+        if (payload == null) {
+            return false;
+        }
+        held.read(payload);
+        if (expireAtMs >= 0) {
+            Change expiry = new Change().begin(Change.Effect.EXPIRE_AT, Change.Cause.COMMAND, 0, 0);
+            held.apply(expiry.expireAtMs(expireAtMs));
+        }
+        openBytes = payload.length;
+        written--; // it is written again
+        return true;
+    }
+
+    private void writeOpen() throws IOException {
+        DatabaseKey key = open;
+        boolean isLarge = openBytes >= LARGE_BYTES;
+        open = null;
+        openBytes = 0;
+        if (key != null && held.type() == null) {
+            delete(key);
+        } else if (key != null) {
+            writeHeld(key, Math.max(0, held.expireAtMs()), isLarge);
+        }
+    }
+
+    private void writeHeld(DatabaseKey key, long expireAtMs, boolean isLarge) throws IOException {
+        if (takesEntries && isLarge) {
+            build(key, expireAtMs, (draft, to) -> {
+                held.effects(0, draft, piece -> to.send(NodeClient.words("ENTRY", "APPLY", draft, bytes(piece))));
+            });
+        } else if (takesEntries) {
+            ByteArrayOutputStream effects = new ByteArrayOutputStream();
+            held.effects(0, key.bytes(), piece -> effects.writeBytes(Effects.toArray(piece)));
+            add(key, true, "ENTRY", "APPLY", key.bytes(), effects.toByteArray());
+        } else {
+            // Commands cannot build all of a stream, nor give a released Torc the key's attributes.
+            boolean needsPayload = held.type() instanceof StreamType || dialect.isTorc() && held.extension().length > 0;
+            restoreOrBuild(
+                    key, expireAtMs, isLarge && !needsPayload ? null : held.payload(dialect, what -> lose(key, what)));
+        }
+    }
+
+    /** Returns a piece's bytes. Its value must not expire before the last piece has arrived. */
+    private static byte[] bytes(Change piece) {
+        return Effects.toArray(piece.effect() == Change.Effect.SET ? piece.expireAtMs(Record.NEVER) : piece);
+    }
+
+    /** @param payload null to build the held value by commands */
+    private void restoreOrBuild(DatabaseKey key, long expireAtMs, byte @Nullable [] payload) throws IOException {
+        if (payload == null) {
+            build(key, expireAtMs, (draft, to) -> held.commands(draft, dialect, to, what -> lose(key, what)));
+        } else if (replaces) {
+            add(key, true, "RESTORE", key.bytes(), expireAtMs, payload, "ABSTTL", "REPLACE");
+        } else {
+            add(key, true, "RESTORE", key.bytes(), expireAtMs, payload, "ABSTTL");
+        }
+    }
+
+    private void build(DatabaseKey key, long expireAtMs, Draft.Pieces pieces) throws IOException {
+        commands.drain();
+        batch.remove(key);
+        client.select(key.database());
+        Draft draft = new Draft(key, expireAtMs, replaces, pieces);
+        String error = client.atSlot(key.slot(), draft::write);
+        answered(key, error);
+    }
+
+    private void lose(DatabaseKey key, String what) {
+        Loss reason = what.equals(ExpiringHashType.TIMES)
+                ? Loss.FIELD_TTLS
+                : what.equals(HeldValue.EXTENSION) ? Loss.ATTRIBUTES : Loss.TYPES;
+        losses.add(reason, key, reason == Loss.TYPES ? "without " + what : "");
+    }
+
+    void leaveOut(DatabaseKey key, Loss reason, String why) throws IOException {
+        restore(key, 0, null);
+        losses.add(reason, key, why);
+    }
+
+    /** Counts a key as refused and has it deleted. It sends nothing, so it may be called while replies are read. */
+    void discard(DatabaseKey key, String why) {
+        losses.add(Loss.REFUSED, key, why);
+        delete(key);
+    }
+
+    private void delete(DatabaseKey key) {
+        if (replaces) {
+            add(key, false, "DEL", key.bytes());
+        }
+    }
+
+    private void add(DatabaseKey key, boolean hasValue, Object... words) {
+        Request request = new Request(key.slot(), NodeClient.words(words));
+        batch.put(key, new Write(key, request, hasValue));
+        for (byte[] word : request.words()) {
+            batchBytes += word.length;
+        }
+    }
+
+    private void finishIfFull() throws IOException {
+        if (batchBytes >= BATCH_BYTES || batch.size() >= BATCH_KEYS) {
+            finish();
+        }
+    }
+
+    /** Waits until the target has answered all commands and values. After a failure, the values still wait. */
+    void finish() throws IOException {
+        writeOpen();
+        commands.drain();
+        while (!batch.isEmpty()) {
+            int database = batch.keySet().iterator().next().database();
+            List<Write> writes = batch.values().stream()
+                    .filter(write -> write.key.database() == database)
+                    .toList();
+            client.select(database);
+            List<RespValue> replies =
+                    client.call(writes.stream().map(Write::request).toList());
+            for (int i = 0; i < writes.size(); i++) {
+                Write write = writes.get(i);
+                String error = replies.get(i).isError() ? replies.get(i).text() : "";
+                batch.remove(write.key);
+                if (write.hasValue) {
+                    answered(write.key, error);
+                } else if (!error.isEmpty() && !losses.has(write.key)) {
+                    losses.add(Loss.REFUSED, write.key, error);
+                }
+            }
+            commands.refresh();
+        }
+        batchBytes = 0;
+    }
+
+    /** @param error the target's reply to a value, or an empty text if it took the value */
+    private void answered(DatabaseKey key, String error) {
+        if (error.isEmpty()) {
+            written++;
+            return;
+        }
+        losses.forget(key);
+        Matcher unknown = UNKNOWN.matcher(error);
+        if (error.startsWith(Draft.EXISTS)) {
+            kept++;
+        } else if (unknown.matches()) {
+            losses.add(Loss.TYPES, key, Objects.requireNonNullElse(unknown.group(1), ""));
+            delete(key); // an older value would be wrong for ever
+        } else {
+            discard(key, error);
+        }
+    }
+
+    @Override
+    public void close() {
+        held.close();
+    }
+}

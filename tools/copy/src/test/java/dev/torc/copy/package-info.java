@@ -1,0 +1,5 @@
+/** Tests of the copier. */
+@NullMarked
+package dev.torc.copy;
+
+import org.jspecify.annotations.NullMarked;

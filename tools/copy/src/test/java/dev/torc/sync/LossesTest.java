@@ -1,0 +1,194 @@
+package dev.torc.sync;
+
+import static dev.torc.sync.SyncLab.ask;
+import static dev.torc.sync.SyncLab.run;
+import static dev.torc.sync.SyncLab.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.peers.RedisServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What does not reach the target is counted and named, and prevents a switch. */
+@Timeout(180)
+class LossesTest {
+    private final SyncLab lab;
+
+    LossesTest(@TempDir Path directory) {
+        lab = new SyncLab(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        lab.close();
+    }
+
+    private static String library(String name, int result) {
+        return "#!lua name=" + name + "\nredis.register_function('" + name + "', function() return " + result + " end)";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"torc", "+psync", "-psync"})
+    void functionsComeAlongAndFollow(String kind) throws IOException {
+        int source = lab.port(kind.equals("torc") ? "torc" : "redis7");
+        if (!kind.equals("torc")) {
+            ask(source, "ACL", "SETUSER", "default", kind);
+        }
+        int target = lab.port("redis7");
+        ask(source, "FUNCTION", "LOAD", library("changed", 1));
+        ask(source, "FUNCTION", "LOAD", library("deleted", 1));
+        lab.follow(source, target);
+        assertThat(ask(target, "FCALL", "deleted", "0")).isEqualTo("1");
+
+        ask(source, "FUNCTION", "LOAD", "REPLACE", library("changed", 2));
+        ask(source, "FUNCTION", "DELETE", "deleted");
+        soon().until(() -> ask(target, "FCALL", "changed", "0").equals("2")
+                && ask(target, "FCALL", "deleted", "0").contains("not found"));
+        assertThat(lab.messages).isEmpty();
+    }
+
+    @Test
+    void checkComparesFunctionsAndAttributes() throws IOException {
+        int one = lab.port("torc");
+        int other = lab.port("torc");
+        ask(one, "FUNCTION", "LOAD", library("lib", 1));
+        ask(other, "INVALIDATE", "TAG", "so that the two number their invalidations differently");
+        for (int port : new int[] {one, other}) {
+            ask(port, "MSET", "same", "1", "tagged", "1");
+            ask(port, "TAG", "same", "red");
+            ask(port, "TAG", "tagged", "of " + port);
+        }
+        assertThat(run(one, other, "check"))
+                .startsWith("1 ")
+                .contains("library lib: missing at the target", "tagged: other tags", "2 keys compared, 2 differ");
+    }
+
+    @Test
+    void aHashWhoseFieldGetsATimeGoesOnChangingAtRedis7() throws IOException {
+        RedisServer source = lab.start("redis8");
+        RedisServer target = lab.start("redis7");
+        source.command("HSET", "h", "f", "old");
+        lab.follow(source.port(), target.port());
+        source.command("HSETEX", "h", "EX", "1000", "FIELDS", "1", "f", "new");
+        soon().until(() -> target.text("HGET", "h", "f").equals("new"));
+        soon().until(() -> lab.json().contains("\"field-ttls\":1"));
+
+        source.command("HPERSIST", "h", "FIELDS", "1", "f");
+        soon().until(() -> lab.json().contains("\"not_copied\":0"));
+    }
+
+    @Test
+    void aValueOfAnUnknownTypeTakesTheOldValueAway() throws IOException {
+        RedisServer source = lab.start("redis8");
+        RedisServer target = lab.start("redis7");
+        source.command("SET", "a", "old");
+        source.command("ARSET", "b", "0", "v");
+        lab.follow(source.port(), target.port());
+        source.command("RENAME", "b", "a");
+        soon().until(() -> target.text("DBSIZE").equals("0"));
+        soon().until(() -> lab.json().contains("\"types\":1"));
+    }
+
+    @Test
+    void aRefusedCommandWithoutKeysIsCounted() throws IOException {
+        RedisServer source = lab.start("redis7");
+        RedisServer target = lab.start("redis7");
+        target.command("ACL", "SETUSER", "default", "-flushall");
+        source.command("SET", "a", "1");
+        lab.follow(source.port(), target.port());
+        source.command("FLUSHALL");
+        soon().until(() -> lab.messages.toString().contains("FLUSHALL (NOPERM"));
+        assertThat(lab.json()).contains("\"commands\":1}");
+    }
+
+    @Test
+    void tagsAreLostOnTheWayToRedisOnlyIfTheUserAgrees() throws IOException {
+        int source = lab.port("torc");
+        ask(source, "MSET", "plain", "1", "tagged", "1");
+        ask(source, "TAG", "tagged", "red");
+        assertThat(run(source, lab.port("redis7"), "--switch=60"))
+                .startsWith("1 ")
+                .contains("no switch", "'tagged'", "--accept-loss attributes")
+                .doesNotContain("everything");
+        int target = lab.port("redis7");
+        assertThat(run(source, target, "--switch=60", "--accept-loss=attributes"))
+                .startsWith("0 ")
+                .contains("Now: ", "'tagged'")
+                .doesNotContain("everything");
+        assertThat(ask(target, "GET", "tagged")).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"allkeys-random", "noeviction"})
+    void aTargetThatIsTooSmallPreventsTheSwitch(String policy) throws IOException {
+        RedisServer source = lab.start("redis7", "--enable-debug-command", "yes");
+        source.command("DEBUG", "POPULATE", "400", "key", "10000");
+        int target = lab.start("redis7", "--maxmemory", "3mb", "--maxmemory-policy", policy)
+                .port();
+        assertThat(run(source.port(), target, "--switch=60"))
+                .startsWith("1 ")
+                .contains("--accept-loss " + (policy.equals("noeviction") ? "refused" : "evicted"));
+        assertThat(source.text("INFO", "commandstats")).doesNotContain("client|pause");
+    }
+
+    @Test
+    void theSwitchComparesAllKeys(@TempDir Path files) throws IOException {
+        RedisServer source = lab.start("redis7", "--enable-debug-command", "yes");
+        RedisServer target = lab.start("redis7");
+        source.command("DEBUG", "POPULATE", "10000");
+        String state = "--state=" + files.resolve("state");
+        assertThat(run(source.port(), target.port(), "--once", state)).startsWith("0 ");
+        target.command("SET", "key:4711", "written behind the copy's back");
+        assertThat(run(source.port(), target.port(), "--switch=600", state))
+                .startsWith("1 ")
+                .contains("no switch", "key:4711: another string");
+        assertThat(source.text("SET", "writers", "go on")).isEqualTo("OK");
+    }
+
+    @Test
+    void usersAndScriptsComeAlongOrAreNamed() throws IOException {
+        RedisServer source = lab.start("redis7");
+        source.command("ACL", "SETUSER", "ann", "on", ">secret", "~a*", "+get", "(~b* +set)");
+        source.command("SCRIPT", "LOAD", "return 1");
+        int target = lab.port("torc");
+        assertThat(run(source.port(), target, "--switch=60"))
+                .startsWith("1 ")
+                .contains("ann", "--users", "--accept-loss users,scripts");
+        assertThat(ask(target, "AUTH", "ann", "secret")).startsWith("WRONGPASS");
+
+        assertThat(run(source.port(), target, "--switch=60", "--users", "--accept-loss=scripts"))
+                .startsWith("0 ");
+        assertThat(ask(target, "AUTH", "ann", "secret")).isEqualTo("OK");
+        assertThat(ask(target, "ACL", "DRYRUN", "ann", "SET", "b1", "v")).isEqualTo("OK");
+        assertThat(ask(target, "ACL", "DRYRUN", "ann", "SET", "a1", "v")).contains("no permissions");
+    }
+
+    @Test
+    void aDryRunPrintsJson() throws IOException {
+        int source = lab.port("redis7");
+        ask(source, "SET", "a", "1");
+        assertThat(run(source, lab.port("torc"), "--dry-run", "--json"))
+                .startsWith("0 {")
+                .contains("\"source_keys\":1", "\"target_keys\":0")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void aSourceWithoutInfoKeyspaceIsNotTakenForEmpty() throws IOException {
+        RedisServer source = lab.start("redis7");
+        source.command("ACL", "SETUSER", "default", "-psync");
+        source.command("SELECT", "3");
+        source.command("SET", "a", "1");
+        RedisServer target = lab.start("redis7");
+        try (WithoutKeyspace hiding = new WithoutKeyspace(source.port())) {
+            assertThat(run(hiding.port(), target.port(), "--switch=60")).startsWith("0 ");
+        }
+        assertThat(target.text("INFO", "keyspace")).contains("db3:keys=1");
+    }
+}
