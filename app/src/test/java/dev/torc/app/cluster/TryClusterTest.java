@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -91,7 +92,28 @@ class TryClusterTest {
             Node primary = awaitComplete(observer);
             assertThat(primary.port()).isBetween(moved.port(), moved.port() + 1);
             assertThat(ask(primary, "GET", "user:42")).isEqualTo("$3");
+            asAnotherUser(moved, primary);
         }
+    }
+
+    private void asAnotherUser(TryPlan plan, Node primary) throws IOException {
+        assertThat(ask(primary, "ACL", "SETUSER", "ann", "on", ">secret", "~*", "+@all"))
+                .isEqualTo("+OK");
+        Path password = Files.writeString(directory.resolve("password"), "secret");
+        String[] backup = {
+            "backup",
+            directory.resolve("by-ann").toString(),
+            "--managers=" + plan.managers().connectString(),
+            "--node-user=ann",
+            "--node-password-file=" + password
+        };
+        assertThat(run(backup)).contains("1 shard");
+
+        backup[1] = directory.resolve("refused").toString();
+        assertThat(ask(primary, "ACL", "SETUSER", "ann", "-@all")).isEqualTo("+OK");
+        StringWriter err = new StringWriter();
+        new CommandLine(new ClusterCommand()).setErr(new PrintWriter(err)).execute(backup);
+        assertThat(err.toString()).contains("NOPERM");
     }
 
     /** From a server of its own. Any node of the cluster can be named, a replica too. */
