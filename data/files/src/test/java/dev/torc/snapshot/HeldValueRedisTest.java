@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.memory.NativeBuffer;
 import dev.torc.peers.RedisServer;
 import dev.torc.snapshot.rdb.RdbFormatException;
+import dev.torc.store.Change;
+import dev.torc.store.Extension;
 import dev.torc.store.types.Dialect;
 import dev.torc.store.types.ExpiringHashType;
 import dev.torc.values.Kind;
@@ -145,6 +148,27 @@ class HeldValueRedisTest {
         assertThat(server("7.0").list("HMGET", "k", "f", "g")).containsExactly("1", "2");
 
         assertThat(leftOut).containsExactly(ExpiringHashType.TIMES, ExpiringHashType.TIMES);
+    }
+
+    @Test
+    void onlyTorcGetsAnEntrysTagsAndFlags() throws IOException {
+        byte[] extension = new Extension().flags(7).beginTags(12).addTag(34).toArray();
+        try (NativeBuffer bytes = NativeBuffer.copyOf(extension)) {
+            held.read(make("7.0", "RPUSH k a"));
+            held.apply(new Change()
+                    .begin(Change.Effect.EXTEND, Change.Cause.COMMAND, 0, 0)
+                    .extension(bytes.address()));
+        }
+        byte[] payload = Objects.requireNonNull(held.payload(Dialect.TORC, leftOut::add));
+        assertThat(held.read(payload).extension()).isEqualTo(extension);
+        assertThat(held.convert(payload, Dialect.TORC, leftOut::add)).isEqualTo(payload);
+        assertThat(leftOut).isEmpty();
+
+        build("7.0");
+        restore("7.0", held.payload(dialect("7.0"), leftOut::add));
+        restore("7.0", held.convert(payload, dialect("7.0"), leftOut::add));
+
+        assertThat(leftOut).hasSize(3).containsOnly(HeldValue.EXTENSION);
     }
 
     @Test
