@@ -21,7 +21,7 @@ spec:
               {{- include "torc.container" . | nindent 14 }}
               args:
                 - backup
-                - --from
+                - --server
                 - {{ include "torc.name" . }}-nodes:6379
                 - --password-file
                 - /etc/torc/secret/password

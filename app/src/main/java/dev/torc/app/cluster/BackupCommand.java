@@ -14,29 +14,34 @@ import java.util.BitSet;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code torc cluster backup}: writes a snapshot of each shard into a directory. */
+/** {@code torc cluster backup}: writes a file for each shard into a directory. */
 @Command(
         name = "backup",
         description = "Save all keys of a cluster to a new directory, while it serves.",
         footer = {
             "",
-            "Each shard's file has its keys as they were at one moment; the shards' moments are close together. The files",
-            "are Redis's dump.rdb. torc cluster restore brings them back, also into a cluster of another size. Example:",
+            "Each shard's file has its keys as they were at one moment; the shards' moments are close together.",
+            "torc cluster restore brings them back, also into a cluster of another size. Example:",
             "  torc cluster backup /backups/monday"
         })
 final class BackupCommand extends ClusterCommand.Looking {
     @Parameters(paramLabel = "DIR", description = "a new or empty directory")
     private Path directory = Path.of("");
 
+    @Option(names = "--dump", description = "write dump.rdb files, which Redis and earlier releases load; no users")
+    private boolean dumps;
+
     @Override
     int run(ClusterObserver observer, ClusterReport report) throws IOException {
-        Backup backup = new Backup(access.nodes(), new FolderStore(directory));
+        Backup backup = new Backup(access.nodes(), new FolderStore(directory), dumps);
         Backup.Result result = backup.take(access.cluster(), () -> sources(observer.look()), terminal.progress());
         terminal.out()
                 .println(ClusterText.count(result.shards(), "shard") + ", " + result.bytes() + " bytes, in "
                         + directory);
+        result.omissions().forEach(terminal.out()::println);
         return ExitCode.OK;
     }
 

@@ -22,6 +22,9 @@ public final class Notes {
      */
     public static final String USER = "user ";
 
+    /** First word of texts that are patterns whose keys INVALIDATE MATCH has yet to delete. */
+    public static final String MATCH = "match ";
+
     /** Maximum number of notes. */
     public static final int COUNT_MAX = 1_000;
 

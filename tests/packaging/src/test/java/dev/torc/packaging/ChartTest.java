@@ -141,7 +141,7 @@ class ChartTest {
             try (Pod backup = new Pod(folder.resolve("backup"), job, files, service, List.of());
                     Pod console = new Pod(folder.resolve("console"), page, files, service, List.of())) {
                 assertThat(backup.awaitEnd()).as(() -> logs(backup)).isZero();
-                assertThat(folder.resolve("backups")).isDirectoryRecursivelyContaining("glob:**.rdb");
+                assertThat(folder.resolve("backups")).isDirectoryRecursivelyContaining("glob:**.entries");
                 await().atMost(PATIENCE)
                         .untilAsserted(() -> assertThat(console.log()).contains("The console is at"));
             }

@@ -62,7 +62,7 @@ class ImageTest {
 
             String backup = "torc backup --from nodes:" + server.port + " --to /tmp/$(printf 'b\\303\\274cher')";
             assertThat(container.shell(backup + " >/dev/null && ls /tmp && ls -R /tmp/b*"))
-                    .contains("bücher", ".rdb");
+                    .contains("bücher", ".entries");
         }
     }
 

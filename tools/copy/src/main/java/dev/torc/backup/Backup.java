@@ -1,6 +1,9 @@
 package dev.torc.backup;
 
 import dev.torc.backup.Sources.Source;
+import dev.torc.nodes.FeedReader;
+import dev.torc.nodes.FeedRequest;
+import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.Work;
@@ -8,32 +11,45 @@ import dev.torc.objects.ObjectStore;
 import dev.torc.store.SlotSet;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
-import java.io.FilterInputStream;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
+import java.io.OutputStream;
+import java.security.DigestOutputStream;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Takes a snapshot of each shard, all at the same time, into one folder. Each file has its shard's data of one moment.
- */
+/** Saves each shard into a file of one folder, several at a time. Each file has its shard's data of one moment. */
 public final class Backup {
-    /** What a whole backup has. */
-    public record Result(int shards, long keys, long bytes) {}
+    private static final int PIECE = 64 << 10;
+
+    /**
+     * What a whole backup has.
+     *
+     * @param keys keys that were copied; clients may have added and deleted some before the backup's moment
+     * @param omissions a sentence for each thing that the backup lacks
+     */
+    public record Result(int shards, long keys, long bytes, List<String> omissions) {}
 
     private final NodeAccess access;
     private final ObjectStore folder;
-    private final AtomicLong announced = new AtomicLong();
-    private final AtomicLong reached = new AtomicLong();
+    private final boolean wantsDumps;
+    private final AtomicLong keys = new AtomicLong();
+    private final AtomicLong saved = new AtomicLong();
+    private final Set<String> omissions = new ConcurrentSkipListSet<>();
 
-    /** @throws IOException if the folder is not empty */
-    public Backup(NodeAccess access, ObjectStore folder) throws IOException {
+    /**
+     * @param wantsDumps whether servers with a feed are saved as dumps too
+     * @throws IOException if the folder is not empty
+     */
+    public Backup(NodeAccess access, ObjectStore folder, boolean wantsDumps) throws IOException {
         this.access = access;
         this.folder = folder;
+        this.wantsDumps = wantsDumps;
         if (!folder.list().isEmpty()) {
             throw new IOException(folder.location() + " is not empty (expected: a new folder for each backup)");
         }
@@ -49,19 +65,20 @@ public final class Backup {
         boolean done = false;
         try {
             List<Source> first = sources.now();
-            List<Manifest.Entry> files = Work.together(first, this::save, watcher(progress, "saving"));
+            List<Manifest.Entry> files = Work.together(first, this::save, () -> {
+                if (progress.due()) {
+                    progress.show("saving  " + Quantity.written(saved.get()));
+                }
+            });
             if (!slots(sources.now()).equals(slots(first))) {
                 throw new IOException("slots have moved to other shards meanwhile: try again");
             }
-            reached.set(0);
-            List<Long> keys = Work.together(
-                    files,
-                    file -> new ShardFile(folder, file).check(reached::addAndGet),
-                    watcher(progress, "checking"));
-            new Manifest(cluster, Instant.now(), files).write(folder);
+            Manifest manifest = new Manifest(cluster, Instant.now(), files);
+            manifest.readAll(folder, progress, "checking", ShardFile::check)
+                    .forEach(notes -> keys.addAndGet(notes.dumpedKeys()));
+            manifest.write(folder);
             done = true;
-            return new Result(
-                    files.size(), keys.stream().mapToLong(Long::longValue).sum(), announced.get());
+            return new Result(files.size(), keys.get(), saved.get(), List.copyOf(omissions));
         } finally {
             progress.end();
             if (!done) {
@@ -74,43 +91,66 @@ public final class Backup {
         return sources.stream().map(Source::slots).toList();
     }
 
-    private Runnable watcher(ProgressLine progress, String doing) {
-        return () -> show(progress, doing, reached.get(), announced.get());
-    }
-
-    /** Shows how many bytes are done. */
-    static void show(ProgressLine progress, String doing, long bytes, long ofBytes) {
-        if (progress.due()) {
-            progress.show(
-                    ofBytes == 0
-                            ? "the nodes take their snapshots"
-                            : doing + " " + ProgressLine.bar((double) bytes / ofBytes) + "  " + Quantity.written(bytes)
-                                    + " of " + Quantity.written(ofBytes));
-        }
-    }
-
     private Manifest.Entry save(Source source) throws IOException {
-        String name = source.shard() + ".rdb";
-        MessageDigest digest = ShardFile.sha256();
         try (NodeClient client = access.connect(source.node())) {
+            if (!wantsDumps) {
+                try {
+                    FeedReader feed = FeedReader.open(client, FeedRequest.ALL);
+                    if (!feed.hasUsers()) {
+                        omissions.add("Not saved: users, because this user may not run ACL LIST");
+                    }
+                    return save(source, Manifest.ENTRIES, out -> Recording.write(feed, out, keys::incrementAndGet));
+                } catch (NoFeedException e) {
+                    // A server without a feed has dumps.
+                }
+            }
+            omissions.add("Not saved: users, because the backup has dumps");
             long length = client.snapshot();
-            announced.addAndGet(length);
-            folder.write(name, new DigestInputStream(new Counted(client.input()), digest), length);
-            return new Manifest.Entry(name, length, HexFormat.of().formatHex(digest.digest()), source.slots());
+            return save(source, Manifest.DUMP, out -> copyDump(client, length, out));
         }
     }
 
-    /** Counts the bytes that are read. */
-    private final class Counted extends FilterInputStream {
-        Counted(InputStream in) {
-            super(in);
+    private static void copyDump(NodeClient client, long length, OutputStream out) throws IOException {
+        for (long left = length; left > 0; ) {
+            byte[] piece = client.input().readNBytes((int) Math.min(left, PIECE));
+            if (piece.length == 0) {
+                throw new EOFException(
+                        String.format(Locale.ROOT, "%s: the dump ended %,d bytes early", client.address(), left));
+            }
+            out.write(piece);
+            left -= piece.length;
+        }
+    }
+
+    private Manifest.Entry save(Source source, String ending, ObjectStore.Content content) throws IOException {
+        String name = source.shard() + ending;
+        Counted counted = new Counted();
+        folder.write(name, out -> content.writeTo(counted.to(out)));
+        return new Manifest.Entry(
+                name,
+                counted.bytes,
+                HexFormat.of().formatHex(counted.getMessageDigest().digest()),
+                source.slots());
+    }
+
+    /** Counts and hashes the bytes of a file. */
+    private final class Counted extends DigestOutputStream {
+        private long bytes;
+
+        Counted() {
+            super(OutputStream.nullOutputStream(), ShardFile.sha256());
+        }
+
+        Counted to(OutputStream file) {
+            out = file;
+            return this;
         }
 
         @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            int count = in.read(buffer, offset, length);
-            reached.addAndGet(Math.max(0, count));
-            return count;
+        public void write(byte[] buffer, int offset, int length) throws IOException {
+            super.write(buffer, offset, length);
+            bytes += length;
+            saved.addAndGet(length);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.torc.backup;
 
-import dev.torc.nodes.AskedOwners;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ServerOptions;
 import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.Age;
 import dev.torc.terminal.Problem;
@@ -29,16 +29,10 @@ import picocli.CommandLine.Option;
             "server or cluster a DIR of its own. S3: credentials and region come from where AWS's tools look, and",
             "AWS_ENDPOINT_URL_S3 names another service than AWS. torc restore brings backups back. Examples:",
             "  torc backup --to /backups/shop --keep 14d",
-            "  torc backup --from node1:6379 --to s3://backups/shop --every 6h --keep 14d"
+            "  torc backup --server node1:6379 --to s3://backups/shop --every 6h --keep 14d"
         })
 public final class BackupCommand implements Callable<Integer> {
     private static final Duration RETRY = Duration.ofMinutes(5);
-
-    @Option(
-            names = "--from",
-            paramLabel = "HOST:PORT",
-            description = "the server; of a cluster, any node (default: ${DEFAULT-VALUE})")
-    private String from = "127.0.0.1:6379";
 
     @Option(names = "--to", paramLabel = "DIR", required = true, description = "a folder, or s3://BUCKET/FOLDER")
     private String to = "";
@@ -57,8 +51,11 @@ public final class BackupCommand implements Callable<Integer> {
             description = "go on: the next backup is due 6h after the last one, for example")
     private @Nullable Duration every;
 
+    @Option(names = "--dump", description = "write dump.rdb files, which Redis and earlier releases load; no users")
+    private boolean dumps;
+
     @Mixin
-    private Server server = new Server();
+    private ServerOptions server = ServerOptions.server().alias("--from");
 
     @Mixin
     private Terminal terminal = new Terminal();
@@ -66,13 +63,12 @@ public final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ObjectStore place = ObjectStore.open(to)) {
-            NodeAccess access = server.access();
-            AskedOwners owners = Server.at(access, terminal, "--from", from);
+            Cluster source = server.cluster();
             BackupSeries series = new BackupSeries(place);
             if (every == null) {
-                take(series, access, owners);
+                take(series, source);
             } else {
-                repeat(every, series, access, owners);
+                repeat(every, series, source);
             }
             return ExitCode.OK;
         } catch (IllegalArgumentException e) {
@@ -83,11 +79,11 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private void take(BackupSeries series, NodeAccess access, AskedOwners owners) throws IOException {
+    private void take(BackupSeries series, Cluster source) throws IOException {
         Instant now = Instant.now();
         ObjectStore folder = series.folder(now);
-        Backup.Result result =
-                new Backup(access, folder).take(from, Sources.asked(access, owners), terminal.progress());
+        Backup.Result result = new Backup(source.access(), folder, dumps)
+                .take(source.toString(), Sources.of(source), terminal.progress());
         List<String> expired = keep == null ? List.of() : series.expire(now, keep);
         terminal.out()
                 .printf(
@@ -97,11 +93,12 @@ public final class BackupCommand implements Callable<Integer> {
                         result.keys(),
                         Quantity.written(result.bytes()),
                         expired.isEmpty() ? "" : "; deleted " + String.join(", ", expired));
+        result.omissions().forEach(terminal.out()::println);
         terminal.out().flush();
     }
 
     /** Ends when the thread is interrupted. A failure is reported, and tried again. */
-    private void repeat(Duration pause, BackupSeries series, NodeAccess access, AskedOwners owners) {
+    private void repeat(Duration pause, BackupSeries series, Cluster source) {
         Duration retry = RETRY.compareTo(pause) < 0 ? RETRY : pause;
         while (true) {
             Duration wait;
@@ -111,7 +108,7 @@ public final class BackupCommand implements Callable<Integer> {
                         ? Duration.ZERO
                         : Duration.between(Instant.now(), last.taken().plus(pause));
                 if (!wait.isPositive()) {
-                    take(series, access, owners);
+                    take(series, source);
                     continue;
                 }
             } catch (IOException e) {

@@ -1,8 +1,10 @@
 package dev.torc.backup;
 
+import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
 import dev.torc.store.SlotSet;
-import java.io.ByteArrayInputStream;
+import dev.torc.terminal.ProgressLine;
+import dev.torc.terminal.Quantity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,21 +13,31 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /**
  * The list of a backup's files. It is written last, so a folder without one holds no complete backup.
  *
  * <pre>
- * torc-backup 1
+ * torc-backup 2
  * cluster torc
  * taken 2026-12-17T11:09:00Z
- * file shard-1.rdb 123456 SHA-256 0-5460,9000
+ * file shard-1.entries 123456 SHA-256 0-5460,9000
  * </pre>
  */
 record Manifest(String cluster, Instant taken, List<Entry> files) {
     static final String NAME = "MANIFEST";
 
-    private static final String FIRST = "torc-backup 1";
+    /** The endings of a file of entries and of a dump. */
+    static final String ENTRIES = ".entries";
+
+    static final String DUMP = ".rdb";
+
+    private static final String FIRST = "torc-backup 2";
+
+    /** Version 1 has dumps alone. Such a backup keeps this version, so that releases can restore it. */
+    private static final String FIRST_OF_DUMPS = "torc-backup 1";
 
     /** Enough for 10,000 shards with scattered slots. */
     private static final int BYTES_MAX = 1 << 24;
@@ -36,10 +48,37 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
      * @param sha256 hash of the file, in hexadecimal
      * @param slots slots that the shard had; keys of other slots in the file are ignored
      */
-    record Entry(String file, long bytes, String sha256, SlotSet slots) {}
+    record Entry(String file, long bytes, String sha256, SlotSet slots) {
+        boolean isDump() {
+            return !file.endsWith(ENTRIES);
+        }
+    }
+
+    /** Reads a shard's file, and tells {@code passed} the number of bytes read, piece by piece. */
+    interface Reading<R> {
+        R read(ShardFile file, LongConsumer passed) throws IOException;
+    }
+
+    /** Reads all files, several at a time, and returns the results in the order of the files. */
+    <R> List<R> readAll(ObjectStore folder, ProgressLine progress, String doing, Reading<R> reading)
+            throws IOException {
+        long bytes = files.stream().mapToLong(Entry::bytes).sum();
+        AtomicLong done = new AtomicLong();
+        try {
+            return Work.together(files, file -> reading.read(new ShardFile(folder, file), done::addAndGet), () -> {
+                if (progress.due()) {
+                    progress.show(doing + " " + ProgressLine.bar((double) done.get() / bytes) + "  "
+                            + Quantity.written(done.get()) + " of " + Quantity.written(bytes));
+                }
+            });
+        } finally {
+            progress.end();
+        }
+    }
 
     void write(ObjectStore folder) throws IOException {
-        StringBuilder text = new StringBuilder(FIRST + "\ncluster " + cluster + "\ntaken " + taken + "\n");
+        String first = files.stream().allMatch(Entry::isDump) ? FIRST_OF_DUMPS : FIRST;
+        StringBuilder text = new StringBuilder(first + "\ncluster " + cluster + "\ntaken " + taken + "\n");
         for (Entry entry : files) {
             text.append("file ")
                     .append(entry.file)
@@ -51,8 +90,7 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
                     .append(entry.slots)
                     .append('\n');
         }
-        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
-        folder.write(NAME, new ByteArrayInputStream(bytes), bytes.length);
+        folder.write(NAME, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     /** @throws IOException if the manifest is missing, or this version cannot read it; the message says which */
@@ -66,8 +104,8 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
             throw new IOException(folder.location() + " has no whole backup: there is no " + NAME, e);
         }
         String name = folder.location() + ", " + NAME;
-        if (lines.size() < 3 || !lines.getFirst().equals(FIRST)) {
-            throw new IOException(name + " (expected: a first line '" + FIRST + "')");
+        if (lines.size() < 3 || !List.of(FIRST, FIRST_OF_DUMPS).contains(lines.getFirst())) {
+            throw new IOException(name + " (expected: a first line '" + FIRST + "' or '" + FIRST_OF_DUMPS + "')");
         }
         List<Entry> entries = new ArrayList<>();
         try {

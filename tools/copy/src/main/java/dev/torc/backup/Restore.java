@@ -1,35 +1,44 @@
 package dev.torc.backup;
 
-import dev.torc.memory.PageHeap;
-import dev.torc.nodes.ClusterWriter;
-import dev.torc.nodes.NodeAccess;
-import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.Owners;
-import dev.torc.nodes.Work;
+import dev.torc.copy.Copier;
+import dev.torc.copy.DatabaseKey;
+import dev.torc.copy.Evictions;
+import dev.torc.copy.Loss;
+import dev.torc.copy.Losses;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
 import dev.torc.objects.ObjectStore;
-import dev.torc.snapshot.RdbWalk;
+import dev.torc.protocol.text.Glob;
+import dev.torc.snapshot.HeldValue;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbReader;
-import dev.torc.store.Slots;
+import dev.torc.store.Change;
+import dev.torc.store.Notes;
+import dev.torc.store.SlotSet;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.topology.Node;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
-/** Writes a backup into a server or a cluster, which may have other shards than the original one. */
+/** Copies a backup into a server or a cluster, which may have other shards than the original one. */
 public final class Restore {
-    /** @param expired number of keys that were left out because they had expired since the backup */
-    public record Result(long keys, long expired) {}
+    /**
+     * @param expired number of keys that were left out because they had expired since the backup
+     * @param remarks sentences about users, and about everything that the target lacks
+     * @param isWhole false if the target has not taken something
+     */
+    public record Result(long keys, long expired, List<String> remarks, boolean isWhole) {}
 
     private final ObjectStore folder;
     private final Manifest manifest;
     private final ProgressLine progress;
-    private final AtomicLong reached = new AtomicLong();
+    private final Losses losses = new Losses();
+    private final AtomicLong written = new AtomicLong();
+    private final AtomicLong expired = new AtomicLong();
 
     /** @throws IOException if the folder has no complete backup */
     public Restore(ObjectStore folder, ProgressLine progress) throws IOException {
@@ -43,108 +52,102 @@ public final class Restore {
         return "cluster " + manifest.cluster() + ", " + manifest.taken().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private Runnable watcher(String doing) {
-        long bytes = manifest.files().stream().mapToLong(Manifest.Entry::bytes).sum();
-        return () -> Backup.show(progress, doing, reached.get(), bytes);
-    }
-
     /**
-     * Reads all files.
+     * Writes keys, functions and users. Call it once.
      *
-     * @throws IOException if one is missing or damaged
+     * @throws IOException before anything is written if a file is missing or damaged, or the target is not empty
      */
-    public void check() throws IOException {
-        reached.set(0);
-        try {
-            Work.together(
-                    manifest.files(),
-                    file -> new ShardFile(folder, file).check(reached::addAndGet),
-                    watcher("checking"));
-        } finally {
-            progress.end();
+    public Result into(Cluster target, RestoreOptions options) throws IOException {
+        long there = options.replaces ? 0 : target.access().keys(target.now().primaries());
+        if (there > 0) {
+            throw new IOException(String.format(
+                    Locale.ROOT,
+                    "%s has %,d keys (expected: none, or --replace to overwrite those of the backup)",
+                    target,
+                    there));
+        }
+        List<ShardNotes> notes = manifest.readAll(folder, progress, "checking", ShardFile::check);
+        try (ClusterClient client = new ClusterClient(target, Copier.PATIENCE)) {
+            Evictions evictions = new Evictions();
+            evictions.count(client);
+            SavedDefinitions definitions = new SavedDefinitions(notes, client, losses);
+            definitions.loadLibraries();
+            manifest.readAll(folder, progress, "writing", (file, passed) -> {
+                copy(file, notes.get(manifest.files().indexOf(file.entry())), target, passed);
+                return file;
+            });
+            List<String> remarks = new ArrayList<>(definitions.addUsers(!options.leavesUsers));
+            losses.set(Loss.EVICTED, evictions.count(client));
+            remarks.addAll(losses.lines());
+            return new Result(written.get(), expired.get(), remarks, losses.count() == 0);
         }
     }
 
-    /** Writes all keys and functions. Existing ones are replaced. */
-    public Result write(NodeAccess access, Owners owners) throws IOException {
-        reached.set(0);
-        Owners.Table first = owners.now();
-        try {
-            List<Result> results = Work.together(
-                    manifest.files(),
-                    file -> write(file, access, first, new ClusterWriter(access, owners, first, true)),
-                    watcher("writing"));
-            return new Result(
-                    results.stream().mapToLong(Result::keys).sum(),
-                    results.stream().mapToLong(Result::expired).sum());
-        } finally {
-            progress.end();
-        }
-    }
-
-    private Result write(Manifest.Entry file, NodeAccess access, Owners.Table owners, ClusterWriter writer)
-            throws IOException {
-        try (PageHeap pages = new PageHeap(PageHeap.RANGE);
-                writer) {
-            Keys keys = new Keys(file, access, owners, writer);
-            new ShardFile(folder, file).walk(pages, keys, reached::addAndGet);
-            writer.finish();
-            return new Result(keys.written, keys.expired);
-        }
-    }
-
-    /** Writes what one file has. */
-    private static final class Keys implements RdbWalk.Visitor {
-        private final Manifest.Entry file;
-        private final NodeAccess access;
-        private final Owners.Table owners;
-        private final ClusterWriter writer;
-
-        private final long nowMs = System.currentTimeMillis();
-        private long written;
-        private long expired;
-
-        Keys(Manifest.Entry file, NodeAccess access, Owners.Table owners, ClusterWriter writer) {
-            this.file = file;
-            this.access = access;
-            this.owners = owners;
-            this.writer = writer;
-        }
-
-        @Override
-        public void entry(RdbReader reader) throws IOException {
-            byte[] name = reader.key().toArray();
-            int slot = Slots.of(name);
-            if (!file.slots().contains(slot)) {
-                return; // another shard's file has the key
+    private void copy(ShardFile file, ShardNotes notes, Cluster target, LongConsumer passed) throws IOException {
+        try (Copier copier = new Copier(target, true, losses)) {
+            Keys keys = new Keys(copier, file.entry().slots(), notes.after(Notes.MATCH));
+            if (file.entry().isDump()) {
+                try (HeldValue held = new HeldValue()) {
+                    file.readDump(reader -> keys.restore(reader, held), passed);
+                }
+            } else {
+                FinalEntries.read(file, FinalEntries.PART_BYTES, passed, keys::take);
             }
-            if (reader.expireAtMs() != RdbReader.NONE && reader.expireAtMs() <= nowMs) {
-                expired++;
+            copier.finish();
+            written.addAndGet(copier.written());
+        }
+    }
+
+    /** Hands the living keys of one file to a copier. */
+    private final class Keys {
+        private final Copier copier;
+        private final SlotSet slots;
+
+        /** The patterns whose keys INVALIDATE MATCH had yet to delete. */
+        private final List<Notes.Note> invalidated;
+
+        private boolean takesPieces;
+
+        Keys(Copier copier, SlotSet slots, List<Notes.Note> invalidated) {
+            this.copier = copier;
+            this.slots = slots;
+            this.invalidated = invalidated;
+        }
+
+        void restore(RdbReader reader, HeldValue held) throws IOException {
+            DatabaseKey key = DatabaseKey.of(reader.db(), reader.key().toArray());
+            if (!lives(key, reader.expireAtMs())) {
                 return;
             }
-
-            writer.select(reader.db());
-            writer.add(slot, name, Math.max(0, reader.expireAtMs()), DumpPayload.ofEntry(reader));
-            written++;
-        }
-
-        @Override
-        public void function(RdbReader reader) throws IOException {
-            byte[] library = reader.value().toArray();
-            Set<Node> primaries = new LinkedHashSet<>();
-            for (int slot = 0; slot < Slots.COUNT; slot++) {
-                primaries.add(owners.primary(slot));
-            }
-            for (Node node : primaries) {
-                try (NodeClient client = access.connect(node)) {
-                    client.send(ascii("FUNCTION"), ascii("LOAD"), ascii("REPLACE"), library);
-                    client.answer();
-                }
+            if (reader.extension() == 0) {
+                copier.restore(key, Math.max(0, reader.expireAtMs()), DumpPayload.ofEntry(reader));
+            } else {
+                // RESTORE keeps the age of tags, so an earlier invalidation at the target would end the key.
+                held.read(reader).effects(key.database(), key.bytes(), copier::change);
             }
         }
 
-        private static byte[] ascii(String word) {
-            return word.getBytes(StandardCharsets.US_ASCII);
+        void take(Change piece) throws IOException {
+            if (piece.effect() == Change.Effect.SET) {
+                takesPieces = lives(DatabaseKey.of(piece.db(), piece.keyToArray()), piece.expireAtMs());
+            }
+            if (takesPieces) {
+                copier.change(piece);
+            }
+        }
+
+        /** @param expireAtMs Unix milliseconds; negative for never */
+        private boolean lives(DatabaseKey key, long expireAtMs) {
+            if (!slots.contains(key.slot())) {
+                return false; // another shard's file has the key
+            }
+            if (expireAtMs >= 0 && expireAtMs <= System.currentTimeMillis()) {
+                expired.incrementAndGet();
+                return false;
+            }
+            return invalidated.stream()
+                    .noneMatch(pattern ->
+                            pattern.db() == key.database() && Glob.matches(pattern.text(), key.name(), false));
         }
     }
 }

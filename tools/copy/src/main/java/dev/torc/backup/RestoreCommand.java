@@ -1,7 +1,6 @@
 package dev.torc.backup;
 
-import dev.torc.nodes.AskedOwners;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.ServerOptions;
 import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.Terminal;
@@ -20,9 +19,10 @@ import picocli.CommandLine.Option;
         description = "Write a backup into a server or a cluster, which may have other shards than the one it is of.",
         footer = {
             "",
-            "Nothing is written before all files have proved whole. Keys whose time has passed are left out. Examples:",
+            "Nothing is written before all files have proved whole. Keys whose time has passed are left out. The",
+            "target's own users never change. The exit code is 1 if the target has not taken something. Examples:",
             "  torc restore --from s3://backups/shop --list",
-            "  torc restore --from s3://backups/shop --to node1:6379",
+            "  torc restore --from s3://backups/shop --server node1:6379",
             "  torc restore --from /backups/shop/20261217T110900Z"
         })
 public final class RestoreCommand implements Callable<Integer> {
@@ -33,20 +33,14 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "where torc backup writes, for the newest backup there, or the folder of one backup")
     private String from = "";
 
-    @Option(
-            names = "--to",
-            paramLabel = "HOST:PORT",
-            description = "the server; of a cluster, any node (default: ${DEFAULT-VALUE})")
-    private String to = "127.0.0.1:6379";
-
-    @Option(names = "--replace", description = "into a server that has keys: those of the backup are overwritten")
-    private boolean replace;
-
     @Option(names = "--list", description = "only print which backups are there")
     private boolean lists;
 
     @Mixin
-    private Server server = new Server();
+    private RestoreOptions options = new RestoreOptions();
+
+    @Mixin
+    private ServerOptions server = ServerOptions.server().alias("--to");
 
     @Mixin
     private Terminal terminal = new Terminal();
@@ -54,13 +48,9 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ObjectStore place = ObjectStore.open(from)) {
-            if (lists) {
-                list(new BackupSeries(place));
-            } else {
-                restore(backup(place));
-            }
+            int code = lists ? list(new BackupSeries(place)) : restore(backup(place));
             terminal.out().flush();
-            return ExitCode.OK;
+            return code;
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption("--from " + e.getMessage());
         } catch (IOException e) {
@@ -69,12 +59,13 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private void list(BackupSeries series) throws IOException {
+    private int list(BackupSeries series) throws IOException {
         TextTable table = TextTable.ofNumbers("backup", "size", "");
         for (BackupSeries.Item item : series.list()) {
             table.row(item.name(), Quantity.written(item.bytes()), item.isWhole() ? "" : "not whole");
         }
         terminal.out().print(table);
+        return ExitCode.OK;
     }
 
     private static ObjectStore backup(ObjectStore place) throws IOException {
@@ -88,21 +79,8 @@ public final class RestoreCommand implements Callable<Integer> {
         return place.folder(newest.name());
     }
 
-    private void restore(ObjectStore folder) throws IOException {
-        Restore backup = new Restore(folder, terminal.progress());
-        NodeAccess access = server.access();
-        AskedOwners owners = Server.at(access, terminal, "--to", to);
-        owners.now();
-        long there = replace ? 0 : access.keys(owners.primaries());
-        if (there > 0) {
-            throw new IOException(String.format(
-                    Locale.ROOT,
-                    "%s has %,d keys (expected: none, or --replace to overwrite those of the backup)",
-                    to,
-                    there));
-        }
-        backup.check();
-        Restore.Result result = backup.write(access, owners);
+    private int restore(ObjectStore folder) throws IOException {
+        Restore.Result result = new Restore(folder, terminal.progress()).into(server.cluster(), options);
         terminal.out()
                 .printf(
                         Locale.ROOT,
@@ -110,5 +88,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         result.keys(),
                         folder.location(),
                         result.expired() == 0 ? "" : "; " + result.expired() + " had expired");
+        result.remarks().forEach(terminal.out()::println);
+        return result.isWhole() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 }

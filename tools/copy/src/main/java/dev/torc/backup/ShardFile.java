@@ -1,10 +1,13 @@
 package dev.torc.backup;
 
+import dev.torc.journal.EntryPieces;
 import dev.torc.memory.PageHeap;
 import dev.torc.objects.ObjectStore;
+import dev.torc.snapshot.EntryFileReader;
 import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.SnapshotSource;
 import dev.torc.snapshot.rdb.RdbFormatException;
+import dev.torc.store.MisfitException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
@@ -14,36 +17,50 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.LongConsumer;
 
-/** A shard's file of a backup. */
+/**
+ * A shard's file of a backup: a file of entries, or a dump. Each method reads all of it, and throws an IOException if
+ * it is missing or damaged. The parameter {@code passed} gets the number of bytes read, piece by piece.
+ */
 record ShardFile(ObjectStore folder, Manifest.Entry entry) {
+    private interface Reading {
+        void read(PageHeap pages, SnapshotSource source) throws IOException;
+    }
 
-    /**
-     * Reads the whole file. It is good if this returns: every byte is the one that was written, and all keys can be
-     * loaded.
-     *
-     * @param passed gets the number of bytes read, piece by piece
-     * @throws IOException if the file is missing or damaged, or the visitor fails
-     */
-    void walk(PageHeap pages, RdbWalk.Visitor visitor, LongConsumer passed) throws IOException {
+    void readEffects(EntryPieces.Taker<IOException> to, LongConsumer passed) throws IOException {
+        read(passed, (pages, source) -> {
+            try (EntryFileReader reader = EntryFileReader.open(pages, source)) {
+                reader.forEach(to);
+            }
+        });
+    }
+
+    void readDump(RdbWalk.Visitor visitor, LongConsumer passed) throws IOException {
+        read(passed, (pages, source) -> new RdbWalk(pages, Integer.MAX_VALUE).run(source, visitor));
+    }
+
+    /** Proves that every byte is the one that was written and that every value is well-formed. */
+    ShardNotes check(LongConsumer passed) throws IOException {
+        ShardNotes notes = new ShardNotes();
+        if (entry.isDump()) {
+            readDump(notes, passed);
+        } else {
+            readEffects(notes::add, passed);
+        }
+        return notes;
+    }
+
+    private void read(LongConsumer passed, Reading reading) throws IOException {
         String name = folder.location() + ", " + entry.file();
         MessageDigest digest = sha256();
-
-        try (InputStream input = folder.read(entry.file())) {
+        try (PageHeap pages = new PageHeap(PageHeap.RANGE);
+                InputStream input = open(name)) {
             SnapshotSource source = SnapshotSource.of(new DigestInputStream(input, digest));
-            new RdbWalk(pages, Integer.MAX_VALUE)
-                    .run(
-                            (address, room) -> {
-                                int count = source.read(address, room);
-                                if (count > 0) {
-
-                                    passed.accept(count);
-                                }
-                                return count;
-                            },
-                            visitor);
-        } catch (NoSuchFileException e) {
-            throw new IOException(name + " is missing", e);
-        } catch (RdbFormatException e) {
+            reading.read(pages, (address, room) -> {
+                int count = source.read(address, room);
+                passed.accept(Math.max(0, count));
+                return count;
+            });
+        } catch (RdbFormatException | MisfitException e) {
             throw new IOException(name + " is damaged: " + e.getMessage(), e);
         }
         if (!HexFormat.of().formatHex(digest.digest()).equals(entry.sha256())) {
@@ -51,13 +68,12 @@ record ShardFile(ObjectStore folder, Manifest.Entry entry) {
         }
     }
 
-    /** Reads the whole file and returns its number of keys. */
-    long check(LongConsumer passed) throws IOException {
-        long[] keys = new long[1];
-        try (PageHeap pages = new PageHeap(PageHeap.RANGE)) {
-            walk(pages, reader -> keys[0]++, passed);
+    private InputStream open(String name) throws IOException {
+        try {
+            return folder.read(entry.file());
+        } catch (NoSuchFileException e) {
+            throw new IOException(name + " is missing", e);
         }
-        return keys[0];
     }
 
     static MessageDigest sha256() {

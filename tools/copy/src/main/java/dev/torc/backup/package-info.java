@@ -1,6 +1,6 @@
 /**
- * Backs up servers and whole clusters: an RDB file for each shard, and a manifest. Restores them, also into clusters of
- * another size.
+ * Backs up servers and whole clusters: a file of entries for each shard, from its feed, and a manifest. Restores them
+ * through the copier, also into clusters of another size. docs/format/backup.md has the format.
  */
 @NullMarked
 package dev.torc.backup;

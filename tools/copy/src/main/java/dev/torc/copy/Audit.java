@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +32,7 @@ public final class Audit implements AutoCloseable {
     /** The names of the source's libraries at the last run. */
     private final Set<String> known = new HashSet<>();
 
-    private final Map<String, Long> evictedByNode = new HashMap<>();
-    private long evicted;
+    private final Evictions evictions = new Evictions();
 
     /**
      * @param replaces whether the source's library replaces one of the target with the same name
@@ -53,13 +51,7 @@ public final class Audit implements AutoCloseable {
         carry(Loss.FUNCTIONS, this::carryFunctions);
         carry(Loss.USERS, this::carryUsers);
         countScripts();
-        to.atAll(node -> {
-            long now = Info.of(node, "stats").number("evicted_keys");
-            Long before = evictedByNode.put(node.address(), now);
-            evicted += before == null ? 0 : Math.max(0, now - before);
-            return now;
-        });
-        losses.set(Loss.EVICTED, evicted);
+        losses.set(Loss.EVICTED, evictions.count(to));
     }
 
     /** Counts what is certain to stay behind, and changes nothing. */

@@ -1,9 +1,7 @@
 package dev.torc.objects;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
@@ -12,17 +10,18 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** Objects as files in a folder and the folders in it. */
+/** Objects as files in a folder and the folders in it. Only its owner may read a file. */
 public final class FolderStore implements ObjectStore {
     /** Ends the names of files that are being written, or were when the process died. */
     public static final String UNFINISHED = ".part";
-
-    private static final int PIECE = 1 << 16;
 
     private final Path folder;
 
@@ -63,32 +62,29 @@ public final class FolderStore implements ObjectStore {
     }
 
     @Override
-    public void write(String name, InputStream input, long bytes) throws IOException {
+    public void write(String name, Content content) throws IOException {
         Path file = folder.resolve(name);
         Path parent = folder.resolve(name).toAbsolutePath().getParent();
         Files.createDirectories(parent);
         Path draft = folder.resolve(name + UNFINISHED);
-        try (FileChannel channel = FileChannel.open(
-                        draft,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING);
-                OutputStream out = Channels.newOutputStream(channel)) {
-            byte[] piece = new byte[PIECE];
-            for (long left = bytes; left > 0; ) {
-                int read = input.read(piece, 0, (int) Math.min(left, PIECE));
-                if (read < 0) {
-                    throw new EOFException(file + ": the input ended " + left + " bytes early");
-                }
-                out.write(piece, 0, read);
-                left -= read;
-            }
+        Files.deleteIfExists(draft);
+        try (FileChannel channel =
+                FileChannel.open(draft, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), ownerOnly())) {
+            content.writeTo(Channels.newOutputStream(channel));
             channel.force(true);
         }
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel names = FileChannel.open(parent, StandardOpenOption.READ)) {
             names.force(true); // else the new name may be lost with the machine's power
         }
+    }
+
+    private FileAttribute<?>[] ownerOnly() {
+        return folder.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.torc.objects;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,6 +15,12 @@ public interface ObjectStore extends AutoCloseable {
 
     /** An object that is there, whole. */
     record Item(String name, long bytes) {}
+
+    /** Writes an object's bytes, and leaves the stream open. */
+    @FunctionalInterface
+    interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
 
     /**
      * Opens a folder, or a folder in a bucket. Neither has to exist yet, but the bucket does.
@@ -35,12 +42,8 @@ public interface ObjectStore extends AutoCloseable {
     /** Returns all objects, sorted by name. A store that does not exist yet has none. */
     List<Item> list() throws IOException;
 
-    /**
-     * Writes an object. It appears under its name when it is whole and on the disk.
-     *
-     * @param bytes the size; so many are read from {@code input}
-     */
-    void write(String name, InputStream input, long bytes) throws IOException;
+    /** Writes an object. It appears under its name when it is whole and on the disk, and never if the content fails. */
+    void write(String name, Content content) throws IOException;
 
     /** @throws java.nio.file.NoSuchFileException if there is no such object */
     InputStream read(String name) throws IOException;

@@ -1,8 +1,9 @@
 package dev.torc.objects;
 
-import java.io.EOFException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -34,8 +35,8 @@ public final class S3Store implements ObjectStore {
     /** Bytes that one request sends. They wait in memory, so that a failed request can be repeated. */
     private static final int PART = 16 << 20;
 
-    /** Largest number of parts that S3 puts together. */
-    private static final int PARTS = 10_000;
+    /** After so many parts their size doubles. S3 puts 10,000 parts together, so an object may have 968 GB. */
+    private static final int PARTS_OF_A_SIZE = 2_000;
 
     private final S3Client client;
     private final String bucket;
@@ -103,70 +104,102 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
-    public void write(String name, InputStream input, long bytes) throws IOException {
-        int size = (int) Math.min(bytes, Math.max(PART, Math.ceilDiv(bytes, PARTS)));
-        if (size == bytes) {
-            RequestBody body = RequestBody.fromBytes(take(input, size, name));
-            answer(
-                    name,
-                    () -> client.putObject(request -> request.bucket(bucket).key(prefix + name), body));
-            return;
-        }
-        String upload = answer(
-                name,
-                () -> client.createMultipartUpload(
-                                request -> request.bucket(bucket).key(prefix + name))
-                        .uploadId());
+    public void write(String name, Content content) throws IOException {
+        Upload upload = new Upload(name);
         try {
-            List<CompletedPart> parts = new ArrayList<>();
-            for (long left = bytes; left > 0; ) {
-                byte[] part = take(input, (int) Math.min(left, size), name);
-                parts.add(send(name, upload, parts.size() + 1, part));
-                left -= part.length;
-            }
-            answer(
-                    name,
-                    () -> client.completeMultipartUpload(request -> request.bucket(bucket)
-                            .key(prefix + name)
-                            .uploadId(upload)
-                            .multipartUpload(whole -> whole.parts(parts))));
-        } catch (IOException e) {
-            giveUp(name, upload, e);
+            content.writeTo(upload);
+            upload.complete();
+        } catch (IOException | RuntimeException e) {
+            upload.abort(e);
             throw e;
         }
     }
 
-    /** Deletes the parts, which would cost money for ever. */
-    private void giveUp(String name, String upload, IOException reason) {
-        try {
+    /** Sends an object of unknown size: a small one in one request, a large one in parts. */
+    private final class Upload extends OutputStream {
+        private final String name;
+        private final ByteArrayOutputStream waiting = new ByteArrayOutputStream();
+        private final List<CompletedPart> parts = new ArrayList<>();
+        private @Nullable String id;
+
+        Upload(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            for (int done = 0; done < length; ) {
+                int room = (PART << (parts.size() / PARTS_OF_A_SIZE)) - waiting.size();
+                if (room == 0) {
+                    sendPart();
+                }
+                int count = Math.min(room, length - done);
+                waiting.write(bytes, offset + done, count);
+                done += count;
+            }
+        }
+
+        private RequestBody takeWaiting() {
+            RequestBody body = RequestBody.fromBytes(waiting.toByteArray());
+            waiting.reset();
+            return body;
+        }
+
+        private void sendPart() throws IOException {
+            if (id == null) {
+                id = answer(
+                        name,
+                        () -> client.createMultipartUpload(
+                                        request -> request.bucket(bucket).key(prefix + name))
+                                .uploadId());
+            }
+            int number = parts.size() + 1;
+            String tag = answer(
+                    name,
+                    () -> client.uploadPart(
+                                    request -> request.bucket(bucket)
+                                            .key(prefix + name)
+                                            .uploadId(id)
+                                            .partNumber(number),
+                                    takeWaiting())
+                            .eTag());
+            parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
+        }
+
+        void complete() throws IOException {
+            if (id == null) {
+                answer(
+                        name,
+                        () -> client.putObject(request -> request.bucket(bucket).key(prefix + name), takeWaiting()));
+                return;
+            }
+            sendPart();
             answer(
                     name,
-                    () -> client.abortMultipartUpload(
-                            request -> request.bucket(bucket).key(prefix + name).uploadId(upload)));
-        } catch (IOException e) {
-            reason.addSuppressed(e);
+                    () -> client.completeMultipartUpload(request -> request.bucket(bucket)
+                            .key(prefix + name)
+                            .uploadId(id)
+                            .multipartUpload(whole -> whole.parts(parts))));
         }
-    }
 
-    private CompletedPart send(String name, String upload, int number, byte[] part) throws IOException {
-        String tag = answer(
-                name,
-                () -> client.uploadPart(
-                                request -> request.bucket(bucket)
-                                        .key(prefix + name)
-                                        .uploadId(upload)
-                                        .partNumber(number),
-                                RequestBody.fromBytes(part))
-                        .eTag());
-        return CompletedPart.builder().partNumber(number).eTag(tag).build();
-    }
-
-    private static byte[] take(InputStream input, int bytes, String name) throws IOException {
-        byte[] part = input.readNBytes(bytes);
-        if (part.length < bytes) {
-            throw new EOFException(name + ": the input ended " + (bytes - part.length) + " bytes early");
+        /** Deletes the parts, which would cost money for ever. */
+        void abort(Exception reason) {
+            try {
+                if (id != null) {
+                    answer(
+                            name,
+                            () -> client.abortMultipartUpload(request ->
+                                    request.bucket(bucket).key(prefix + name).uploadId(id)));
+                }
+            } catch (IOException e) {
+                reason.addSuppressed(e);
+            }
         }
-        return part;
     }
 
     @Override

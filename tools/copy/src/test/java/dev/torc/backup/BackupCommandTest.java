@@ -21,12 +21,12 @@ class BackupCommandTest {
     @TempDir
     Path directory;
 
-    private LocalServers servers = new LocalServers(Path.of(""));
+    private FeedServers servers = new FeedServers(Path.of(""));
     private String place = "";
 
     @BeforeEach
     void start() {
-        servers = new LocalServers(directory);
+        servers = new FeedServers(directory);
         place = directory.resolve("backups").toString();
     }
 

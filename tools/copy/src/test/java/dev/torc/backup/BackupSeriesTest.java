@@ -6,7 +6,6 @@ import dev.torc.backup.BackupSeries.Item;
 import dev.torc.objects.FolderStore;
 import dev.torc.objects.ObjectStore;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +32,7 @@ class BackupSeriesTest {
     private void save(int daysAgo, String... files) throws IOException {
         ObjectStore folder = series.folder(NOW.minus(Duration.ofDays(daysAgo)));
         for (String file : files) {
-            folder.write(file, InputStream.nullInputStream(), 0);
+            folder.write(file, _ -> {});
         }
     }
 
@@ -43,8 +42,8 @@ class BackupSeriesTest {
         save(8, "shard-1.rdb", "MANIFEST");
         save(6, "shard-1.rdb", "MANIFEST");
         save(0, "shard-1.rdb", "MANIFEST");
-        place.write("notes.txt", InputStream.nullInputStream(), 0);
-        place.write("20201217/MANIFEST", InputStream.nullInputStream(), 0);
+        place.write("notes.txt", _ -> {});
+        place.write("20201217/MANIFEST", _ -> {});
         assertThat(series.expire(NOW, WEEK)).containsExactly("20261208T110900Z", "20261209T110900Z");
         assertThat(series.list()).extracting(Item::name).containsExactly("20261211T110900Z", "20261217T110900Z");
         assertThat(place.list())

@@ -42,11 +42,11 @@ class BackupTest {
     @TempDir
     Path directory;
 
-    private LocalServers servers = new LocalServers(Path.of(""));
+    private FeedServers servers = new FeedServers(Path.of(""));
 
     @BeforeEach
     void start() {
-        servers = new LocalServers(directory);
+        servers = new FeedServers(directory);
     }
 
     @AfterEach
@@ -62,8 +62,12 @@ class BackupTest {
 
     private ObjectStore backup(Node first, Node second) throws IOException {
         ObjectStore saved = new FolderStore(directory.resolve("saved"));
-        new Backup(ACCESS, saved).take("test", halves(first, second), NO_PROGRESS);
+        new Backup(ACCESS, saved, false).take("test", halves(first, second), NO_PROGRESS);
         return saved;
+    }
+
+    private static Restore.Result restore(ObjectStore folder, Node target) throws IOException {
+        return new Restore(folder, NO_PROGRESS).into(LocalServers.cluster(_ -> target), new RestoreOptions());
     }
 
     @Test
@@ -83,9 +87,7 @@ class BackupTest {
         ObjectStore saved = backup(first, second);
 
         Node only = servers.start();
-        Restore restore = new Restore(saved, NO_PROGRESS);
-        restore.check();
-        Restore.Result result = restore.write(ACCESS, () -> slot -> only);
+        Restore.Result result = restore(saved, only);
         assertThat(result.keys()).isEqualTo(2_503).isEqualTo(ACCESS.keys(List.of(only)));
         assertThat(ask(only, "GET", "b")).isEqualTo("1"); // the length of a bulk
         assertThat(Long.parseLong(ask(only, "TTL", "b{c}"))).isBetween(900L, 1000L);
@@ -106,16 +108,15 @@ class BackupTest {
             BackupSeries series = new BackupSeries(new S3Store(client, "backups", "shop"));
             for (int daysAgo : new int[] {9, 0}) {
                 ObjectStore folder = series.folder(Instant.now().minus(Duration.ofDays(daysAgo)));
-                new Backup(ACCESS, folder).take("test", halves(old, old), NO_PROGRESS);
+                new Backup(ACCESS, folder, false).take("test", halves(old, old), NO_PROGRESS);
             }
             assertThat(series.expire(Instant.now(), Duration.ofDays(7))).hasSize(1);
             assertThat(series.list()).hasSize(1);
 
             Node fresh = servers.start();
             BackupSeries.Item newest = Objects.requireNonNull(series.newest());
-            Restore restore = new Restore(new S3Store(client, "backups", "shop/" + newest.name()), NO_PROGRESS);
-            restore.check();
-            assertThat(restore.write(ACCESS, () -> slot -> fresh).keys()).isEqualTo(2);
+            ObjectStore folder = new S3Store(client, "backups", "shop/" + newest.name());
+            assertThat(restore(folder, fresh).keys()).isEqualTo(2);
             assertThat(ask(fresh, "GET", "b")).isEqualTo("2");
         }
     }
@@ -125,18 +126,19 @@ class BackupTest {
         Node first = servers.start();
         ask(first, "SET", "b", "1");
         ObjectStore saved = backup(first, first);
-        assertThatThrownBy(() -> new Backup(ACCESS, saved)).hasMessageContaining("is not empty");
+        assertThatThrownBy(() -> new Backup(ACCESS, saved, false)).hasMessageContaining("is not empty");
 
-        Path file = directory.resolve("saved/shard-1.rdb");
+        Path file = directory.resolve("saved/shard-1.entries");
         byte[] bytes = Files.readAllBytes(file);
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
-        Restore restore = new Restore(saved, NO_PROGRESS);
-        assertThatThrownBy(restore::check).hasMessageContaining("shard-1.rdb is damaged");
-        Files.write(file, Files.readAllBytes(directory.resolve("saved/shard-2.rdb")), StandardOpenOption.APPEND);
-        assertThatThrownBy(restore::check).hasMessageContaining("shard-1.rdb is damaged");
+        Node fresh = servers.start();
+        assertThatThrownBy(() -> restore(saved, fresh)).hasMessageContaining("shard-1.entries is damaged");
+        Files.write(file, Files.readAllBytes(directory.resolve("saved/shard-2.entries")), StandardOpenOption.APPEND);
+        assertThatThrownBy(() -> restore(saved, fresh)).hasMessageContaining("shard-1.entries is damaged");
         Files.delete(file);
-        assertThatThrownBy(restore::check).hasMessageContaining("shard-1.rdb is missing");
+        assertThatThrownBy(() -> restore(saved, fresh)).hasMessageContaining("shard-1.entries is missing");
+        assertThat(ACCESS.keys(List.of(fresh))).isZero();
         saved.delete(Manifest.NAME);
         assertThatThrownBy(() -> new Restore(saved, NO_PROGRESS)).hasMessageContaining("has no whole backup");
     }
@@ -154,7 +156,7 @@ class BackupTest {
         Node node = servers.start();
         AtomicInteger asked = new AtomicInteger();
         Sources moving = () -> List.of(new Sources.Source("shard-1", node, SlotSet.range(asked.getAndIncrement(), 9)));
-        Backup backup = new Backup(ACCESS, new FolderStore(directory.resolve("saved")));
+        Backup backup = new Backup(ACCESS, new FolderStore(directory.resolve("saved")), false);
         assertThatThrownBy(() -> backup.take("test", moving, NO_PROGRESS)).hasMessageContaining("slots have moved");
         assertThat(directory.resolve("saved")).doesNotExist();
     }
@@ -166,7 +168,7 @@ class BackupTest {
         ask(node, "SET", "b", "1");
         ObjectStore saved = new FolderStore(directory.resolve("saved"));
         Sources damaging = () -> {
-            Path file = directory.resolve("saved/shard-1.rdb");
+            Path file = directory.resolve("saved/shard-1.entries");
             if (Files.exists(file)) {
                 byte[] bytes = Files.readAllBytes(file);
                 bytes[bytes.length - 12] ^= 1;
@@ -174,8 +176,8 @@ class BackupTest {
             }
             return halves(node, node).now();
         };
-        assertThatThrownBy(() -> new Backup(ACCESS, saved).take("test", damaging, NO_PROGRESS))
-                .hasMessageContaining("shard-1.rdb is damaged");
+        assertThatThrownBy(() -> new Backup(ACCESS, saved, false).take("test", damaging, NO_PROGRESS))
+                .hasMessageContaining("shard-1.entries is damaged");
         assertThat(saved.list()).isEmpty();
     }
 }

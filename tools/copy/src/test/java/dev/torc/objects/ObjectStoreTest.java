@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.objects.ObjectStore.Item;
 import dev.torc.peers.S3Server;
-import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,8 @@ class ObjectStoreTest {
     @Test
     void aFolderKeepsObjects() throws IOException {
         keepsObjects(new FolderStore(directory.resolve("new")));
-        assertThat(directory.resolve("new/a/large")).exists();
+        assertThat(Files.getPosixFilePermissions(directory.resolve("new/a/large")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
@@ -44,6 +45,9 @@ class ObjectStoreTest {
                 S3Client client = client(server)) {
             client.createBucket(request -> request.bucket("backups"));
             keepsObjects(new S3Store(client, "backups", "shop"));
+            assertThat(client.listMultipartUploads(request -> request.bucket("backups"))
+                            .uploads())
+                    .isEmpty();
             assertThat(new S3Store(client, "backups", "").list())
                     .extracting(Item::name)
                     .containsExactly("shop/a/large", "shop/a/small");
@@ -59,10 +63,10 @@ class ObjectStoreTest {
         byte[] large = new byte[(40 << 20) + 7]; // three requests to S3
         new Random(1).nextBytes(large);
         byte[] small = {1, 2, 3};
-        store.write("a/large", new ByteArrayInputStream(large), large.length);
+        store.write("a/large", out -> out.write(large));
         ObjectStore folder = store.folder("a");
-        folder.write("small", new ByteArrayInputStream(small), small.length);
-        store.write("b/empty", InputStream.nullInputStream(), 0);
+        folder.write("small", out -> out.write(small));
+        store.write("b/empty", _ -> {});
         assertThat(store.list())
                 .containsExactly(new Item("a/large", large.length), new Item("a/small", 3), new Item("b/empty", 0));
         assertThat(folder.list()).containsExactly(new Item("large", large.length), new Item("small", 3));
@@ -72,18 +76,21 @@ class ObjectStoreTest {
 
         store.delete("b/empty");
         assertThatThrownBy(() -> store.read("b/empty")).isInstanceOf(NoSuchFileException.class);
-        assertThatThrownBy(() -> store.write("short", new ByteArrayInputStream(large), large.length + 1))
-                .isInstanceOf(EOFException.class);
-        assertThatThrownBy(() -> store.write("short", new ByteArrayInputStream(small), 4))
-                .isInstanceOf(EOFException.class);
+        for (byte[] beginning : new byte[][] {large, small}) {
+            assertThatThrownBy(() -> store.write("short", out -> {
+                        out.write(beginning);
+                        throw new EOFException();
+                    }))
+                    .isInstanceOf(EOFException.class);
+        }
         assertThat(store.list()).extracting(Item::name).doesNotContain("b/empty", "short");
     }
 
     @Test
     void aFolderGoesWithItsLastObject() throws IOException {
         ObjectStore folder = new FolderStore(directory).folder("a");
-        folder.write("one", InputStream.nullInputStream(), 0);
-        folder.write("two", InputStream.nullInputStream(), 0);
+        folder.write("one", _ -> {});
+        folder.write("two", _ -> {});
         folder.delete("one");
         assertThat(directory.resolve("a")).exists();
         folder.delete("two");

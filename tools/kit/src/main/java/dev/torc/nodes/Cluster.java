@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * This class knows who has which slot, and repeats work while that changes. It keeps no connection: a
  * {@link ClusterClient} does. Any thread may use it.
  */
-public final class Cluster implements Owners {
+public final class Cluster {
     private static final int ANSWER_MS = 10_000;
     private static final long PAUSE_NS = 100_000_000;
 
@@ -106,7 +106,6 @@ public final class Cluster implements Owners {
     }
 
     /** Asks who has which slot now. It asks one node after the other, until one answers. */
-    @Override
     public SlotMap now() throws IOException {
         IOException problem = new IOException("no node is known");
         for (Node node : nodes()) {

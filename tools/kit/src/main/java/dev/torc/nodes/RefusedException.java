@@ -40,11 +40,6 @@ public final class RefusedException extends IOException {
         return isForTheMoment(error);
     }
 
-    /** Whether the node cannot answer just now. Such an error tells nothing about the command. */
-    public boolean isUnready() {
-        return isForTheMoment();
-    }
-
     /** Whether the node has not run the command, because another node has its slot. */
     public boolean isMoved() {
         return error.startsWith("MOVED ");

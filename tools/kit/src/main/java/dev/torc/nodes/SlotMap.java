@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The primary of each slot and the replicas of each primary, at one moment. A server without a cluster has all slots.
  */
-public final class SlotMap implements Owners.Table {
+public final class SlotMap {
     private final Node[] bySlot;
     private final Map<Node, List<Node>> replicas = new LinkedHashMap<>();
     private final boolean isCluster;
@@ -91,7 +91,6 @@ public final class SlotMap implements Owners.Table {
                 asked.port() == 0);
     }
 
-    @Override
     public Node primary(int slot) {
         return bySlot[slot];
     }

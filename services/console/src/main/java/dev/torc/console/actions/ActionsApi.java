@@ -6,8 +6,6 @@ import dev.torc.backup.Sources;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.User;
-import dev.torc.nodes.AskedOwners;
-import dev.torc.nodes.NodeAccess;
 import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
@@ -25,6 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,23 +115,17 @@ public final class ActionsApi {
         try (ObjectStore place = ObjectStore.open(backups)) {
             ObjectStore folder = new BackupSeries(place).folder(Instant.now());
             ProgressLine progress = new ProgressLine(new PrintWriter(Writer.nullWriter()), false);
-            Backup.Result result = new Backup(user.access(), folder)
-                    .take(
-                            "console",
-                            Sources.asked(
-                                    user.access(),
-                                    AskedOwners.at(
-                                            user.access(),
-                                            NodeAccess.address(
-                                                    user.commands().primaries().getFirst()))),
-                            progress);
-            return List.of(String.format(
+            Backup.Result result = new Backup(user.access(), folder, false)
+                    .take("console", Sources.of(user.commands().cluster()), progress);
+            String summary = String.format(
                     Locale.ROOT,
                     "%,d key%s, %s, in %s",
                     result.keys(),
                     result.keys() == 1 ? "" : "s",
                     Quantity.written(result.bytes()),
-                    folder.location()));
+                    folder.location());
+            return Stream.concat(Stream.of(summary), result.omissions().stream())
+                    .toList();
         }
     }
 }

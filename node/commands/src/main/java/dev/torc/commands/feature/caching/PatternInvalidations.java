@@ -28,7 +28,7 @@ public final class PatternInvalidations {
             new StateKey<>(server -> new PatternInvalidations(Leases.of(server)));
 
     /** Prefix of a pattern's note. The note's number is the time of the last call, Unix milliseconds. */
-    private static final String WORD = "match ";
+    private static final String WORD = Notes.MATCH;
 
     /** Most bytes of a pattern. */
     public static final int PATTERN_MAX = 500 - WORD.length();

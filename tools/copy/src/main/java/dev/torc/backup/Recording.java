@@ -1,0 +1,63 @@
+package dev.torc.backup;
+
+import dev.torc.memory.PageHeap;
+import dev.torc.nodes.FeedListener;
+import dev.torc.nodes.FeedReader;
+import dev.torc.snapshot.EntryFileWriter;
+import dev.torc.snapshot.SnapshotSink;
+import dev.torc.store.Change;
+import dev.torc.store.Keyspace;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Map;
+
+/** Writes a feed into a file of entries, up to the end of its copy. */
+final class Recording implements FeedListener {
+    private final EntryFileWriter file;
+    private final Runnable countKey;
+    private boolean isCopied;
+
+    private Recording(EntryFileWriter file, Runnable countKey) {
+        this.file = file;
+        this.countKey = countKey;
+    }
+
+    /** @param countKey called for each key of the copy */
+    static void write(FeedReader feed, OutputStream out, Runnable countKey) throws IOException {
+        try (PageHeap pages = new PageHeap(PageHeap.RANGE);
+                EntryFileWriter file = new EntryFileWriter(pages, SnapshotSink.of(out), Map.of(), true)) {
+            Recording recording = new Recording(file, countKey);
+            while (!recording.isCopied) {
+                feed.next(recording);
+            }
+            file.end();
+        }
+    }
+
+    @Override
+    public void entry(Change piece) throws IOException {
+        if (piece.effect() == Change.Effect.SET && piece.db() != Keyspace.HIDDEN) {
+            countKey.run();
+        }
+        change(piece);
+    }
+
+    /** Leaves out the stamps of regions. A restore is a new write, and gets new ones. */
+    @Override
+    public void change(Change change) throws IOException {
+        if (change.db() != Keyspace.HIDDEN) {
+            file.add(change);
+        }
+    }
+
+    @Override
+    public void copied() {
+        isCopied = true;
+    }
+
+    @Override
+    public void copyBegins() {}
+
+    @Override
+    public void reached(String position, long bytesBehind) {}
+}

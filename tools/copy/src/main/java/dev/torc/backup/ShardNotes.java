@@ -1,0 +1,69 @@
+package dev.torc.backup;
+
+import dev.torc.snapshot.RdbWalk;
+import dev.torc.snapshot.rdb.RdbReader;
+import dev.torc.snapshot.rdb.RdbWriter;
+import dev.torc.store.Change;
+import dev.torc.store.Notes;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Gathers the {@link Notes} that a shard had at the end of its file: functions, users and unfinished work. */
+final class ShardNotes implements RdbWalk.Visitor {
+    /** A note in a dump: database, number and text. */
+    private static final Pattern FIELD = Pattern.compile("(?s)([0-9]{1,9}) [0-9]+ (.*)");
+
+    private final Set<Notes.Note> notes = new LinkedHashSet<>();
+    private long dumpedKeys;
+
+    void add(Change effect) {
+        if (effect.effect() == Change.Effect.NOTE) {
+            Notes.Note note = new Notes.Note(effect.db(), latin1(effect.valueToArray()), 1);
+            notes.remove(note);
+            if (effect.number() != 0) {
+                notes.add(note);
+            }
+        }
+    }
+
+    @Override
+    public void entry(RdbReader reader) {
+        dumpedKeys++;
+    }
+
+    @Override
+    public void function(RdbReader reader) {
+        notes.add(new Notes.Note(0, Notes.FUNCTION + latin1(reader.value().toArray()), 1));
+    }
+
+    @Override
+    public void aux(RdbReader reader) {
+        if (latin1(reader.key().toArray()).equals(RdbWriter.NOTE)) {
+            Matcher field = FIELD.matcher(latin1(reader.value().toArray()));
+            if (field.matches()) {
+                notes.add(new Notes.Note(Integer.parseInt(field.group(1)), field.group(2), 1));
+            }
+        }
+    }
+
+    private static String latin1(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Returns the notes that begin with a word, each without it. */
+    List<Notes.Note> after(String word) {
+        return notes.stream()
+                .filter(note -> note.text().startsWith(word))
+                .map(note -> new Notes.Note(note.db(), note.text().substring(word.length()), note.number()))
+                .toList();
+    }
+
+    /** Returns the number of a dump's keys, or 0 for a file of entries. */
+    long dumpedKeys() {
+        return dumpedKeys;
+    }
+}

@@ -1,0 +1,182 @@
+package dev.torc.backup;
+
+import static dev.torc.nodes.LocalServers.ACCESS;
+import static dev.torc.nodes.LocalServers.ask;
+import static dev.torc.nodes.NodeAccess.address;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.NodeClient;
+import dev.torc.peers.RedisServer;
+import dev.torc.terminal.CommandRunner;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a backup carries beside values, and what a restore does to a target that is in use. */
+@SuppressWarnings("NullAway.Init")
+class BackupContentsTest {
+    @TempDir
+    Path directory;
+
+    private FeedServers servers;
+    private Node source;
+    private Node target;
+    private String login = "";
+
+    @BeforeEach
+    void start() throws IOException {
+        servers = new FeedServers(directory);
+        source = servers.start();
+        target = servers.start();
+    }
+
+    @AfterEach
+    void stop() {
+        servers.close();
+    }
+
+    private static void run(Node node, String commands) throws IOException {
+        try (NodeClient client = ACCESS.connect(node)) {
+            for (String command : commands.split("; ")) {
+                client.call(command.split(" "));
+            }
+        }
+    }
+
+    private CommandRunner backUp(String... more) {
+        List<String> words =
+                new ArrayList<>(List.of("--from", login + address(source), "--to", directory + "/backups"));
+        words.addAll(List.of(more));
+        CommandRunner backup = CommandRunner.run(new BackupCommand(), words.toArray(String[]::new));
+        assertThat(backup.exitCode()).as(backup.err()).isZero();
+        return backup;
+    }
+
+    private CommandRunner restore(String... more) {
+        List<String> words = new ArrayList<>(List.of("--from", directory + "/backups", "--to", address(target)));
+        words.addAll(List.of(more));
+        return CommandRunner.run(new RestoreCommand(), words.toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--keep=1d", "--dump"})
+    void restoredValuesLiveUntilTheirTagsAreInvalidated(String option) throws IOException {
+        run(source, "SET page v TAGS 1 product; SADD cart a; TAG cart product; SET dead v TAGS 1 old");
+        run(source, "INVALIDATE TAG old");
+        backUp(option);
+        run(target, "INVALIDATE TAG product; SET own v TAGS 1 old");
+
+        CommandRunner restore = restore("--replace");
+        assertThat(restore.exitCode()).as(restore.err()).isZero();
+        assertThat(ask(target, "EXISTS", "page", "cart", "own")).isEqualTo("3");
+        assertThat(ask(target, "EXISTS", "dead")).isEqualTo("0");
+        run(target, "INVALIDATE TAG product");
+        assertThat(ask(target, "EXISTS", "page", "cart")).isEqualTo("0");
+    }
+
+    @Test
+    void usersComeAlongButReplaceNone() throws IOException {
+        run(source, "ACL SETUSER shop on >secret ~shop:* +get; ACL SETUSER both on >old ~* +@all");
+        backUp();
+        run(target, "ACL SETUSER both on >new ~* +@all");
+
+        assertThat(restore("--no-users").out()).contains("Users left out: both, default, shop\n");
+        assertThatThrownBy(() -> new NodeAccess("secret", null, "shop").connect(target))
+                .hasMessageContaining("WRONGPASS");
+
+        CommandRunner restore = restore();
+        assertThat(restore.exitCode()).isZero();
+        assertThat(restore.out()).contains("Users created: shop\n", "although the backup's differ: both\n");
+        try (NodeClient shop = new NodeAccess("secret", null, "shop").connect(target);
+                NodeClient both = new NodeAccess("new", null, "both").connect(target)) {
+            assertThat(shop.call("GET", "shop:1").isNull()).isTrue();
+            assertThatThrownBy(() -> shop.call("GET", "other")).hasMessageContaining("NOPERM");
+            assertThatThrownBy(() -> both.call("AUTH", "both", "old")).hasMessageContaining("WRONGPASS");
+        }
+    }
+
+    @Test
+    void aNamedUserBacksUpAndRestoresAfterDefaultOff() throws IOException {
+        run(source, "SET a 1");
+        for (Node node : List.of(source, target)) {
+            run(node, "ACL SETUSER admin on >secret ~* &* +@all; ACL SETUSER default off");
+        }
+        Path password = Files.writeString(directory.resolve("password"), "secret\n");
+        backUp("--user", "admin", "--password-file", password.toString());
+
+        CommandRunner restore = restore("--user", "admin", "--password-file", password.toString());
+        assertThat(restore.exitCode()).as(restore.err()).isZero();
+        try (NodeClient admin = new NodeAccess("secret", null, "admin").connect(target)) {
+            assertThat(admin.call("GET", "a").text()).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void theSourcesDefaultUserLocksNobodyOut() throws IOException {
+        run(source, "ACL SETUSER admin on >secret ~* &* +@all; ACL SETUSER default off");
+        login = "redis://admin:secret@";
+        backUp();
+
+        assertThat(restore().out()).contains("although the backup's differ: default\n");
+        assertThat(ask(target, "PING")).isEqualTo("PONG");
+        assertThat(manifest()).doesNotContain("secret");
+    }
+
+    private String manifest() throws IOException {
+        try (Stream<Path> folders = Files.list(directory.resolve("backups"))) {
+            return Files.readString(folders.findFirst().orElseThrow().resolve("MANIFEST"));
+        }
+    }
+
+    @Test
+    void redisIsSavedAsADumpThatReleasesRestore() throws IOException {
+        try (RedisServer redis = RedisServer.start(
+                Files.createDirectory(directory.resolve("redis")), "--repl-diskless-sync-delay", "0")) {
+            source = ACCESS.node("127.0.0.1", redis.port());
+            run(source, "RPUSH list a b");
+            assertThat(backUp().out()).contains(": 1 keys", "Not saved: users");
+        }
+        assertThat(manifest()).startsWith("torc-backup 1\n").contains("file shard-1.rdb ");
+        assertThat(restore().out()).startsWith("1 keys written");
+        assertThat(ask(target, "LLEN", "list")).isEqualTo("2");
+    }
+
+    @Test
+    void keysThatTheTargetEvictsAreCounted() throws IOException {
+        for (int i = 0; i < 100; i++) {
+            ask(source, "SETRANGE", "key" + i, "200000", "x");
+        }
+        backUp();
+        run(target, "CONFIG SET maxmemory 10mb maxmemory-policy allkeys-lru");
+
+        CommandRunner restore = restore();
+        assertThat(restore.exitCode()).isOne();
+        assertThat(restore.out()).contains("keys that the target has evicted");
+    }
+
+    @Test
+    void whatTheTargetRefusesIsNamedAndTheRestIsWritten() throws IOException {
+        run(source, "SET open:1 v; SET closed:1 v; SET open:2 v");
+        backUp();
+        run(target, "ACL SETUSER narrow on nopass ~open:* +@all");
+        Path password = Files.writeString(directory.resolve("password"), "any\n");
+
+        CommandRunner restore = restore("--user", "narrow", "--password-file", password.toString());
+        assertThat(restore.exitCode()).isNotZero();
+        assertThat(restore.out()).startsWith("2 keys written");
+        assertThat(restore.out()).contains("closed:1");
+        assertThat(ask(target, "EXISTS", "open:1", "open:2")).isEqualTo("2");
+    }
+}
