@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class AllCommandsTest {
     private static final CommandLine LINE = TorcCommand.line();
     private static final Map<String, CommandSpec> COMMANDS = new TreeMap<>();
+    private static final List<String> LOGIN = List.of("user", "password-file", "tls-trusted", "tls-keys");
 
     static {
         collect(LINE);
@@ -82,6 +84,29 @@ class AllCommandsTest {
         }
     }
 
+    /** A command that has a password for something reaches a cluster's managers, one server, or two. */
+    @Test
+    void eachThatNamesAServerTakesTheSameOptions() {
+        List<String> naming = new ArrayList<>();
+        COMMANDS.forEach((name, command) -> {
+            Map<String, OptionSpec> options = command.optionsMap();
+            if (options.containsKey("--managers") || options.keySet().stream().noneMatch(o -> o.contains("password"))) {
+                return;
+            }
+            naming.add(name);
+            // The proxy's own --password-file is that of its clients.
+            Map<String, String> sides = options.containsKey("--server")
+                    ? Map.of("--server", name.equals("torc proxy") ? "--node-" : "--")
+                    : Map.of("--from", "--from-", "--to", "--to-");
+            sides.forEach((address, prefix) -> {
+                assertThat(options).as(name).containsKey(address);
+                assertThat(command.findOption(address).paramLabel()).as(name).isEqualTo("ADDRESS");
+                LOGIN.forEach(ending -> assertThat(options).as(name).containsKey(prefix + ending));
+            });
+        });
+        assertThat(naming).contains("torc bench", "torc console", "torc proxy", "torc restore", "torc sync check");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -94,6 +119,9 @@ class AllCommandsTest {
                 "sql --nodes=URL query",
                 "relay --server=URL --region=eu --kafka=HOST",
                 "relay --cluster=URL --region=eu --kafka=HOST",
+                "backup --server=URL --to=DIR/backups",
+                "backup --from=URL --to=DIR/backups",
+                "warm --from=URL --to=URL",
                 "sync --from=URL --to=URL",
                 "sync check --from=URL --to=URL"
             })

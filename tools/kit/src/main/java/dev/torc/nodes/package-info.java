@@ -1,4 +1,8 @@
-/** Clients for a cluster's nodes: ask them, read what they measure, and write keys to the primaries of their slots. */
+/**
+ * How tools name and reach a server or a cluster. {@link dev.torc.nodes.ServerOptions} turns options into a
+ * {@link dev.torc.nodes.Cluster}, which knows who has which slot. A {@link dev.torc.nodes.ClusterClient} sends commands
+ * there and lists keys, and a {@link dev.torc.nodes.FeedReader} follows a server's changes.
+ */
 @NullMarked
 package dev.torc.nodes;
 
