@@ -1,5 +1,6 @@
 package dev.torc.journal;
 
+import dev.torc.store.History;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
@@ -18,7 +19,8 @@ import dev.torc.values.Operations;
  *        others: cause, the ordinal of {@link Change.Cause}
  *  2   2  database
  *  4   2  hash slot; 0 for FLUSH, SWAP, INVALIDATE and NOTE
- *  6   2  SET, EXTEND: length of the extension; others: 0
+ *  6   1  SET, EXTEND: length of the extension; others: 0
+ *  7   1  SET in a base: 4 if a history follows; else 0
  *  8   4  key length
  * 12   4  value length
  * 16   8  SET, EXPIRE_AT: Unix milliseconds, -1 never; SET_RANGE: offset; SWAP: the other database;
@@ -26,6 +28,7 @@ import dev.torc.values.Operations;
  * 24   k  key
  *      v  value
  *      x  extension
+ *      h  {@link History}
  * </pre>
  */
 public final class Effects {
@@ -64,13 +67,17 @@ public final class Effects {
     public static long size(Change change) {
         return switch (change.effect()) {
             case SET ->
-                HEADER + (long) change.keyLength() + change.valueLength() + Extension.length(change.extension());
+                HEADER + (long) change.keyLength() + change.valueLength() + Extension.length(change.extension()) + historyLength(change);
             case SET_RANGE, EDIT -> HEADER + (long) change.keyLength() + change.valueLength();
             case EXTEND -> HEADER + (long) change.keyLength() + Extension.length(change.extension());
             case INVALIDATE, NOTE -> HEADER + (long) change.valueLength();
             case DELETE, EXPIRE_AT -> HEADER + (long) change.keyLength();
             case FLUSH, SWAP -> HEADER;
         };
+    }
+
+    private static int historyLength(Change change) {
+        return change.effect() == Change.Effect.SET && change.history() != History.NONE ? Integer.BYTES : 0;
     }
 
     /** Writes the effect of a change, which takes {@link #size} bytes. */
@@ -130,6 +137,10 @@ public final class Effects {
         Memory.copy(change.key(), to + HEADER, keyLength);
         Memory.copy(change.value(), to + HEADER + keyLength, valueLength);
         Memory.copy(extension, to + HEADER + keyLength + valueLength, extensionLength);
+        if (historyLength(change) != 0) {
+            Memory.putByte(to + 7, Integer.BYTES);
+            Memory.putInt(to + HEADER + keyLength + valueLength + extensionLength, change.history());
+        }
     }
 
     /** Returns the bytes that {@link #write} writes. */
@@ -184,7 +195,8 @@ public final class Effects {
 
     /** Skips the next effect, which must be checked already. */
     public void skip() {
-        at += HEADER + (long) Memory.getInt(at + 8) + Memory.getInt(at + 12) + extensionLength(Memory.getLong(at));
+        long first = Memory.getLong(at);
+        at += HEADER + (long) Memory.getInt(at + 8) + Memory.getInt(at + 12) + extensionLength(first) + historyLength(first);
     }
 
     /**
@@ -225,6 +237,10 @@ public final class Effects {
         at += HEADER + (long) keyLength + valueLength;
         change.extension(extensionLength == 0 ? 0 : at);
         at += extensionLength;
+        if (historyLength(first) != 0) {
+            change.history(Memory.getInt(at));
+            at += Integer.BYTES;
+        }
         return change;
     }
 
@@ -233,7 +249,7 @@ public final class Effects {
      *
      * @return a description of the problem, or an empty string
      */
-    String problemOfRest() {
+    public String problemOfRest() {
         passed = 0;
         while (hasNext()) {
             String problem = problem();
@@ -252,7 +268,11 @@ public final class Effects {
     }
 
     private static int extensionLength(long first) {
-        return (int) (first >>> 48);
+        return (int) (first >>> 48) & 0xFF;
+    }
+
+    private static int historyLength(long first) {
+        return (int) (first >>> 56);
     }
 
     /** Returns the problem with the next effect, or an empty string. */
@@ -276,7 +296,11 @@ public final class Effects {
         int keyLength = Memory.getInt(at + 8);
         int valueLength = Memory.getInt(at + 12);
         int extensionLength = extensionLength(first);
-        if (keyLength < 0 || valueLength < 0 || HEADER + (long) keyLength + valueLength + extensionLength > left) {
+        int historyLength = historyLength(first);
+        if (historyLength != 0 && (kind != SET || historyLength != Integer.BYTES)) {
+            return "history of " + historyLength + " bytes (expected: 0, or 4 in a SET)";
+        }
+        if (keyLength < 0 || valueLength < 0 || HEADER + (long) keyLength + valueLength + extensionLength + historyLength > left) {
             return "key length " + keyLength + " and value length " + valueLength + " (expected: at most "
                     + (left - HEADER) + " in all)";
         }

@@ -68,6 +68,9 @@ public final class EntryPieces implements AutoCloseable {
     /** Number of entries that the target has. It is ahead of {@link #done} in a stream, see {@link Rows#add}. */
     private int size;
 
+    /** Whether a stream's rows stay in their order. A journal needs the very same rows in its base. */
+    private boolean keepsRows;
+
     public EntryPieces(PageHeap pages) {
         this.pages = pages;
         this.value = new PackedValue(pages);
@@ -109,6 +112,7 @@ public final class EntryPieces implements AutoCloseable {
         }
         closeEntries();
         begin(large.db(), large.record(), 0, 0);
+        keepsRows = true;
         entries = FrozenCollection.of(large, isBackwards(), pages);
         return true;
     }
@@ -143,6 +147,7 @@ public final class EntryPieces implements AutoCloseable {
                 .extension(Record.extension(record, layout));
         done = 0;
         size = 0;
+        keepsRows = false;
     }
 
     /** Returns how many bytes of a long string were handed out. */
@@ -200,14 +205,15 @@ public final class EntryPieces implements AutoCloseable {
         Collection some = Objects.requireNonNull(from.next(Math.max(COLLECTION_PIECE, whole.keyLength())));
         operations.clear();
         int added = some.count();
-        if (some.kind() == Kind.STREAM) {
+        boolean pairsRows = some.kind() == Kind.STREAM && !keepsRows;
+        if (pairsRows) {
             added = Rows.add(some, operations);
         } else if (size > 0) {
             operations.add(some, size);
         }
         if (size == 0) {
             try (BufferSpace space = new BufferSpace(pages)) {
-                if (some.kind() == Kind.STREAM) {
+                if (pairsRows) {
                     Collection rows = new Collection(space, 0).open(Kind.STREAM, null);
                     Operations.apply(rows, operations.address(), (int) operations.length());
                     value.of(rows);

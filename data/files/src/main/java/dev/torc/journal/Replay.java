@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a journal's changes to a keyspace with several threads. The thread that scans the journal passes frame after
- * frame, and these are collected in chunks. Each worker reads all chunks and applies the changes of its own range of
- * hash slots. So the changes of a key stay in order, and two workers never need the same partition. Changes of all keys
+ * frame, and these are collected in chunks. Each worker reads all chunks and applies the changes of its own
+ * partitions. So the changes of a key stay in order, and two workers never need the same partition. Changes of all keys
  * (FLUSH, SWAP) wait until all earlier ones are applied.
  *
  * <p>Between two calls, a group may be applied only in part. So nobody may read before {@link #finish}.
@@ -28,7 +28,7 @@ public final class Replay implements AutoCloseable {
     private static final int CHUNK = 1 << 20;
     private static final int CHUNKS = 4;
 
-    /** Frames, one after the other. */
+    /** Effects, one after the other. */
     private static final class Chunk {
         private final AtomicInteger walking = new AtomicInteger();
         private long address;
@@ -80,7 +80,7 @@ public final class Replay implements AutoCloseable {
         }
         running = new CountDownLatch(workers);
         for (int i = 0; i < workers; i++) {
-            Worker worker = new Worker(i, workers);
+            Worker worker = new Worker(i, workers, keyspace.partitions());
             this.workers.add(worker);
             executor.execute(worker);
         }
@@ -91,22 +91,26 @@ public final class Replay implements AutoCloseable {
      * nothing more.
      */
     public void frame(long frame, long length) {
-        if (concernsAllKeys(frame)) {
+        effects(frame + Frame.HEADER, length - Frame.HEADER - Frame.TRAILER);
+    }
+
+    /** Takes checked effects that are in no frame, like {@link #frame}. */
+    public void effects(long address, long bytes) {
+        if (concernsAllKeys(address, bytes)) {
             finish();
-            effects.of(frame);
+            effects.of(address, bytes);
             while (effects.hasNext()) {
                 applier.apply(effects.next(), key, nowMs);
             }
             return;
         }
-        long bytes = Frame.padded(length);
         Chunk chunk = current;
         if (chunk == null || chunk.filled + bytes > chunk.size) {
             submit();
             chunk = take(bytes);
             current = chunk;
         }
-        Memory.copy(frame, chunk.address + chunk.filled, bytes);
+        Memory.copy(address, chunk.address + chunk.filled, bytes);
         chunk.filled += bytes;
     }
 
@@ -121,8 +125,8 @@ public final class Replay implements AutoCloseable {
         rethrow();
     }
 
-    private boolean concernsAllKeys(long frame) {
-        effects.of(frame);
+    private boolean concernsAllKeys(long address, long bytes) {
+        effects.of(address, bytes);
         while (effects.hasNext()) {
             if (effects.concernsAllKeys()) {
                 return true;
@@ -201,19 +205,19 @@ public final class Replay implements AutoCloseable {
         }
     }
 
-    /** Applies the changes in one range of hash slots. */
+    /** Applies the changes in every n-th partition. So all workers are busy even if a shard has few slots. */
     private final class Worker implements Runnable {
         private static final Chunk END = new Chunk();
 
         private final BlockingQueue<Chunk> chunks = new ArrayBlockingQueue<>(CHUNKS + 1);
-        private final int firstSlot;
-        private final int endSlot;
+        private final boolean[] isOwn = new boolean[Slots.COUNT];
         private final Effects effects = new Effects();
         private final Key key = new Key();
 
-        Worker(int number, int of) {
-            firstSlot = number * Slots.COUNT / of;
-            endSlot = (number + 1) * Slots.COUNT / of;
+        Worker(int number, int of, int partitions) {
+            for (int slot = 0; slot < Slots.COUNT; slot++) {
+                isOwn[slot] = slot * partitions / Slots.COUNT % of == number;
+            }
         }
 
         @Override
@@ -238,18 +242,13 @@ public final class Replay implements AutoCloseable {
         private void walk(Chunk chunk) {
             try {
                 pages.prepareBulk();
-                long end = chunk.address + chunk.filled;
-                for (long frame = chunk.address; frame < end; ) {
-                    effects.of(frame);
-                    while (effects.hasNext()) {
-                        int slot = effects.slot();
-                        if (slot >= firstSlot && slot < endSlot) {
-                            applier.apply(effects.next(), key, nowMs);
-                        } else {
-                            effects.skip();
-                        }
+                effects.of(chunk.address, chunk.filled);
+                while (effects.hasNext()) {
+                    if (isOwn[effects.slot()]) {
+                        applier.apply(effects.next(), key, nowMs);
+                    } else {
+                        effects.skip();
                     }
-                    frame += Frame.padded(Frame.length(Memory.getLong(frame)));
                 }
             } catch (RuntimeException | Error e) {
                 failure = e;

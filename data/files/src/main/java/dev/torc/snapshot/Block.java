@@ -21,6 +21,9 @@ final class Block {
      */
     Cut.@Nullable Large large;
 
+    /** The {@link dev.torc.store.History} of {@link #large}. */
+    int largeHistory;
+
     Block(long address) {
         this.address = address;
     }

@@ -1,5 +1,11 @@
 package dev.torc.snapshot;
 
+import dev.torc.memory.PageHeap;
+import dev.torc.journal.Effects;
+import dev.torc.store.Slots;
+import dev.torc.store.PackedValue;
+import dev.torc.store.Change;
+import dev.torc.store.History;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.AwayStrings;
 import dev.torc.store.Cut;
@@ -10,7 +16,7 @@ import dev.torc.store.SsdTier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serialises copied records into blocks. Each block names the database of its first entry, so blocks may be written in
+ * Serialises copied records into blocks, as RDB or as effects. Each block names the database of its first entry, so blocks may be written in
  * any order.
  */
 final class BlockWriter {
@@ -20,17 +26,22 @@ final class BlockWriter {
     private static final int HEAD_ROOM = 7 * RdbWriter.ITEM_ROOM + Extension.BYTES_MAX;
 
     private final BlockQueue blocks;
+    private final boolean asEntries;
     private final RdbWriter rdb;
+    private final Change change = new Change();
+    private final PackedValue packed;
     private @Nullable Block block;
     private int blockDb;
     private long saved;
     private final @Nullable AwayStrings away;
 
     /** @param away reads values that are on the SSD only; null if there is none */
-    BlockWriter(BlockQueue blocks, Snapshot.Options options, @Nullable AwayStrings away) {
+    BlockWriter(PageHeap pages, BlockQueue blocks, Snapshot.Options options, @Nullable AwayStrings away) {
         this.blocks = blocks;
         this.away = away;
-        this.rdb = new RdbWriter(options.compress(), options.isBase());
+        this.rdb = new RdbWriter(options.compress());
+        this.asEntries = options.asEntries();
+        this.packed = new PackedValue(pages);
     }
 
     /** Entries serialised so far. */
@@ -56,24 +67,41 @@ final class BlockWriter {
                     continue;
                 }
             }
-            Block to = blockFor(rdb.entryRoom(Copies.type(copy), Copies.keyLength(copy), value, valueLength));
-            if (to == null) {
+            if (!(asEntries ? saveEffect(copy, value, valueLength) : saveRdb(copy, value, valueLength))) {
                 return false;
             }
-            head(to, Copies.db(copy), Copies.extension(copy), Copies.expireAtMs(copy), from.past(), Copies.past(copy));
-            rdb.entry(
-                    Copies.type(copy),
-                    Copies.encoding(copy),
-                    Copies.key(copy),
-                    Copies.keyLength(copy),
-                    value,
-                    valueLength);
-            to.used = (int) (rdb.position() - to.address);
             saved++;
             from.pass();
         }
         Cut.Large large = from.large();
         return large == null || saveHead(large, from);
+    }
+
+    private boolean saveEffect(long copy, long value, int valueLength) {
+        packed.of(Copies.type(copy), value, valueLength);
+        change.begin(Change.Effect.SET, Change.Cause.COMMAND, Copies.db(copy), Slots.of(Copies.key(copy), Copies.keyLength(copy)))
+                .key(Copies.key(copy), Copies.keyLength(copy))
+                .value(Copies.type(copy), Copies.encoding(copy), packed.address(), packed.length())
+                .expireAtMs(Copies.expireAtMs(copy))
+                .extension(Copies.extension(copy))
+                .history(Copies.history(copy));
+        int size = (int) Effects.size(change);
+        Block to = blockFor(size);
+        if (to != null) {
+            Effects.write(change, to.address + to.used);
+            to.used += size;
+        }
+        return to != null;
+    }
+
+    private boolean saveRdb(long copy, long value, int valueLength) {
+        Block to = blockFor(rdb.entryRoom(Copies.type(copy), Copies.keyLength(copy), value, valueLength));
+        if (to != null) {
+            head(to, Copies.db(copy), Copies.extension(copy), Copies.expireAtMs(copy), Copies.history(copy));
+            rdb.entry(Copies.type(copy), Copies.encoding(copy), Copies.key(copy), Copies.keyLength(copy), value, valueLength);
+            to.used = (int) (rdb.position() - to.address);
+        }
+        return to != null;
     }
 
     /**
@@ -85,12 +113,14 @@ final class BlockWriter {
         if (to == null) {
             return false;
         }
-        long layout = Record.layout(large.record());
-        long expireAtMs = Record.expireAtMs(large.record(), layout);
-        long extension = Record.extension(large.record(), layout);
-        head(to, large.db(), extension, expireAtMs, from.past(), from.largePast());
-        rdb.entryHead(Record.type(large.record()), Record.keyLength(layout));
-        to.used = (int) (rdb.position() - to.address);
+        if (!asEntries) {
+            long layout = Record.layout(large.record());
+            long expireAtMs = Record.expireAtMs(large.record(), layout);
+            head(to, large.db(), Record.extension(large.record(), layout), expireAtMs, from.largeHistory());
+            rdb.entryHead(Record.type(large.record()), Record.keyLength(layout));
+            to.used = (int) (rdb.position() - to.address);
+        }
+        to.largeHistory = from.largeHistory();
         to.large = large;
         saved++;
         seal();
@@ -109,7 +139,7 @@ final class BlockWriter {
         return block;
     }
 
-    private void head(Block to, int db, long extension, long expireAtMs, Copies.Past kind, int past) {
+    private void head(Block to, int db, long extension, long expireAtMs, int history) {
         rdb.to(to.address + to.used, to.room());
         boolean isHidden = db == Keyspace.HIDDEN;
         int shownDb = isHidden ? 0 : db;
@@ -125,15 +155,16 @@ final class BlockWriter {
         } else if (expireAtMs != Record.NEVER) {
             rdb.expireAt(expireAtMs);
         }
-        switch (kind) {
-            case IDLE_TIME -> rdb.idle(past);
-            case FREQUENCY -> rdb.frequency(past);
-            case NOTHING -> {}
+        if (History.idleSeconds(history) >= 0) {
+            rdb.idle(History.idleSeconds(history));
+        } else if (History.frequency(history) >= 0) {
+            rdb.frequency(History.frequency(history));
         }
     }
 
-    /** Ends the use of the SSD. */
+    /** Frees the memory, and ends the use of the SSD. */
     void close() {
+        packed.close();
         if (away != null) {
             away.close();
         }

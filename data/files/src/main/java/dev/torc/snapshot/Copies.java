@@ -1,5 +1,6 @@
 package dev.torc.snapshot;
 
+import dev.torc.store.History;
 import dev.torc.memory.Memory;
 import dev.torc.store.Cut;
 import dev.torc.store.Extension;
@@ -20,17 +21,10 @@ import org.jspecify.annotations.Nullable;
  * copied: position, hash and length.
  */
 final class Copies implements Cut.Saver {
-    /** Which part of an entry's access history is saved. The eviction policy decides it, as in Redis. */
-    enum Past {
-        NOTHING,
-        IDLE_TIME,
-        FREQUENCY
-    }
-
     private static final int DB = 0;
     private static final int KEY_LENGTH = 4;
     private static final int VALUE_LENGTH = 8;
-    private static final int PAST = 12;
+    private static final int HISTORY = 12;
     private static final int EXPIRE_AT = 16;
     private static final int FORM = 24;
     private static final int EXTENSION_LENGTH = 28;
@@ -42,20 +36,18 @@ final class Copies implements Cut.Saver {
     private static final int PLACE_BYTES = 20;
 
     private final long start;
-    private final Past past;
     private final long cutMs;
     private long end;
     private long next;
     private Cut.@Nullable Large large;
-    private int largePast;
+    private int largeHistory;
 
     /**
      * @param memory an empty block
      * @param cutMs time of the snapshot, Unix milliseconds
      */
-    Copies(Block memory, Past past, long cutMs) {
+    Copies(Block memory, long cutMs) {
         this.start = memory.address;
-        this.past = past;
         this.cutMs = cutMs;
         clear();
     }
@@ -77,7 +69,7 @@ final class Copies implements Cut.Saver {
         Memory.putInt(copy + DB, db);
         Memory.putInt(copy + KEY_LENGTH, keyLength);
         Memory.putInt(copy + VALUE_LENGTH, valueLength);
-        Memory.putInt(copy + PAST, past(partition, evictionState));
+        Memory.putInt(copy + HISTORY, History.of(partition, evictionState, cutMs));
         Memory.putInt(copy + FORM, Record.type(record) | Record.encoding(record) << 4 | (isAway ? AWAY : 0));
         Memory.putInt(copy + EXTENSION_LENGTH, extensionLength);
         Memory.putLong(copy + EXPIRE_AT, Record.expireAtMs(record, layout));
@@ -128,15 +120,7 @@ final class Copies implements Cut.Saver {
     /** Adds a large record, which stays where it lies. The caller holds its partition's lock. */
     void append(Cut.Large record) {
         large = record;
-        largePast = past(record.partition(), record.evictionState());
-    }
-
-    private int past(Partition partition, int evictionState) {
-        return switch (past) {
-            case IDLE_TIME -> (int) (partition.evictor().idleMs(evictionState, cutMs) / 1000);
-            case FREQUENCY -> partition.evictor().frequency(evictionState, cutMs);
-            case NOTHING -> 0;
-        };
+        largeHistory = History.of(record.partition(), record.evictionState(), cutMs);
     }
 
     /** Returns the size of all copies in bytes. */
@@ -145,10 +129,6 @@ final class Copies implements Cut.Saver {
     }
 
     // ---- reading
-
-    Past past() {
-        return past;
-    }
 
     /** Returns the address of the first copy that is not serialised yet, or 0 if there is none. */
     long next() {
@@ -165,9 +145,9 @@ final class Copies implements Cut.Saver {
         return large;
     }
 
-    /** Returns the idle time in seconds or the frequency of {@link #large}, depending on {@link #past()}. */
-    int largePast() {
-        return largePast;
+    /** Returns the {@link History} of {@link #large}. */
+    int largeHistory() {
+        return largeHistory;
     }
 
     void clear() {
@@ -188,8 +168,8 @@ final class Copies implements Cut.Saver {
         return Memory.getInt(copy + FORM) >>> 4 & 15;
     }
 
-    static int past(long copy) {
-        return Memory.getInt(copy + PAST);
+    static int history(long copy) {
+        return Memory.getInt(copy + HISTORY);
     }
 
     static long expireAtMs(long copy) {

@@ -25,6 +25,9 @@ public final class EntryFile {
     static final String MAGIC = "TORCE";
     static final String SIGNATURE = MAGIC + "0001";
 
+    /** This and a database's number name the fact that tells about how many keys the database gets. */
+    static final String KEYS = "keys-";
+
     static final int STORED = 0;
     static final int PLAIN = 4;
     static final int KIND = 8;

@@ -61,20 +61,15 @@ public final class EntryFileWriter implements AutoCloseable {
         }
     }
 
-    /** Adds effects that are written already, at most {@link EntryFile#BLOCK_BYTES}, as a block of their own. */
-    void add(long address, int length) throws IOException {
-        flush();
-        effects(address, length);
-    }
-
-    private void flush() throws IOException {
+    void flush() throws IOException {
         if (filled > 0) {
-            effects(effects.room(filled), (int) filled);
+            addBlock(effects.room(filled), (int) filled);
             filled = 0;
         }
     }
 
-    private void effects(long address, int length) throws IOException {
+    /** Writes at most {@link EntryFile#BLOCK_BYTES} of effects as a block, before those that wait for {@link #flush}. */
+    void addBlock(long address, int length) throws IOException {
         int stored = lzf == null ? 0 : lzf.compress(address, length, other.room(EntryFile.BLOCK_BYTES), length - 1);
         if (stored > 0) {
             block(EntryFile.EFFECTS, other.room(stored), stored, length);

@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the file's bytes in order and sums them up. The keys and values of large entries are written from where they
+ * Writes an RDB file's bytes in order and sums them up. The keys and values of large entries are written from where they
  * lie in memory. The thread that writes the file also compresses these values, as nobody waits for it.
  */
-final class FileEncoder implements AutoCloseable {
+final class FileEncoder implements Encoder {
     /**
      * Maximum size in bytes of a large value's compressed form. A value that does not fit is stored uncompressed, so
      * memory is bounded.
@@ -46,13 +46,13 @@ final class FileEncoder implements AutoCloseable {
         this.rdb = new RdbWriter(options.compress());
     }
 
-    /** Returns the number of bytes written so far. Any thread may call this. */
-    long bytesWritten() {
+    @Override
+    public long bytesWritten() {
         return bytesWritten.get();
     }
 
-    /** Writes a block and the large entry that follows it. The block's memory is overwritten. */
-    void write(Block block, SnapshotSink sink) throws IOException {
+    @Override
+    public void write(Block block, SnapshotSink sink) throws IOException {
         put(sink, block.address, block.used);
         Cut.Large large = block.large;
         if (large != null) {
@@ -67,7 +67,7 @@ final class FileEncoder implements AutoCloseable {
             } else {
                 Kind kind = Kind.of(Record.type(large.record()));
                 try (FrozenCollection collection = FrozenCollection.of(large, RdbWriter.isBackwards(kind), pages)) {
-                    if (kind == Kind.STREAM && !options.isBase()) {
+                    if (kind == Kind.STREAM) {
                         stream(sink, collection, block.address);
                     } else {
                         elements(sink, kind, collection, block.address);
@@ -177,12 +177,8 @@ final class FileEncoder implements AutoCloseable {
         return rdb.compress(value, length, compressed, COMPRESSED_MAX);
     }
 
-    /**
-     * Writes the end mark and the checksum.
-     *
-     * @param block an empty block
-     */
-    void end(Block block, SnapshotSink sink) throws IOException {
+    @Override
+    public void end(Block block, SnapshotSink sink) throws IOException {
         rdb.to(block.address, Block.BYTES).end();
         put(sink, block.address, 1);
         rdb.checksum(crc);

@@ -1,5 +1,6 @@
 package dev.torc.snapshot;
 
+import dev.torc.store.History;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.CollectionReader;
@@ -182,8 +183,11 @@ final class LoaderPart implements Runnable {
             } else {
                 buffer.store(db(), key, partition, expireAtMs, reader.extension(), nowMs);
             }
-            if (reader.idleSeconds() != RdbReader.NONE || reader.frequency() != RdbReader.NONE) {
-                restorePast(partition);
+            if (reader.idleSeconds() != RdbReader.NONE) {
+                History.restore(partition, db(), key, History.ofIdleSeconds(reader.idleSeconds()), nowMs);
+            }
+            if (reader.frequency() != RdbReader.NONE) {
+                History.restore(partition, db(), key, History.ofFrequency(reader.frequency()), nowMs);
             }
         } finally {
             partition.unlock();
@@ -219,18 +223,5 @@ final class LoaderPart implements Runnable {
             unsupported.add(reader, String.valueOf(e.getMessage()));
             return true;
         }
-    }
-
-    /** Restores the entry's idle time and frequency from the file, if the eviction policy uses them. */
-    private void restorePast(Partition partition) {
-        int state = partition.evictionState(db(), key);
-        if (reader.idleSeconds() != RdbReader.NONE) {
-            long idleMs = Math.min(reader.idleSeconds(), Integer.MAX_VALUE) * 1000;
-            state = partition.evictor().withIdle(state, idleMs, nowMs);
-        }
-        if (reader.frequency() != RdbReader.NONE) {
-            state = partition.evictor().withFrequency(state, reader.frequency(), nowMs);
-        }
-        partition.evictionState(db(), key, state);
     }
 }

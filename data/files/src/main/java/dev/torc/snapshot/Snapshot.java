@@ -8,7 +8,6 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.SsdTier;
-import dev.torc.store.eviction.EvictionPolicy;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the data of a keyspace as it is at the moment of {@link #begin}, while commands go on. The result is an RDB
- * file.
+ * file or an {@link EntryFile}.
  *
  * <p><b>Steps.</b> Call {@link #begin} with all partitions locked: this moment is the cut. Then any threads call
  * {@link #copy}, which copies a slice of the records under their partition's lock. Any threads call {@link #serialise},
@@ -66,18 +65,21 @@ public final class Snapshot {
     private static final int COPIES_MAX = 16;
 
     /**
-     * Options of the RDB file.
+     * Options of the file.
      *
+     * @param asEntries whether it is an {@link EntryFile}, which is not compressed and always has checksums
      * @param compress {@code rdbcompression}
      * @param checksum {@code rdbchecksum}
      * @param aux fields about the file, in order: {@code redis-ver}, {@code ctime} …
      */
-    public record Options(boolean compress, boolean checksum, Map<String, String> aux) {
-        /** The field that is 1 in a file that a journal continues. */
-        public static final String BASE = "aof-base";
+    public record Options(boolean asEntries, boolean compress, boolean checksum, Map<String, String> aux) {
+        /** Creates the options of an RDB file. */
+        public Options(boolean compress, boolean checksum, Map<String, String> aux) {
+            this(false, compress, checksum, aux);
+        }
 
-        boolean isBase() {
-            return "1".equals(aux.get(BASE));
+        public static Options ofEntries(Map<String, String> facts) {
+            return new Options(true, false, true, facts);
         }
     }
 
@@ -94,11 +96,10 @@ public final class Snapshot {
     private final Keyspace keyspace;
     private final Options options;
     private final long cutMs;
-    private final Copies.Past past;
     private final long keysAtCut;
     private final long retiredMax;
     private final BlockQueue blocks;
-    private final FileEncoder file;
+    private final Encoder file;
     private final Cut cut;
 
     /** The SSD that keeps its values until the snapshot ends, or null. */
@@ -134,7 +135,6 @@ public final class Snapshot {
         this.keyspace = keyspace;
         this.options = options;
         this.cutMs = nowMs;
-        this.past = past(keyspace.memory().evictionPolicy());
         long keys = 0;
         for (int db = 0; db <= keyspace.hidden(); db++) {
             keys += keyspace.size(db);
@@ -143,7 +143,7 @@ public final class Snapshot {
         this.retiredMax =
                 Math.max(RETIRED_BYTES, keyspace.memory().usedBytes() / DATA_PER_EXTRA - BUFFER_BYTES - EXTRA_SLACK);
         this.blocks = new BlockQueue(keyspace.pages(), (int) (BUFFER_BYTES / Block.BYTES));
-        this.file = new FileEncoder(keyspace.pages(), keyspace.ssd(), options);
+        this.file = options.asEntries ? new EntryEncoder(keyspace, options.aux) : new FileEncoder(keyspace.pages(), keyspace.ssd(), options);
         this.cut = new Cut(keyspace);
         this.tier = keyspace.ssd();
         if (tier != null) {
@@ -162,26 +162,17 @@ public final class Snapshot {
      */
     public static Snapshot begin(Keyspace keyspace, Options options, long nowMs) {
         Snapshot snapshot = new Snapshot(keyspace, options, nowMs);
-        snapshot.writeHead();
-        return snapshot;
-    }
-
-    private static Copies.Past past(EvictionPolicy policy) {
-        if (policy == EvictionPolicy.ALLKEYS_LRU || policy == EvictionPolicy.VOLATILE_LRU) {
-            return Copies.Past.IDLE_TIME;
+        if (!options.asEntries) {
+            snapshot.writeHead();
         }
-        return policy.countsFrequency() ? Copies.Past.FREQUENCY : Copies.Past.NOTHING;
+        return snapshot;
     }
 
     private void writeHead() {
         try {
             Block head = Objects.requireNonNull(blocks.take());
             RdbWriter rdb = new RdbWriter(false).to(head.address, head.room());
-            if (options.isBase()) {
-                rdb.baseHeader();
-            } else {
-                rdb.header();
-            }
+            rdb.header();
             options.aux.forEach(rdb::aux);
             for (int db = 0; db < keyspace.databases(); db++) {
                 if (keyspace.size(db) > 0) {
@@ -345,7 +336,7 @@ public final class Snapshot {
             if (memory != null) {
                 // Touches the pages here: page faults would prolong the time under a partition's lock.
                 new MemoryRange().set(memory.address, Block.BYTES).clear();
-                made = new Copies(memory, past, cutMs);
+                made = new Copies(memory, cutMs);
             }
         } catch (RuntimeException e) {
             failure = e;
@@ -379,7 +370,7 @@ public final class Snapshot {
                 return false;
             }
             from = copied.pop();
-            writer = idle.isEmpty() ? new BlockWriter(blocks, options, away()) : idle.pop();
+            writer = idle.isEmpty() ? new BlockWriter(keyspace.pages(), blocks, options, away()) : idle.pop();
             serialising++;
         }
         boolean all = false;
@@ -478,9 +469,11 @@ public final class Snapshot {
         }
         blocks.close();
         file.close();
+        while (!idle.isEmpty()) {
+            idle.pop().close();
+        }
         if (tier != null && !released) {
             released = true;
-            idle.forEach(BlockWriter::close);
             tier.release();
         }
     }

@@ -1,5 +1,8 @@
 package dev.torc.snapshot;
 
+import dev.torc.store.ChangeReplay;
+import dev.torc.journal.StringLengths;
+import dev.torc.journal.Replay;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.RdbFormatException;
@@ -25,7 +28,7 @@ import java.util.concurrent.Executor;
  * store its entries. They lock a partition for each entry. So the file is read once, in order, and each entry is copied
  * once, into its record.
  *
- * <p>Expired entries are left out, as a Redis primary does. After a failure the keyspace holds a part of the file.
+ * <p>Expired entries are left out, as a Redis primary does. An {@link EntryFile} goes to {@link EntryFileLoader} instead. After a failure the keyspace holds a part of the file.
  */
 public final class SnapshotLoader {
     /**
@@ -34,10 +37,12 @@ public final class SnapshotLoader {
      * @param loaded number of entries stored
      * @param expired number of entries left out because they had expired
      * @param bytes size of the file
+     * @param hasChecksum false if the file was written without a checksum; wrong bytes within a value are not found
+     *     then
      * @param aux the file's own fields, in their order
      * @param unsupported keys left out because Torc cannot store their values
      */
-    public record Result(long loaded, long expired, long bytes, Map<String, String> aux, UnsupportedKeys unsupported) {}
+    public record Result(long loaded, long expired, long bytes, boolean hasChecksum, Map<String, String> aux, UnsupportedKeys unsupported) {}
 
     private static final int AUX_SHOWN_MAX = 1024;
 
@@ -49,12 +54,17 @@ public final class SnapshotLoader {
 
     private final Keyspace keyspace;
     private final Executor executor;
+    private final int workers;
+    private final long nowMs;
+    private final long expiredBeforeMs;
+    private final Runnable afterEntry;
     private final BlockingQueue<LoaderPart> free;
     private final List<LoaderPart> parts = new ArrayList<>();
     private final UnsupportedKeys unsupported = new UnsupportedKeys();
+    private boolean keepsLengthsOnly;
 
     /**
-     * @param executor runs the parts; an executor that runs tasks directly loads in the calling thread
+     * @param executor runs the parts; one that runs tasks directly loads in the calling thread, but only RDB files
      * @param workers number of the executor's threads
      * @param nowMs time from which the entries' age counts, Unix milliseconds
      * @param expiredBeforeMs entries that expired before this time are left out; {@link Long#MIN_VALUE} keeps all
@@ -64,18 +74,16 @@ public final class SnapshotLoader {
             Keyspace keyspace, Executor executor, int workers, long nowMs, long expiredBeforeMs, Runnable afterEntry) {
         this.keyspace = keyspace;
         this.executor = executor;
-        int count = 2 * workers + 1;
-        this.free = new ArrayBlockingQueue<>(count);
-        for (int i = 0; i < count; i++) {
-            LoaderPart part = new LoaderPart(keyspace, nowMs, expiredBeforeMs, afterEntry, unsupported, free);
-            parts.add(part);
-            free.add(part);
-        }
+        this.workers = workers;
+        this.nowMs = nowMs;
+        this.expiredBeforeMs = expiredBeforeMs;
+        this.afterEntry = afterEntry;
+        this.free = new ArrayBlockingQueue<>(2 * workers + 1);
     }
 
     /** Stores each string's length in four bytes instead of the string, for a load that only checks files. */
     public void keepLengthsOnly() {
-        parts.forEach(LoaderPart::keepLengthsOnly);
+        keepsLengthsOnly = true;
     }
 
     /**
@@ -98,6 +106,30 @@ public final class SnapshotLoader {
 
     /** Loads a whole file like {@link #load}, and replaces keys that the keyspace already has. */
     public Result merge(SnapshotSource source) throws IOException, InterruptedException {
+        PeekedSource file = new PeekedSource(source, EntryFile.HEADER_BYTES);
+        return EntryFile.begins(file.first()) ? entries(file) : rdb(file);
+    }
+
+    private Result entries(SnapshotSource source) throws IOException {
+        long keysBefore = keys();
+        Replay.Applier applier = keepsLengthsOnly
+                ? new StringLengths(keyspace)
+                : (change, key, atMs) -> ChangeReplay.apply(keyspace, change, key, atMs);
+        try (EntryFileReader reader = EntryFileReader.open(keyspace.pages(), source)) {
+            new EntryFileLoader(keyspace, applier, afterEntry).load(reader, source.length(), executor, workers, nowMs);
+            return new Result(keys() - keysBefore, 0, reader.bytesRead(), true, reader.facts(), unsupported);
+        }
+    }
+
+    private Result rdb(SnapshotSource source) throws IOException, InterruptedException {
+        while (free.remainingCapacity() > 0) {
+            LoaderPart part = new LoaderPart(keyspace, nowMs, expiredBeforeMs, afterEntry, unsupported, free);
+            if (keepsLengthsOnly) {
+                part.keepLengthsOnly();
+            }
+            parts.add(part);
+            free.add(part);
+        }
         long bytes;
         Scan scan = new Scan();
         keyspace.beginBulk();
@@ -126,7 +158,7 @@ public final class SnapshotLoader {
         for (String library : scan.functions) {
             addFunctions(library);
         }
-        return new Result(loaded, expired, bytes, scan.aux, unsupported);
+        return new Result(loaded, expired, bytes, scan.checksum != 0, scan.aux, unsupported);
     }
 
     /** Adds a {@link Notes.Note} to the keyspace. Malformed notes are ignored, like the fields of other programs. */

@@ -1,5 +1,7 @@
 package dev.torc.snapshot;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.CollectionEditor;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** A keyspace with access by text, a character a byte; and snapshots of it as byte arrays. */
 final class Data implements AutoCloseable {
     static final Snapshot.Options PLAIN = new Snapshot.Options(true, true, Map.of("redis-ver", "7.0.15"));
+    static final Snapshot.Options ENTRIES = Snapshot.Options.ofEntries(Map.of());
     static final long NOW = 1_800_000_000_000L;
 
     /** An entry's value and expiry. Of a collection the value is {@link Collections#text}. */
@@ -150,6 +153,13 @@ final class Data implements AutoCloseable {
     SnapshotLoader.Result load(byte[] file, Executor executor, int workers, long nowMs)
             throws IOException, InterruptedException {
         return new SnapshotLoader(keyspace, executor, workers, nowMs, nowMs, () -> {}).load(source(file));
+    }
+
+    /** Loads a file of any kind with three threads, expired entries included. */
+    SnapshotLoader.Result loadAll(byte[] file) throws IOException, InterruptedException {
+        try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
+            return new SnapshotLoader(keyspace, threads, 3, NOW, Long.MIN_VALUE, () -> {}).load(source(file));
+        }
     }
 
     static SnapshotSource source(byte[] file) {

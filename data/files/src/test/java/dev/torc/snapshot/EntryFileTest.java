@@ -1,5 +1,13 @@
 package dev.torc.snapshot;
 
+import java.util.Objects;
+import java.io.InputStream;
+import dev.torc.store.Partition;
+import dev.torc.store.Key;
+import dev.torc.store.Notes;
+import org.junit.jupiter.params.provider.EnumSource;
+import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.History;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files of entries, as tools write and read them. */
+/** Files of entries, as tools and servers write and read them. */
 class EntryFileTest {
     private final Data data = new Data(1);
     private final List<byte[]> effects = new ArrayList<>();
@@ -107,6 +115,78 @@ class EntryFileTest {
             assertThatThrownBy(() -> read(cut)).hasMessageContaining("ends before its end mark");
         }
         assertThatThrownBy(() -> read(Arrays.copyOf(file, file.length + 1))).hasMessageContaining("more bytes follow");
+    }
+
+    @Test
+    void aServerLoadsEntriesWithTheirLaterChanges() throws Exception {
+        changeMuch();
+        try (Data loaded = new Data(2)) {
+            assertThat(loaded.loadAll(write(true)).loaded()).isEqualTo(data.entries().size());
+            assertThat(loaded.entries()).isEqualTo(data.entries());
+            assertThat(loaded.keyspace.notes().all()).containsExactly(new Notes.Note(0, "a note", 7));
+        }
+    }
+
+    @Test
+    void aLoadRefusesUnknownDatabasesAndChangesThatDoNotFit() throws Exception {
+        Change change = new Change();
+        effects.add(Effects.toArray(change.begin(Change.Effect.DELETE, Change.Cause.COMMAND, 16, 0)));
+        assertThatThrownBy(() -> data.loadAll(write(false)))
+                .isInstanceOf(RdbFormatException.class)
+                .hasMessageContaining("database, 16 (expected: below 16");
+        effects.set(0, Effects.toArray(change.begin(Change.Effect.SET_RANGE, Change.Cause.COMMAND, 0, 0).sizeBefore(3)));
+        assertThatThrownBy(() -> data.loadAll(write(false)))
+                .isInstanceOf(RdbFormatException.class)
+                .hasMessageContaining("no key (expected: a value of size 3)");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ALLKEYS_LRU", "ALLKEYS_LFU"})
+    void aSnapshotKeepsLargeValuesHiddenEntriesAndTheirHistory(EvictionPolicy policy) throws Exception {
+        try (Data loaded = new Data(2)) {
+            data.keyspace.memory().evictionPolicy(policy, 5, 10, 1, Data.NOW);
+            loaded.keyspace.memory().evictionPolicy(policy, 5, 10, 1, Data.NOW);
+            changeMuch();
+            data.set(data.keyspace.hidden(), "k", "hidden", Record.NEVER);
+            data.set(0, "short", "v", Record.NEVER);
+            data.edit(0, "large", Record.SET, Data.NOW, set -> {
+                for (int i = 10_000; i < 20_000; i++) {
+                    set.add(data.value("m" + i), 6);
+                }
+            });
+            int given = policy.countsFrequency() ? History.ofFrequency(40) : History.ofIdleSeconds(500);
+            List<String> names = List.of("short", "long", "large");
+            for (String name : names) {
+                data.withKey(0, name, Data.NOW, (p, key, _) -> History.restore(p, 0, key, given, Data.NOW));
+            }
+            loaded.loadAll(data.save(Data.ENTRIES));
+            assertThat(histories(loaded, names)).isEqualTo(histories(data, names)).allSatisfy(history -> assertThat((double) history / given).isBetween(0.8, 1.2));
+            assertThat(loaded.entries()).isEqualTo(data.entries());
+            assertThat(loaded.keyspace.size(loaded.keyspace.hidden())).isOne();
+            assertThat(loaded.keyspace.notes().all()).isEqualTo(data.keyspace.notes().all());
+        }
+    }
+
+    private static List<Integer> histories(Data of, List<String> names) {
+        List<Integer> found = new ArrayList<>();
+        for (String name : names) {
+            try (NativeBuffer bytes = NativeBuffer.copyOf(name)) {
+                Key key = new Key().set(bytes.address(), name.length(), of.keyspace.hasher());
+                Partition partition = of.keyspace.partitionOf(key);
+                partition.lock();
+                found.add(History.of(partition, partition.evictionState(0, key), Data.NOW));
+                partition.unlock();
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void anEarlierBaseStillLoads() throws Exception {
+        try (InputStream in = EntryFileTest.class.getResourceAsStream("base-3.rdb")) {
+            data.loadAll(Objects.requireNonNull(in).readAllBytes());
+        }
+        assertThat(data.entries()).containsKeys("0 stream", "0 shared:text");
     }
 
     @Test

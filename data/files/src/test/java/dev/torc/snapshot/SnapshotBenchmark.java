@@ -53,11 +53,17 @@ final class SnapshotBenchmark {
             Keyspace data = keyspace(pages);
             fill(data);
             for (int round = 0; round < ROUNDS; round++) {
-                save(data, true);
-                save(data, false);
+                save(data, Data.PLAIN);
+                save(data, new Snapshot.Options(false, true, Map.of()));
+                save(data, Data.ENTRIES);
             }
+            loads();
             saveWhileChanging(data);
         }
+        loads();
+    }
+
+    private void loads() throws IOException, InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             load(1);
             load(2);
@@ -130,7 +136,7 @@ final class SnapshotBenchmark {
             }
         });
         changing.start();
-        Snapshot snapshot = save(data, true);
+        Snapshot snapshot = save(data, Data.PLAIN);
         done.set(true);
         changing.join();
         System.out.printf(
@@ -143,9 +149,9 @@ final class SnapshotBenchmark {
                 longestNs[0] / 1e6);
     }
 
-    private Snapshot save(Keyspace data, boolean compress) throws Exception {
+    private Snapshot save(Keyspace data, Snapshot.Options options) throws Exception {
         data.lockAll();
-        Snapshot snapshot = Snapshot.begin(data, new Snapshot.Options(compress, true, Map.of()), Data.NOW);
+        Snapshot snapshot = Snapshot.begin(data, options, Data.NOW);
         data.unlockAll();
         Clock clock = new Clock();
         CountDownLatch done = new CountDownLatch(1);
@@ -177,7 +183,7 @@ final class SnapshotBenchmark {
         }
         done.await();
         clock.add();
-        clock.print("written, compression " + (compress ? "on" : "off"), snapshot.bytesWritten());
+        clock.print(options.asEntries() ? "written as entries" : "written, compression " + (options.compress() ? "on" : "off"), snapshot.bytesWritten());
         return snapshot;
     }
 

@@ -23,7 +23,7 @@ class SnapshotModelTest {
             }
             for (int round = 0; round < 4; round++) {
                 Map<String, Entry> atCut = data.entries();
-                Snapshot snapshot = data.begin(Data.PLAIN);
+                Snapshot snapshot = data.begin((seed + round) % 2 == 0 ? Data.PLAIN : Data.ENTRIES);
                 assertThat(snapshot.keysAtCut()).isEqualTo(atCut.size());
                 int changesPerStep = 1 << random.nextInt(9);
                 Data.FileBytes file = new Data.FileBytes();
@@ -37,7 +37,7 @@ class SnapshotModelTest {
                 }
                 assertThat(snapshot.keysSaved()).isEqualTo(atCut.size());
                 try (Data copy = new Data(seed + 100)) {
-                    copy.load(file.toByteArray(), Runnable::run, 1, Long.MIN_VALUE);
+                    copy.loadAll(file.toByteArray());
                     assertThat(copy.entries())
                             .as("seed %d, round %d", seed, round)
                             .isEqualTo(atCut);

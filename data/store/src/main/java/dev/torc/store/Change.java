@@ -82,6 +82,7 @@ public final class Change {
     long extension;
     long number;
     int sizeBefore = UNKNOWN;
+    int history;
     boolean isLoad;
 
     /**
@@ -93,6 +94,7 @@ public final class Change {
         this.cause = cause;
         this.db = db;
         isLoad = false;
+        history = History.NONE;
         sizeBefore = UNKNOWN;
         hash = (long) slot << (64 - Slots.BITS);
         return key(0, 0).value(0, 0, 0, 0).expireAtMs(Record.NEVER).offset(0).extension(0);
@@ -108,6 +110,16 @@ public final class Change {
     public Change number(long number) {
         this.number = number;
         return this;
+    }
+
+    public Change history(int history) {
+        this.history = history;
+        return this;
+    }
+
+    /** Returns the {@link History} that a {@code SET} gives the key. Only those of a journal's base have one. */
+    public int history() {
+        return history;
     }
 
     public Change sizeBefore(int size) {

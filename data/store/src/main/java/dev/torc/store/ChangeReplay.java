@@ -121,6 +121,7 @@ public final class ChangeReplay {
                         change.expireAtMs(),
                         extension,
                         nowMs);
+                History.restore(partition, db, key, change.history(), nowMs);
             }
             case DELETE -> partition.delete(db, key);
             case EXPIRE_AT -> {

@@ -40,9 +40,14 @@ public final class PackedValue implements AutoCloseable {
             return of(view.open(partition, record));
         }
         long layout = Record.layout(record);
-        address = Record.valueAddress(record, layout);
-        length = Record.valueLength(layout);
-        return Record.type(record) == Record.SORTED_SET ? withDoubles() : this;
+        return of(Record.type(record), Record.valueAddress(record, layout), Record.valueLength(layout));
+    }
+
+    /** Selects a string or a packed collection, as a record has it. */
+    public PackedValue of(int type, long value, int valueLength) {
+        address = value;
+        length = valueLength;
+        return type == Record.SORTED_SET ? withDoubles() : this;
     }
 
     /** Replaces the selected sorted set by a copy if it has short scores. */

@@ -9,7 +9,6 @@ import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DirectoryReport.Found;
 import dev.torc.persistence.DirectoryReport.Outcome;
 import dev.torc.persistence.DirectoryReport.Start;
-import dev.torc.snapshot.RdbCheck;
 import dev.torc.snapshot.SnapshotLoader;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.storage.Storage;
@@ -93,20 +92,31 @@ public final class DirectoryCheck {
 
     private Start snapshot() throws IOException {
         return snapshots.list().contains(snapshotName)
-                ? rdb(snapshots, snapshotName, "", (_, _, text) -> new Start(Outcome.LOADS, text))
+                ? load(snapshots, snapshotName, "", (_, _, text) -> new Start(Outcome.LOADS, text))
                 : new Start(Outcome.LOADS, "is empty (there is no " + snapshotName + ")");
     }
 
-    /** Reads a snapshot's file to its end. */
-    private Start rdb(Storage storage, String name, String label, Next next) throws IOException {
-        try (StorageFile file = storage.open(name)) {
+    /** Loads a snapshot's file. */
+    private Start load(Storage storage, String name, String label, Next next) throws IOException {
+        int workers = Runtime.getRuntime().availableProcessors();
+        try (PageHeap pages = new PageHeap(PageHeap.RANGE);
+                StorageFile file = storage.open(name);
+                ExecutorService threads = Recovery.loadThreads(workers)) {
+            Keyspace keyspace = new Keyspace(PARTITIONS, databases, pages, new SecureRandom()::nextLong, 0);
+            keyspace.hold(Keyspace.Hold.LOADING, true);
+            SnapshotLoader loader = new SnapshotLoader(keyspace, threads, workers, 0, Long.MIN_VALUE, () -> {});
+            loader.keepLengthsOnly();
             long size = file.size();
-            RdbCheck.Result result =
-                    RdbCheck.run(new FileSource(file, offset -> progress.reached(name, offset, size)), databases);
-            String keys = result.keys() + " keys";
+            SnapshotLoader.Result result = loader.load(new FileSource(file, offset -> progress.reached(name, offset, size)));
+            long keys = 0;
+            long expiring = 0;
+            for (int db = 0; db < databases; db++) {
+                keys += keyspace.size(db);
+                expiring += keyspace.volatileKeys(db);
+            }
             contents.put(
                     name,
-                    label + keys + ", " + result.expiring() + " with an expiry, checksum "
+                    label + keys + " keys, " + expiring + " with an expiry, checksum "
                             + (result.hasChecksum() ? "good" : "not taken"));
             long unsupported = result.unsupported().count();
             if (unsupported > 0) {
@@ -117,25 +127,10 @@ public final class DirectoryCheck {
                         "refuses " + name + ": it has " + names
                                 + " (snapshot-skip-unsupported yes starts without them)");
             }
-            return load(storage, name, "loads " + name + " (" + keys + ")", next);
+            return next.after(keyspace, result, "loads " + name + " (" + keys + " keys)");
         } catch (RdbFormatException e) {
             contents.put(name, label + "DAMAGED or not for this version: " + e.getMessage());
             return new Start(Outcome.REFUSES, "refuses " + name + ": " + e.getMessage());
-        }
-    }
-
-    private Start load(Storage storage, String name, String text, Next next) throws IOException {
-        int workers = Runtime.getRuntime().availableProcessors();
-        try (PageHeap pages = new PageHeap(PageHeap.RANGE);
-                StorageFile file = storage.open(name);
-                ExecutorService threads = Recovery.loadThreads(workers)) {
-            Keyspace keyspace = new Keyspace(PARTITIONS, databases, pages, new SecureRandom()::nextLong, 0);
-            keyspace.hold(Keyspace.Hold.LOADING, true);
-            SnapshotLoader loader = new SnapshotLoader(keyspace, threads, workers, 0, Long.MIN_VALUE, () -> {});
-            loader.keepLengthsOnly();
-            long size = file.size();
-            return next.after(
-                    keyspace, loader.load(new FileSource(file, offset -> progress.reached(name, offset, size))), text);
         } catch (MemoryExhaustedException e) {
             throw new IOException("no memory for the keys and collections of " + name + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -180,7 +175,7 @@ public final class DirectoryCheck {
             contents.put(file.name(), "from position " + file.firstPosition());
         }
         String baseName = JournalDirectory.baseName(position);
-        return rdb(
+        return load(
                 storage,
                 baseName,
                 "base at position " + position + ": ",

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * bases.
  *
  * <pre>
- *   base-POSITION.rdb      all changes before the position
+ *   base-POSITION.rdb      all changes before the position: a file of entries, or RDB from an earlier version
  *   base.tmp               a base that is being written
  *   begin-POSITION         the journal was begun here while there was data: until there is a base at or behind the position, what
  *                          lies from there on counts for nothing, and from then on what lies before

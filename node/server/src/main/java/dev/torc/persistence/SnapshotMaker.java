@@ -113,12 +113,10 @@ final class SnapshotMaker {
         aux.put("redis-bits", "64");
         aux.put("ctime", Long.toString(server.wallMs() / 1000));
         aux.put("used-mem", Long.toString(keyspace.memory().usedBytesNow()));
-        aux.put(Snapshot.Options.BASE, isBase ? "1" : "0");
-        if (isBase) {
-            aux.put(JournalLoad.EXACT, "1");
-        }
-        Snapshot.Options options =
-                new Snapshot.Options(settings.rdbCompression.isOn(), settings.rdbChecksum.isOn(), aux);
+        aux.put("aof-base", "0");
+        Snapshot.Options options = isBase
+                ? Snapshot.Options.ofEntries(Map.of(JournalLoad.EXACT, "1"))
+                : new Snapshot.Options(settings.rdbCompression.isOn(), settings.rdbChecksum.isOn(), aux);
         return new SnapshotJob(keyspace, options, callLoop, speed, onRoom, onCut);
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.server;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -149,6 +150,21 @@ class OldFoldersTest extends PersistenceFixture {
         Files.copy(base(elsewhere.resolve("appendonlydir")), base(journal), StandardCopyOption.REPLACE_EXISTING);
 
         isRefused("(expected: a value of size 2)");
+    }
+
+    @Test
+    void aFileOfEntriesLoadsInPlaceOfTheDump() throws IOException {
+        try (RunningServer server = start(JOURNAL);
+                TestClient client = server.connect()) {
+            client.ask("set k v tags 1 t");
+            rewrite(client);
+        }
+        assertThat(Files.readString(base(journal), StandardCharsets.ISO_8859_1)).startsWith("TORCE0001");
+        Files.move(base(journal), directory.resolve("dump.rdb"), StandardCopyOption.REPLACE_EXISTING);
+        try (RunningServer server = start(SNAPSHOT);
+                TestClient client = server.connect()) {
+            assertThat(client.ask("torc tags k t")).isEqualTo(":1");
+        }
     }
 
     private static void rewrite(TestClient client) throws IOException {

@@ -27,7 +27,6 @@ final class CollectionWriter {
     private static final double EXACT_INTEGERS = 1e17;
 
     private final RdbWriter out;
-    private final boolean streamRows;
     private final View view = new View();
     private final Collection collection = new Collection(view, 0);
     private final ListpackWriter listpack = new ListpackWriter();
@@ -37,8 +36,7 @@ final class CollectionWriter {
 
     private @Nullable StreamPieces streams;
 
-    CollectionWriter(RdbWriter out, boolean streamRows) {
-        this.streamRows = streamRows;
+    CollectionWriter(RdbWriter out) {
         this.out = out;
     }
 
@@ -49,9 +47,9 @@ final class CollectionWriter {
      */
     int write(int type, int encoding, long value, int length) {
         Kind kind = open(Kind.of(type), value, length).kind();
-        if (kind == Kind.STREAM && !streamRows) {
+        if (kind == Kind.STREAM) {
             stream();
-            return plainCode(kind);
+            return Rdb.plainCode(kind);
         }
         boolean hasTimes = kind == Kind.EXPIRING_HASH && collection.score(collection.entry(0)) != Kind.NEVER;
         Kind written = kind == Kind.EXPIRING_HASH && !hasTimes ? Kind.HASH : kind;
@@ -80,7 +78,7 @@ final class CollectionWriter {
                 out.score(collection.score(entry));
             }
         }
-        return plainCode(written);
+        return Rdb.plainCode(written);
     }
 
     private StreamPieces streams() {
@@ -119,11 +117,6 @@ final class CollectionWriter {
     private Collection open(Kind kind, long value, int length) {
         view.of(value, length);
         return collection.open(kind, null);
-    }
-
-    /** Returns the type code of a value that is written element by element. */
-    int plainCode(Kind kind) {
-        return kind == Kind.STREAM && streamRows ? Rdb.TYPE_STREAM_ROWS : Rdb.plainCode(kind);
     }
 
     /**

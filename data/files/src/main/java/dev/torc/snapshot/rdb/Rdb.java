@@ -19,10 +19,9 @@ final class Rdb {
     /** The first version whose files end in a checksum. */
     static final int VERSION_CHECKSUM = 5;
 
-    /** A journal's base begins with these letters and its own version in five digits. The rest is RDB version 10. */
+    /** Earlier bases of a journal begin with these letters and {@link #VERSION_BASE}. The rest is RDB version 10. */
     static final String MAGIC_BASE = "TORC";
 
-    /** The version of a base. It is that of the journal's files. */
     static final int VERSION_BASE = 3;
 
     static final int HEADER_BYTES = 9;
@@ -95,7 +94,7 @@ final class Rdb {
     static final int TYPE_HASH_EXPIRING_LISTPACK = 25;
 
     /**
-     * A stream as its rows, written like a hash. Only bases of Torc's journal have it: the journal names rows, and a
+     * A stream as its rows, written like a hash. Only earlier bases of Torc's journal have it: the journal names rows, and a
      * stream that is rebuilt from Redis's form has other ones.
      */
     static final int TYPE_STREAM_ROWS = 0xA0;

@@ -45,12 +45,7 @@ public final class RdbWriter {
 
     /** @param compress {@code rdbcompression} */
     public RdbWriter(boolean compress) {
-        this(compress, false);
-    }
-
-    /** @param streamRows whether streams are written as {@link Rdb#TYPE_STREAM_ROWS} */
-    public RdbWriter(boolean compress, boolean streamRows) {
-        this.collections = new CollectionWriter(this, streamRows);
+        this.collections = new CollectionWriter(this);
         this.lzf = compress ? new Lzf() : null;
     }
 
@@ -79,11 +74,6 @@ public final class RdbWriter {
     /** Writes the start of the file, with the format's version. */
     public void header() {
         text("REDIS00" + Rdb.VERSION);
-    }
-
-    /** Writes the start of a journal's base. Programs that would misread a base refuse this signature. */
-    public void baseHeader() {
-        text(Rdb.MAGIC_BASE + "0000" + Rdb.VERSION_BASE);
     }
 
     private void text(String ascii) {
@@ -241,7 +231,7 @@ public final class RdbWriter {
 
     /** Writes the type and the key's length. The caller then writes the key's bytes and the value. */
     public void entryHead(int type, int keyLength) {
-        target.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : collections.plainCode(Kind.of(type)));
+        target.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : Rdb.plainCode(Kind.of(type)));
         length(keyLength);
     }
 

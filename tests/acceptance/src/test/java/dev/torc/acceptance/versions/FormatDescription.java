@@ -116,6 +116,8 @@ final class FormatDescription {
 
     private void base(Path folder) throws IOException, ReflectiveOperationException {
         section("base", new String(read(folder, "base-*"), 0, 9, StandardCharsets.US_ASCII));
+        constants("snapshot.EntryFile", ".*");
+        section("dump", field("snapshot.rdb.Rdb", "VERSION"));
         constants("snapshot.rdb.Rdb", "(?!.*_(MAX|BYTES)$).*");
     }
 
@@ -133,7 +135,7 @@ final class FormatDescription {
 
         section("regions", FormatLevel.STREAMS);
         classes("relay.Event");
-        constants("commands.region.state.StateFormat", "(?!.*_MAX$).*");
+        constants("commands.feature.region.state.StateFormat", "(?!.*_MAX$).*");
 
         section("backup", field("backup.Manifest", "FIRST"));
         classes("backup.Manifest", "backup.Manifest$Entry");

@@ -1,5 +1,6 @@
 package dev.torc.commands.data.key;
 
+import dev.torc.store.History;
 import dev.torc.commands.call.Call;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
@@ -230,17 +231,11 @@ final class Dumps {
         } else {
             collection.store(db, key, partition, expireAtMs, extension, call.nowMs());
         }
-        if (options.idleSeconds == NONE && options.frequency == NONE) {
-            return;
-        }
-        int state = partition.evictionState(db, key);
         if (options.idleSeconds != NONE) {
-            long idleMs = Math.min(options.idleSeconds, Integer.MAX_VALUE) * 1000;
-            state = partition.evictor().withIdle(state, idleMs, call.nowMs());
-        } else {
-            state = partition.evictor().withFrequency(state, (int) options.frequency, call.nowMs());
+            History.restore(partition, db, key, History.ofIdleSeconds(options.idleSeconds), call.nowMs());
+        } else if (options.frequency != NONE) {
+            History.restore(partition, db, key, History.ofFrequency((int) options.frequency), call.nowMs());
         }
-        partition.evictionState(db, key, state);
     }
 
     /** Returns how many bytes a payload's value has beyond the payload, once decompressed. */

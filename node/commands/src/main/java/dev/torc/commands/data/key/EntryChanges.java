@@ -1,5 +1,6 @@
 package dev.torc.commands.data.key;
 
+import dev.torc.store.History;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.memcached.MemcachedState;
 import dev.torc.journal.Effects;
@@ -73,7 +74,7 @@ final class EntryChanges {
     }
 
     private void apply(Change effect, long record) {
-        effect.extension(adopted(effect.extension()));
+        effect.extension(adopted(effect.extension())).history(History.NONE);
         switch (effect.effect()) {
             case SET -> {
                 if (effect.type() != Record.STRING) {

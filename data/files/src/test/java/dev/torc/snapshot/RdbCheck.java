@@ -11,10 +11,10 @@ import dev.torc.values.EncodingLimits;
 import java.io.IOException;
 
 /**
- * Reads an RDB file as a load would, but stores nothing. It checks every item, every compressed string and the
+ * Reads an RDB file with {@link RdbWalk}, but stores nothing. It checks every item, every compressed string and the
  * checksum. It does not notice a key that occurs twice in the file.
  */
-public final class RdbCheck {
+final class RdbCheck {
     /**
      * What an intact file contains.
      *

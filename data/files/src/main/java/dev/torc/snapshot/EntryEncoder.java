@@ -1,0 +1,94 @@
+package dev.torc.snapshot;
+
+import dev.torc.journal.EntryPieces;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.store.Change;
+import dev.torc.store.Cut;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Notes;
+import dev.torc.store.SsdTier;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a snapshot as an {@link EntryFile}. Its blocks hold effects already, and large entries follow in pieces. */
+final class EntryEncoder implements Encoder {
+    private final Keyspace keyspace;
+    private final Map<String, String> facts;
+    private final List<Notes.Note> notes;
+    private final EntryPieces pieces;
+    private final AtomicLong bytesWritten = new AtomicLong();
+    private @Nullable EntryFileWriter writer;
+    private SnapshotSink sink = (_, _) -> {};
+
+    /** The caller holds the locks of all partitions: this is the snapshot's moment. */
+    EntryEncoder(Keyspace keyspace, Map<String, String> facts) {
+        this.keyspace = keyspace;
+        this.facts = new LinkedHashMap<>(facts);
+        this.notes = keyspace.notes().all();
+        this.pieces = new EntryPieces(keyspace.pages());
+        for (int db = 0; db < keyspace.databases(); db++) {
+            if (keyspace.size(db) > 0) {
+                this.facts.put(EntryFile.KEYS + db, Long.toString(keyspace.size(db)));
+            }
+        }
+    }
+
+    /** Returns the writer. The first call writes the file's head and the notes. */
+    private EntryFileWriter writer(SnapshotSink to) throws IOException {
+        sink = to;
+        if (writer == null) {
+            writer = new EntryFileWriter(keyspace.pages(), this::put, facts, false);
+            for (Notes.Note note : notes) {
+                try (NativeBuffer text = NativeBuffer.copyOf(note.text())) {
+                    writer.add(new Change().ofNote(note, text));
+                }
+            }
+            writer.flush();
+        }
+        return writer;
+    }
+
+    private void put(long address, long length) throws IOException {
+        sink.write(address, length);
+        bytesWritten.addAndGet(length);
+    }
+
+    @Override
+    public void write(Block block, SnapshotSink to) throws IOException {
+        EntryFileWriter file = writer(to);
+        file.addBlock(block.address, block.used);
+        Cut.Large large = block.large;
+        if (large == null) {
+            return;
+        }
+        try (pieces) {
+            if (!pieces.open(large)) {
+                Objects.requireNonNull(keyspace.ssd()).drop(SsdTier.place(large.partition(), large.db(), large.record()));
+                throw new IOException("a value on the SSD cannot be read");
+            }
+            pieces.all(effect -> file.add(effect.history(block.largeHistory)));
+        }
+    }
+
+    @Override
+    public void end(Block block, SnapshotSink to) throws IOException {
+        writer(to).end();
+    }
+
+    @Override
+    public long bytesWritten() {
+        return bytesWritten.get();
+    }
+
+    @Override
+    public void close() {
+        if (writer != null) {
+            writer.close();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package dev.torc.snapshot;
+
+import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
+import java.io.IOException;
+
+/** A source whose first bytes were looked at. It still supplies them. */
+final class PeekedSource implements SnapshotSource {
+    private final SnapshotSource source;
+    private final byte[] first;
+    private int supplied;
+
+    /** Reads up to {@code bytes} bytes ahead. */
+    PeekedSource(SnapshotSource source, int bytes) throws IOException {
+        this.source = source;
+        try (NativeBuffer buffer = NativeBuffer.confined(bytes)) {
+            int filled = 0;
+            for (int read = 0; read >= 0 && filled < bytes; filled += Math.max(read, 0)) {
+                read = source.read(buffer.address() + filled, bytes - filled);
+            }
+            this.first = buffer.toArray(0, filled);
+        }
+    }
+
+    byte[] first() {
+        return first;
+    }
+
+    @Override
+    public int read(long address, int room) throws IOException {
+        if (supplied == first.length) {
+            return source.read(address, room);
+        }
+        int count = Math.min(room, first.length - supplied);
+        Memory.copy(first, supplied, address, count);
+        supplied += count;
+        return count;
+    }
+
+    @Override
+    public long length() throws IOException {
+        return source.length();
+    }
+}
