@@ -1,7 +1,7 @@
 package dev.torc.snapshot;
 
 import dev.torc.journal.Checksum;
-import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -51,12 +51,13 @@ public final class EntryFile {
     }
 
     /** Writes the head of a block whose content lies elsewhere. */
-    static void writeHead(long head, int kind, long offset, long content, long stored, long plain, Checksum checksum) {
-        Memory.putInt(head + STORED, (int) stored);
-        Memory.putInt(head + PLAIN, (int) plain);
-        Memory.putInt(head + KIND, kind);
-        Memory.putInt(head + CONTENT_SUM, checksum.of(content, stored));
-        Memory.putLong(head + OFFSET, offset);
-        Memory.putInt(head + HEAD_SUM, checksum.of(head, HEAD_SUM));
+    static void writeHead(NativeBuffer head, int kind, long offset, long content, long stored, long plain, Checksum checksum) {
+        head.putInt(STORED, (int) stored);
+        head.putInt(PLAIN, (int) plain);
+        head.putInt(KIND, kind);
+        head.putInt(CONTENT_SUM, checksum.of(content, stored));
+        head.putInt(OFFSET, (int) offset);
+        head.putInt(OFFSET + Integer.BYTES, (int) (offset >>> Integer.SIZE));
+        head.putInt(HEAD_SUM, checksum.of(head.address(), HEAD_SUM));
     }
 }

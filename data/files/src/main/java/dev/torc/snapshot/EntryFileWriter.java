@@ -79,7 +79,7 @@ public final class EntryFileWriter implements AutoCloseable {
     }
 
     private void block(int kind, long content, long stored, long plain) throws IOException {
-        EntryFile.writeHead(head.address(), kind, offset, content, stored, plain, checksum);
+        EntryFile.writeHead(head, kind, offset, content, stored, plain, checksum);
         put(head.address(), EntryFile.HEAD_BYTES);
         put(content, stored);
     }

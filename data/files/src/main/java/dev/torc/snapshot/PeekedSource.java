@@ -1,6 +1,6 @@
 package dev.torc.snapshot;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import java.io.IOException;
 
@@ -32,7 +32,7 @@ final class PeekedSource implements SnapshotSource {
             return source.read(address, room);
         }
         int count = Math.min(room, first.length - supplied);
-        Memory.copy(first, supplied, address, count);
+        new MemoryRange().set(address, room).copy(first, supplied, address, count);
         supplied += count;
         return count;
     }

@@ -1,6 +1,6 @@
 package dev.torc.snapshot;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -14,8 +14,9 @@ public interface SnapshotSink {
     static SnapshotSink of(OutputStream out) {
         int pieceBytes = 64 << 10;
         return (address, length) -> {
+            MemoryRange range = new MemoryRange().set(address, length);
             for (long done = 0; done < length; done += pieceBytes) {
-                out.write(Memory.toArray(address + done, (int) Math.min(pieceBytes, length - done)));
+                out.write(range.toArray(address + done, (int) Math.min(pieceBytes, length - done)));
             }
         };
     }

@@ -71,9 +71,12 @@ public final class ExtensionEditor {
 
     /**
      * Deletes a key whose new extension has an invalidated tag. This can happen if the extension comes from elsewhere,
-     * and the sweeps would not find it.
+     * and the sweeps would not find it. Also learns the extension's numbers, so that this server's later ones are higher.
      */
     void deleteIfInvalidated(int db, Key key, long extension) {
+        if (extension != 0) {
+            keyspace.uniqueNumbers().saw(Extension.uniqueOf(extension));
+        }
         if (extension != 0 && Extension.tagCount(extension) > 0) {
             keyspace.invalidations().saw(Extension.tagged(extension));
             if (keyspace.invalidations().covers(extension)) {

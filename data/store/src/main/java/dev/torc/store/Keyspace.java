@@ -30,6 +30,7 @@ public final class Keyspace {
     private final KeyspaceMemory memory;
     private final KeyspaceWalks walks;
     private final Invalidations invalidations = new Invalidations();
+    private final UniqueNumbers uniqueNumbers = new UniqueNumbers();
     private final Notes notes = new Notes();
     private volatile LongWait longWait = LongWait.NOBODY;
     private final EncodingLimits encodingLimits = new EncodingLimits();
@@ -119,6 +120,10 @@ public final class Keyspace {
     /** Returns the object that scans keys. */
     public KeyspaceWalks walks() {
         return walks;
+    }
+
+    public UniqueNumbers uniqueNumbers() {
+        return uniqueNumbers;
     }
 
     /** Returns the invalidated tags. */

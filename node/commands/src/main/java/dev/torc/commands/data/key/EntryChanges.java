@@ -2,7 +2,6 @@ package dev.torc.commands.data.key;
 
 import dev.torc.store.History;
 import dev.torc.commands.call.Call;
-import dev.torc.commands.feature.memcached.MemcachedState;
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
@@ -104,16 +103,13 @@ final class EntryChanges {
         ChangeReplay.applyLocked(call.keyspace(), effect, new Key(), call.nowMs());
     }
 
-    /** Returns an extension whose tags count from now. Later values of this server get higher unique numbers. */
+    /** Returns an extension whose tags count from now. */
     private long adopted(long extension) {
         if (extension == 0) {
             return 0;
         }
         Extension own = new Extension().read(extension);
         own.retag(call.keyspace().invalidations().last());
-        if (own.unique() != 0) {
-            MemcachedState.of(call.server()).sawUnique(own.unique());
-        }
         return own.write(call.scratch());
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.memcached;
 
+import dev.torc.store.UniqueNumbers;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.interest.Leases;
@@ -113,11 +114,11 @@ final class Exchange {
     /** Returns the value's number, and gives it one if it has none. The entry may have moved afterwards. */
     long unique() {
         if (record == 0) {
-            return state().nextUnique(nowMs()); // the value expired as soon as it was stored
+            return uniqueNumbers().next(nowMs()); // the value expired as soon as it was stored
         }
         long unique = knownUnique();
         if (unique == 0) {
-            unique = state().nextUnique(nowMs());
+            unique = uniqueNumbers().next(nowMs());
             number(unique);
         }
         return unique;
@@ -134,6 +135,10 @@ final class Exchange {
         return Extension.uniqueOf(extension());
     }
 
+    private UniqueNumbers uniqueNumbers() {
+        return call.keyspace().uniqueNumbers();
+    }
+
     /** Whether the entry's value still is the one that was read with this number. */
     boolean has(long unique) {
         return unique != 0 && unique == knownUnique();
@@ -142,7 +147,7 @@ final class Exchange {
     /** Whether the value has changed since it was read with this number. A value without a number has. */
     boolean isNewerThan(long unique) {
         long own = knownUnique();
-        return own == 0 ? state().wasGivenOut(unique, nowMs()) : Long.compareUnsigned(unique, own) < 0;
+        return own == 0 ? uniqueNumbers().wasGivenOut(unique, nowMs()) : Long.compareUnsigned(unique, own) < 0;
     }
 
     boolean isVacant() {

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** State that all memcached clients share: counters, numbers for "cas", and a delayed flush. Any thread. */
+/** State that all memcached clients share: counters and a delayed flush. Any thread. */
 public final class MemcachedState {
     private static final StateKey<ServerState, MemcachedState> KEY = new StateKey<>(server -> new MemcachedState());
 
@@ -19,9 +19,6 @@ public final class MemcachedState {
 
     /** The greatest Unix time in seconds that fits in milliseconds with room to spare. */
     private static final long SECONDS_MAX = 1L << 40;
-
-    /** Unique numbers count microseconds, and reach this in the year 2112. */
-    private static final long CLOCK_UNIQUE_MAX = 1L << 52;
 
     private static final long NO_FLUSH = Long.MAX_VALUE;
 
@@ -49,7 +46,6 @@ public final class MemcachedState {
     }
 
     private final LongAdder[] counters = new LongAdder[Counter.values().length];
-    private final AtomicLong lastUnique = new AtomicLong();
     private final AtomicLong flushAtMs = new AtomicLong(NO_FLUSH);
 
     public static MemcachedState of(ServerState server) {
@@ -73,26 +69,6 @@ public final class MemcachedState {
         for (LongAdder counter : counters) {
             counter.reset();
         }
-    }
-
-    /**
-     * Returns a number for a value. Numbers grow, also over restarts and failovers as far as clocks agree. They stay
-     * below 2^53, because some clients keep them as floating-point numbers.
-     */
-    public long nextUnique(long nowMs) {
-        return lastUnique.updateAndGet(last -> Math.max(last + 1, nowMs * 1000));
-    }
-
-    /** Learns the number of a value from another server. A client's own number, far beyond all clocks, is ignored. */
-    public void sawUnique(long unique) {
-        if (unique < CLOCK_UNIQUE_MAX) {
-            lastUnique.accumulateAndGet(unique, Math::max);
-        }
-    }
-
-    /** Whether a number may have been given out, because it is not above all so far. */
-    public boolean wasGivenOut(long unique, long nowMs) {
-        return Long.compareUnsigned(unique, Math.max(lastUnique.get(), nowMs * 1000)) <= 0;
     }
 
     /**

@@ -1,0 +1,31 @@
+package dev.torc.store;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Gives out memcached's unique numbers ("cas"). They grow with the clock, and beyond those of all entries that came
+ * from a file or another server. They stay below 2^53, because some clients keep them as floating-point numbers. Any
+ * thread may use the object.
+ */
+public final class UniqueNumbers {
+    /** The numbers count microseconds, and reach this in the year 2112. */
+    private static final long CLOCK_MAX = 1L << 52;
+
+    private final AtomicLong last = new AtomicLong();
+
+    public long next(long nowMs) {
+        return last.updateAndGet(before -> Math.max(before + 1, nowMs * 1000));
+    }
+
+    /** Returns whether a number may have been given out, because it is not above all so far. */
+    public boolean wasGivenOut(long unique, long nowMs) {
+        return Long.compareUnsigned(unique, Math.max(last.get(), nowMs * 1000)) <= 0;
+    }
+
+    /** Learns the number of an entry. A number that a client has chosen far beyond all clocks is ignored. */
+    void saw(long unique) {
+        if (unique > last.getPlain() && unique < CLOCK_MAX) {
+            last.accumulateAndGet(unique, Math::max);
+        }
+    }
+}
