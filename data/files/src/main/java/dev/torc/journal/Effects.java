@@ -1,10 +1,10 @@
 package dev.torc.journal;
 
-import dev.torc.store.History;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
+import dev.torc.store.History;
 import dev.torc.store.Slots;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
@@ -67,7 +67,11 @@ public final class Effects {
     public static long size(Change change) {
         return switch (change.effect()) {
             case SET ->
-                HEADER + (long) change.keyLength() + change.valueLength() + Extension.length(change.extension()) + historyLength(change);
+                HEADER
+                        + (long) change.keyLength()
+                        + change.valueLength()
+                        + Extension.length(change.extension())
+                        + historyLength(change);
             case SET_RANGE, EDIT -> HEADER + (long) change.keyLength() + change.valueLength();
             case EXTEND -> HEADER + (long) change.keyLength() + Extension.length(change.extension());
             case INVALIDATE, NOTE -> HEADER + (long) change.valueLength();
@@ -196,7 +200,11 @@ public final class Effects {
     /** Skips the next effect, which must be checked already. */
     public void skip() {
         long first = Memory.getLong(at);
-        at += HEADER + (long) Memory.getInt(at + 8) + Memory.getInt(at + 12) + extensionLength(first) + historyLength(first);
+        at += HEADER
+                + (long) Memory.getInt(at + 8)
+                + Memory.getInt(at + 12)
+                + extensionLength(first)
+                + historyLength(first);
     }
 
     /**
@@ -300,7 +308,9 @@ public final class Effects {
         if (historyLength != 0 && (kind != SET || historyLength != Integer.BYTES)) {
             return "history of " + historyLength + " bytes (expected: 0, or 4 in a SET)";
         }
-        if (keyLength < 0 || valueLength < 0 || HEADER + (long) keyLength + valueLength + extensionLength + historyLength > left) {
+        if (keyLength < 0
+                || valueLength < 0
+                || HEADER + (long) keyLength + valueLength + extensionLength + historyLength > left) {
             return "key length " + keyLength + " and value length " + valueLength + " (expected: at most "
                     + (left - HEADER) + " in all)";
         }

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a journal's changes to a keyspace with several threads. The thread that scans the journal passes frame after
- * frame, and these are collected in chunks. Each worker reads all chunks and applies the changes of its own
- * partitions. So the changes of a key stay in order, and two workers never need the same partition. Changes of all keys
- * (FLUSH, SWAP) wait until all earlier ones are applied.
+ * frame, and these are collected in chunks. Each worker reads all chunks and applies the changes of its own partitions.
+ * So the changes of a key stay in order, and two workers never need the same partition. Changes of all keys (FLUSH,
+ * SWAP) wait until all earlier ones are applied.
  *
  * <p>Between two calls, a group may be applied only in part. So nobody may read before {@link #finish}.
  */

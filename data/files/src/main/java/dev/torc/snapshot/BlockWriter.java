@@ -1,23 +1,23 @@
 package dev.torc.snapshot;
 
-import dev.torc.memory.PageHeap;
 import dev.torc.journal.Effects;
-import dev.torc.store.Slots;
-import dev.torc.store.PackedValue;
-import dev.torc.store.Change;
-import dev.torc.store.History;
+import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.AwayStrings;
+import dev.torc.store.Change;
 import dev.torc.store.Cut;
 import dev.torc.store.Extension;
+import dev.torc.store.History;
 import dev.torc.store.Keyspace;
+import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
+import dev.torc.store.Slots;
 import dev.torc.store.SsdTier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serialises copied records into blocks, as RDB or as effects. Each block names the database of its first entry, so blocks may be written in
- * any order.
+ * Serialises copied records into blocks, as RDB or as effects. Each block names the database of its first entry, so
+ * blocks may be written in any order.
  */
 final class BlockWriter {
     private static final int NO_DB = -1;
@@ -79,7 +79,11 @@ final class BlockWriter {
 
     private boolean saveEffect(long copy, long value, int valueLength) {
         packed.of(Copies.type(copy), value, valueLength);
-        change.begin(Change.Effect.SET, Change.Cause.COMMAND, Copies.db(copy), Slots.of(Copies.key(copy), Copies.keyLength(copy)))
+        change.begin(
+                        Change.Effect.SET,
+                        Change.Cause.COMMAND,
+                        Copies.db(copy),
+                        Slots.of(Copies.key(copy), Copies.keyLength(copy)))
                 .key(Copies.key(copy), Copies.keyLength(copy))
                 .value(Copies.type(copy), Copies.encoding(copy), packed.address(), packed.length())
                 .expireAtMs(Copies.expireAtMs(copy))
@@ -98,7 +102,13 @@ final class BlockWriter {
         Block to = blockFor(rdb.entryRoom(Copies.type(copy), Copies.keyLength(copy), value, valueLength));
         if (to != null) {
             head(to, Copies.db(copy), Copies.extension(copy), Copies.expireAtMs(copy), Copies.history(copy));
-            rdb.entry(Copies.type(copy), Copies.encoding(copy), Copies.key(copy), Copies.keyLength(copy), value, valueLength);
+            rdb.entry(
+                    Copies.type(copy),
+                    Copies.encoding(copy),
+                    Copies.key(copy),
+                    Copies.keyLength(copy),
+                    value,
+                    valueLength);
             to.used = (int) (rdb.position() - to.address);
         }
         return to != null;

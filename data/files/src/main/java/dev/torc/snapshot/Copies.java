@@ -1,9 +1,9 @@
 package dev.torc.snapshot;
 
-import dev.torc.store.History;
 import dev.torc.memory.Memory;
 import dev.torc.store.Cut;
 import dev.torc.store.Extension;
+import dev.torc.store.History;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;

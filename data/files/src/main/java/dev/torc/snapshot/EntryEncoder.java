@@ -68,7 +68,8 @@ final class EntryEncoder implements Encoder {
         }
         try (pieces) {
             if (!pieces.open(large)) {
-                Objects.requireNonNull(keyspace.ssd()).drop(SsdTier.place(large.partition(), large.db(), large.record()));
+                Objects.requireNonNull(keyspace.ssd())
+                        .drop(SsdTier.place(large.partition(), large.db(), large.record()));
                 throw new IOException("a value on the SSD cannot be read");
             }
             pieces.all(effect -> file.add(effect.history(block.largeHistory)));

@@ -51,7 +51,8 @@ public final class EntryFile {
     }
 
     /** Writes the head of a block whose content lies elsewhere. */
-    static void writeHead(NativeBuffer head, int kind, long offset, long content, long stored, long plain, Checksum checksum) {
+    static void writeHead(
+            NativeBuffer head, int kind, long offset, long content, long stored, long plain, Checksum checksum) {
         head.putInt(STORED, (int) stored);
         head.putInt(PLAIN, (int) plain);
         head.putInt(KIND, kind);

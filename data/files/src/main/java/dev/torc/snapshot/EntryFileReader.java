@@ -1,6 +1,5 @@
 package dev.torc.snapshot;
 
-import java.nio.charset.StandardCharsets;
 import dev.torc.journal.Checksum;
 import dev.torc.journal.Effects;
 import dev.torc.journal.EntryCheck;
@@ -62,21 +61,19 @@ public final class EntryFileReader implements AutoCloseable {
 
     private void begin() throws IOException {
         read(head.address(), EntryFile.HEADER_BYTES);
-        String signature = text(head.address(), EntryFile.HEADER_BYTES);
+        String signature =
+                new MemoryRange().set(head.address(), EntryFile.HEADER_BYTES).toLatin1();
         if (!signature.equals(EntryFile.SIGNATURE)) {
             throw bad("signature " + signature.replaceAll("\\W", "?"), EntryFile.SIGNATURE);
         }
         if (block() != EntryFile.FACTS || length > EntryFile.BLOCK_BYTES) {
             throw bad("first block", "the file's facts");
         }
-        for (String line : text(address, (int) length).lines().toList()) {
+        for (String line :
+                new MemoryRange().set(address, length).toLatin1().lines().toList()) {
             String[] parts = line.split("=", 2);
             facts.put(parts[0], parts.length == 2 ? parts[1] : "");
         }
-    }
-
-    private static String text(long from, int bytes) {
-        return new String(new MemoryRange().set(from, bytes).toArray(from, bytes), StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the facts about the file, in their order. */
@@ -137,7 +134,7 @@ public final class EntryFileReader implements AutoCloseable {
         blockOffset = offset;
         read(head.address(), EntryFile.HEAD_BYTES);
         if (head.getInt(EntryFile.HEAD_SUM) != checksum.of(head.address(), EntryFile.HEAD_SUM)
-                || new MemoryRange().set(head.address(), head.size()).getLong(head.address() + EntryFile.OFFSET) != blockOffset) {
+                || new MemoryRange().set(head).getLong(head.address() + EntryFile.OFFSET) != blockOffset) {
             throw bad("head of a block", "one with its checksum and offset");
         }
         length = Integer.toUnsignedLong(head.getInt(EntryFile.STORED));

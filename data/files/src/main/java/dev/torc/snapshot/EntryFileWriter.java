@@ -68,7 +68,9 @@ public final class EntryFileWriter implements AutoCloseable {
         }
     }
 
-    /** Writes at most {@link EntryFile#BLOCK_BYTES} of effects as a block, before those that wait for {@link #flush}. */
+    /**
+     * Writes at most {@link EntryFile#BLOCK_BYTES} of effects as a block, before those that wait for {@link #flush}.
+     */
     void addBlock(long address, int length) throws IOException {
         int stored = lzf == null ? 0 : lzf.compress(address, length, other.room(EntryFile.BLOCK_BYTES), length - 1);
         if (stored > 0) {

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an RDB file's bytes in order and sums them up. The keys and values of large entries are written from where they
- * lie in memory. The thread that writes the file also compresses these values, as nobody waits for it.
+ * Writes an RDB file's bytes in order and sums them up. The keys and values of large entries are written from where
+ * they lie in memory. The thread that writes the file also compresses these values, as nobody waits for it.
  */
 final class FileEncoder implements Encoder {
     /**

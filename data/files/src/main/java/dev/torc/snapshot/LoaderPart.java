@@ -1,6 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.store.History;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.CollectionReader;
@@ -10,6 +9,7 @@ import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbReader.Item;
 import dev.torc.snapshot.rdb.Scratch;
 import dev.torc.store.CollectionBuffer;
+import dev.torc.store.History;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;

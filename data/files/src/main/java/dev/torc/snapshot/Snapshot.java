@@ -143,7 +143,9 @@ public final class Snapshot {
         this.retiredMax =
                 Math.max(RETIRED_BYTES, keyspace.memory().usedBytes() / DATA_PER_EXTRA - BUFFER_BYTES - EXTRA_SLACK);
         this.blocks = new BlockQueue(keyspace.pages(), (int) (BUFFER_BYTES / Block.BYTES));
-        this.file = options.asEntries ? new EntryEncoder(keyspace, options.aux) : new FileEncoder(keyspace.pages(), keyspace.ssd(), options);
+        this.file = options.asEntries
+                ? new EntryEncoder(keyspace, options.aux)
+                : new FileEncoder(keyspace.pages(), keyspace.ssd(), options);
         this.cut = new Cut(keyspace);
         this.tier = keyspace.ssd();
         if (tier != null) {

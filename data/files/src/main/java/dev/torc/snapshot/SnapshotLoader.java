@@ -1,8 +1,7 @@
 package dev.torc.snapshot;
 
-import dev.torc.store.ChangeReplay;
-import dev.torc.journal.StringLengths;
 import dev.torc.journal.Replay;
+import dev.torc.journal.StringLengths;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.RdbFormatException;
@@ -10,6 +9,7 @@ import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbReader.Item;
 import dev.torc.snapshot.rdb.RdbString;
 import dev.torc.snapshot.rdb.RdbWriter;
+import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import java.io.IOException;
@@ -28,7 +28,8 @@ import java.util.concurrent.Executor;
  * store its entries. They lock a partition for each entry. So the file is read once, in order, and each entry is copied
  * once, into its record.
  *
- * <p>Expired entries are left out, as a Redis primary does. An {@link EntryFile} goes to {@link EntryFileLoader} instead. After a failure the keyspace holds a part of the file.
+ * <p>Expired entries are left out, as a Redis primary does. An {@link EntryFile} goes to {@link EntryFileLoader}
+ * instead. After a failure the keyspace holds a part of the file.
  */
 public final class SnapshotLoader {
     /**
@@ -42,7 +43,13 @@ public final class SnapshotLoader {
      * @param aux the file's own fields, in their order
      * @param unsupported keys left out because Torc cannot store their values
      */
-    public record Result(long loaded, long expired, long bytes, boolean hasChecksum, Map<String, String> aux, UnsupportedKeys unsupported) {}
+    public record Result(
+            long loaded,
+            long expired,
+            long bytes,
+            boolean hasChecksum,
+            Map<String, String> aux,
+            UnsupportedKeys unsupported) {}
 
     private static final int AUX_SHOWN_MAX = 1024;
 

@@ -1,7 +1,5 @@
 package dev.torc.snapshot;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.CollectionEditor;
@@ -16,6 +14,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

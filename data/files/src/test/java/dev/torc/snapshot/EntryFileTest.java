@@ -1,13 +1,5 @@
 package dev.torc.snapshot;
 
-import java.util.Objects;
-import java.io.InputStream;
-import dev.torc.store.Partition;
-import dev.torc.store.Key;
-import dev.torc.store.Notes;
-import org.junit.jupiter.params.provider.EnumSource;
-import dev.torc.store.eviction.EvictionPolicy;
-import dev.torc.store.History;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,17 +7,25 @@ import dev.torc.journal.Effects;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
+import dev.torc.store.History;
+import dev.torc.store.Key;
+import dev.torc.store.Notes;
+import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.eviction.EvictionPolicy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files of entries, as tools and servers write and read them. */
@@ -121,7 +121,8 @@ class EntryFileTest {
     void aServerLoadsEntriesWithTheirLaterChanges() throws Exception {
         changeMuch();
         try (Data loaded = new Data(2)) {
-            assertThat(loaded.loadAll(write(true)).loaded()).isEqualTo(data.entries().size());
+            assertThat(loaded.loadAll(write(true)).loaded())
+                    .isEqualTo(data.entries().size());
             assertThat(loaded.entries()).isEqualTo(data.entries());
             assertThat(loaded.keyspace.notes().all()).containsExactly(new Notes.Note(0, "a note", 7));
         }
@@ -134,7 +135,10 @@ class EntryFileTest {
         assertThatThrownBy(() -> data.loadAll(write(false)))
                 .isInstanceOf(RdbFormatException.class)
                 .hasMessageContaining("database, 16 (expected: below 16");
-        effects.set(0, Effects.toArray(change.begin(Change.Effect.SET_RANGE, Change.Cause.COMMAND, 0, 0).sizeBefore(3)));
+        effects.set(
+                0,
+                Effects.toArray(change.begin(Change.Effect.SET_RANGE, Change.Cause.COMMAND, 0, 0)
+                        .sizeBefore(3)));
         assertThatThrownBy(() -> data.loadAll(write(false)))
                 .isInstanceOf(RdbFormatException.class)
                 .hasMessageContaining("no key (expected: a value of size 3)");
@@ -160,10 +164,13 @@ class EntryFileTest {
                 data.withKey(0, name, Data.NOW, (p, key, _) -> History.restore(p, 0, key, given, Data.NOW));
             }
             loaded.loadAll(data.save(Data.ENTRIES));
-            assertThat(histories(loaded, names)).isEqualTo(histories(data, names)).allSatisfy(history -> assertThat((double) history / given).isBetween(0.8, 1.2));
+            assertThat(histories(loaded, names))
+                    .isEqualTo(histories(data, names))
+                    .allSatisfy(history -> assertThat((double) history / given).isBetween(0.8, 1.2));
             assertThat(loaded.entries()).isEqualTo(data.entries());
             assertThat(loaded.keyspace.size(loaded.keyspace.hidden())).isOne();
-            assertThat(loaded.keyspace.notes().all()).isEqualTo(data.keyspace.notes().all());
+            assertThat(loaded.keyspace.notes().all())
+                    .isEqualTo(data.keyspace.notes().all());
         }
     }
 

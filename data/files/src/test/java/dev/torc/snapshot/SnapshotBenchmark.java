@@ -183,7 +183,11 @@ final class SnapshotBenchmark {
         }
         done.await();
         clock.add();
-        clock.print(options.asEntries() ? "written as entries" : "written, compression " + (options.compress() ? "on" : "off"), snapshot.bytesWritten());
+        clock.print(
+                options.asEntries()
+                        ? "written as entries"
+                        : "written, compression " + (options.compress() ? "on" : "off"),
+                snapshot.bytesWritten());
         return snapshot;
     }
 

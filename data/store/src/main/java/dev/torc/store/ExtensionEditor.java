@@ -71,7 +71,8 @@ public final class ExtensionEditor {
 
     /**
      * Deletes a key whose new extension has an invalidated tag. This can happen if the extension comes from elsewhere,
-     * and the sweeps would not find it. Also learns the extension's numbers, so that this server's later ones are higher.
+     * and the sweeps would not find it. Also learns the extension's numbers, so that this server's later ones are
+     * higher.
      */
     void deleteIfInvalidated(int db, Key key, long extension) {
         if (extension != 0) {

@@ -107,7 +107,8 @@ public final class DirectoryCheck {
             SnapshotLoader loader = new SnapshotLoader(keyspace, threads, workers, 0, Long.MIN_VALUE, () -> {});
             loader.keepLengthsOnly();
             long size = file.size();
-            SnapshotLoader.Result result = loader.load(new FileSource(file, offset -> progress.reached(name, offset, size)));
+            SnapshotLoader.Result result =
+                    loader.load(new FileSource(file, offset -> progress.reached(name, offset, size)));
             long keys = 0;
             long expiring = 0;
             for (int db = 0; db < databases; db++) {

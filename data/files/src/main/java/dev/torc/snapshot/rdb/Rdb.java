@@ -94,8 +94,8 @@ final class Rdb {
     static final int TYPE_HASH_EXPIRING_LISTPACK = 25;
 
     /**
-     * A stream as its rows, written like a hash. Only earlier bases of Torc's journal have it: the journal names rows, and a
-     * stream that is rebuilt from Redis's form has other ones.
+     * A stream as its rows, written like a hash. Only earlier bases of Torc's journal have it: the journal names rows,
+     * and a stream that is rebuilt from Redis's form has other ones.
      */
     static final int TYPE_STREAM_ROWS = 0xA0;
 

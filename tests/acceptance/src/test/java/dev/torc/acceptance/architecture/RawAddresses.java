@@ -25,12 +25,12 @@ final class RawAddresses {
             # A request's way from the socket to its handler and back, in a server and in the proxy.
             transport.epoll transport.netty protocol.request protocol.reply protocol.text protocol.memcached
             protocol.client server.session proxy.client proxy.link proxy.topology
-            commands.spec commands.call commands.client commands.execution commands.acl commands.events
-            commands.interest commands.tracking commands.stats
+            commands.call commands.call.spec commands.call.client commands.execution commands.feature.users
+            commands.feature.events commands.feature.interest commands.feature.tracking commands.feature.stats
             # The handlers of data.
-            commands.bitmap commands.caching commands.collection commands.hash commands.hyperloglog commands.key
-            commands.list commands.memcached commands.scripting commands.set commands.sortedset commands.stream
-            commands.string
+            commands.data.bitmap commands.data.collection commands.data.hash commands.data.hyperloglog
+            commands.data.key commands.data.list commands.data.set commands.data.sortedset commands.data.stream
+            commands.data.string commands.feature.caching commands.feature.memcached commands.feature.scripting
             # A write's way into the journal and to replicas. The journal's files hold the same frames as its ring.
             journal links.Buffer links.Header links.Outbox
             # A snapshot copies records while requests wait for their lock.
@@ -43,7 +43,7 @@ final class RawAddresses {
     /** Those who may use an arena, or turn a segment into an address and back: they hand memory to the system. */
     static final List<String> SEGMENT_USERS = names("""
             memory transport.epoll.Libc tier.FileDrive storage.ChannelFile storage.DirectFile
-            server.BootTimeClock app.process.SystemdNotice commands.geo.Trigonometry
+            server.BootTimeClock app.process.SystemdNotice commands.data.geo.Trigonometry
             # The JDK's CRC32C takes a buffer.
             journal.Checksum links.Header tier.Entry
             # The load generator passes its sockets' buffers to the protocol's code.

@@ -1,6 +1,5 @@
 package dev.torc.commands.data.key;
 
-import dev.torc.store.History;
 import dev.torc.commands.call.Call;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
@@ -10,6 +9,7 @@ import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.CollectionBuffer;
+import dev.torc.store.History;
 import dev.torc.store.Key;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;

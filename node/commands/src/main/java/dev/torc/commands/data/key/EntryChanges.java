@@ -1,6 +1,5 @@
 package dev.torc.commands.data.key;
 
-import dev.torc.store.History;
 import dev.torc.commands.call.Call;
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
@@ -8,6 +7,7 @@ import dev.torc.store.ChangeReplay;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Extension;
+import dev.torc.store.History;
 import dev.torc.store.Key;
 import dev.torc.store.MisfitException;
 import dev.torc.store.Partition;

@@ -1,6 +1,5 @@
 package dev.torc.commands.feature.memcached;
 
-import dev.torc.store.UniqueNumbers;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.interest.Leases;
@@ -14,6 +13,7 @@ import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.UniqueNumbers;
 
 /**
  * One running request with its entry and its reply. There is one object per event loop, reused for each request, so
