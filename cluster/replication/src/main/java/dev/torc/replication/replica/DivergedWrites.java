@@ -1,8 +1,8 @@
 package dev.torc.replication.replica;
 
+import dev.torc.feed.Feed;
 import dev.torc.journal.Effects;
 import dev.torc.journal.Journal;
-import dev.torc.journal.JournalReader;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -73,18 +73,13 @@ final class DivergedWrites {
         ChangedKeys changed = new ChangedKeys(NAMES_BYTES_MAX);
         Effects effects = new Effects();
         long end = journal.endPosition();
-        try (JournalReader reader = journal.reader(from)) {
-            while (reader.position() < end && !changed.isOverfull()) {
-                int frames = reader.poll((frame, _, _, _) -> {
-                    effects.of(frame);
-                    while (effects.hasNext()) {
-                        changed.add(effects.next());
-                    }
-                });
-                if (frames == 0) {
-                    Thread.onSpinWait();
-                }
+        Feed.Frames add = (frame, _, _, _) -> {
+            for (effects.of(frame); effects.hasNext(); ) {
+                changed.add(effects.next());
             }
+        };
+        try (Feed feed = new Feed(journal, from)) {
+            feed.readUpTo(end, add, () -> !changed.isOverfull());
         } catch (PositionGoneException e) {
             return null;
         }
