@@ -53,16 +53,6 @@ public final class FrozenCollection implements AutoCloseable {
     }
 
     /**
-     * Freezes a record's whole collection. The caller holds the partition's lock.
-     *
-     * @param record record of a large collection
-     */
-    public FrozenCollection(Partition partition, long record, PageHeap pages) {
-        this(partition, new CollectionView().open(partition, record), 0, 0, false, pages);
-        range(0, CollectionHead.count(kind, Record.valueAddress(record, Record.layout(record))), false);
-    }
-
-    /**
      * Freezes a part of a collection. The caller holds the partition's lock.
      *
      * @param of large collection that a command has open

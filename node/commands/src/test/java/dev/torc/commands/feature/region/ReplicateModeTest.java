@@ -59,6 +59,19 @@ class ReplicateModeTest {
                 .isEmpty();
     }
 
+    @Test
+    void entryApplyIsAWriteLikeAnyOther() {
+        eu.run("rpush source a b");
+        String reply = eu.run("entry get source");
+        String effect = reply.substring(reply.indexOf('\n', reply.indexOf('$')) + 1, reply.length() - 2);
+        assertThat(eu.commands.run("entry", "apply", "k", effect)).isEqualTo("+OK\r\n");
+        exchange("k");
+        assertThat(us.run("lrange k 0 -1")).isEqualTo(eu.run("lrange source 0 -1"));
+        assertThat(us.commands.run("entry", "apply", "eu:k", effect))
+                .startsWith("-")
+                .isEqualTo(us.run("set eu:k v"));
+    }
+
     /** Memory that the garbage collector has freed goes to the next buffers of its size. Nothing may write to them. */
     @Test
     void tellingATaggedKeyWritesToNoMemoryThatWasCollected() {
