@@ -61,12 +61,12 @@ class ReplicateModeTest {
 
     @Test
     void entryApplyIsAWriteLikeAnyOther() {
-        eu.run("rpush source a b");
+        eu.run("zadd source 1 a 2 b");
         String reply = eu.run("entry get source");
         String effect = reply.substring(reply.indexOf('\n', reply.indexOf('$')) + 1, reply.length() - 2);
         assertThat(eu.commands.run("entry", "apply", "k", effect)).isEqualTo("+OK\r\n");
         exchange("k");
-        assertThat(us.run("lrange k 0 -1")).isEqualTo(eu.run("lrange source 0 -1"));
+        assertThat(us.run("zrange k 0 -1")).isEqualTo(eu.run("zrange source 0 -1"));
         assertThat(us.commands.run("entry", "apply", "eu:k", effect))
                 .startsWith("-")
                 .isEqualTo(us.run("set eu:k v"));
