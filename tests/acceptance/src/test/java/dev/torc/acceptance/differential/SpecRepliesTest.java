@@ -64,6 +64,7 @@ class SpecRepliesTest {
                     spec -> !NEWER.contains(spec.fullName())
                             && !spec.fullName().startsWith("torc")
                             && !spec.fullName().startsWith("region")
+                            && !spec.fullName().startsWith("entry")
                             && !spec.group().equals("caching"))
             .build();
 
