@@ -8,14 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.FreePort;
 import dev.torc.peers.RedisServer;
 import dev.torc.terminal.CommandRunner;
 import dev.torc.topology.Node;
+import dev.torc.transport.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -151,6 +154,70 @@ class BackupContentsTest {
         assertThat(manifest()).startsWith("torc-backup 1\n").contains("file shard-1.rdb ");
         assertThat(restore().out()).startsWith("1 keys written");
         assertThat(ask(target, "LLEN", "list")).isEqualTo("2");
+    }
+
+    @Test
+    void redisGetsTheValuesAndTheLostTagsAreNamed() throws IOException {
+        run(source, "SET page v TAGS 1 product; RPUSH list a b");
+        backUp();
+        try (RedisServer redis = RedisServer.start(Files.createDirectory(directory.resolve("redis")))) {
+            target = ACCESS.node("127.0.0.1", redis.port());
+            CommandRunner restore = restore();
+            assertThat(restore.exitCode()).isOne();
+            assertThat(restore.out()).startsWith("2 keys written").contains("without their tags", "'page'");
+            assertThat(ask(target, "EXISTS", "page", "list")).isEqualTo("2");
+        }
+    }
+
+    @Test
+    void aUserWithFewRightsLearnsWhatTheBackupLacks() throws IOException {
+        run(source, "SET a 1; ACL SETUSER narrow on >secret ~* +@all -acl");
+        login = "redis://narrow:secret@";
+        assertThat(backUp().out()).contains(": 1 keys", "Not saved: users, because this user may not run ACL LIST");
+    }
+
+    @Test
+    void bothCommandsUseTls() throws IOException {
+        TestCertificates.Identity identity = TestCertificates.shared().get("server");
+        String trusted = "--tls-trusted=" + TestCertificates.shared().get("ca").certificateFile();
+        int port = FreePort.find();
+        Node plain = servers.start(
+                "tls-port " + port,
+                "tls-cert-file " + identity.certificateFile(),
+                "tls-key-file " + identity.keyFile(),
+                "tls-auth-clients no");
+        source = ACCESS.node("127.0.0.1", port);
+        target = source;
+        run(plain, "SET a saved");
+        backUp(trusted);
+        run(plain, "DEL a");
+
+        assertThat(restore(trusted).err()).isEmpty();
+        assertThat(ask(plain, "GET", "a")).isEqualTo("saved");
+    }
+
+    @Test
+    void aRestoreUndoesAWriteInAllRegions() throws IOException {
+        source = servers.start("regions eu=1 us=2", "region eu", "region-replicate *");
+        target = source;
+        Node other = servers.start("regions eu=1 us=2", "region us", "region-replicate *");
+        run(source, "SET k good");
+        assertThat(backUp().out()).contains(": 1 keys");
+        run(source, "SET k wrong");
+        tell(other);
+        assertThat(ask(other, "GET", "k")).isEqualTo("wrong");
+
+        assertThat(restore("--replace").exitCode()).isZero();
+        tell(other);
+        assertThat(ask(other, "GET", "k")).isEqualTo("good");
+    }
+
+    private void tell(Node region) throws IOException {
+        try (NodeClient from = ACCESS.connect(source);
+                NodeClient to = ACCESS.connect(region)) {
+            byte[] event = from.call("REGION", "CHANGED", "k").item(0).bytes();
+            to.ask("REGION", "MERGE", "k", Objects.requireNonNull(event));
+        }
     }
 
     @Test
