@@ -8,6 +8,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TestClient;
 import dev.torc.server.TorcServer;
+import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Xxh3;
@@ -39,10 +40,16 @@ class DeadKeysMoveTest {
             String move = shards.begin(SLOT_OF_FOO, 1);
             awaitTrue(() -> shards.server(1).state().keyspace().size(0) == CHANGES.size());
 
+            String connections = source.info("total_connections_received");
             invalidate(shards.server(1));
             for (String change : CHANGES) {
                 source.ask(change + " b");
             }
+            source.ask("set {foo}last 1");
+            awaitTrue(() -> has(shards.server(1), "{foo}last"));
+            assertThat(source.info("total_connections_received"))
+                    .as("the changes of dead keys have not broken the link")
+                    .isEqualTo(connections);
             invalidate(shards.server(0));
             source.ask("sadd {foo}again c d e");
             shards.sealInTheEnd(move, SLOT_OF_FOO, 1);
@@ -56,6 +63,19 @@ class DeadKeysMoveTest {
                 TestClient client = again.connect()) {
             assertThat(client.ask(DEAD)).isEqualTo(":0");
             assertThat(client.ask("scard {foo}again")).isEqualTo(":3");
+        }
+    }
+
+    /** Looks into the keyspace, since a target redirects clients while a slot moves. */
+    private static boolean has(TorcServer server, String name) {
+        Keyspace keyspace = server.state().keyspace();
+        keyspace.lockAll();
+        try (NativeBuffer bytes = NativeBuffer.copyOf(name)) {
+            Key key = new Key();
+            key.set(bytes.address(), name.length(), keyspace.hasher());
+            return keyspace.partitionOf(key).findDeadOrAlive(0, key) != 0;
+        } finally {
+            keyspace.unlockAll();
         }
     }
 
