@@ -127,7 +127,11 @@ public final class NativeBuffer implements AutoCloseable {
 
     /** Returns a buffer of the first bytes, which takes this one's place: closing it frees all the memory. */
     public NativeBuffer prefix(long size) {
-        return new NativeBuffer(arena, memory.asSlice(0, size));
+        MemorySegment first = memory.asSlice(0, size);
+        if (CheckedMode.ON) {
+            Guards.surround(address(), size);
+        }
+        return new NativeBuffer(arena, first);
     }
 
     public byte[] toArray() {

@@ -106,6 +106,15 @@ class CheckedModeTest {
     }
 
     @Test
+    void oneByteBeyondAPrefixOfABufferIsNoticed() {
+        NativeBuffer prefix = NativeBuffer.confined(64).prefix(13);
+
+        Memory.putByte(prefix.address() + 13, 1);
+
+        assertNoticed("beyond the end", prefix::close);
+    }
+
+    @Test
     void aNativeBufferKnowsItsBoundsAndThatItIsClosed() {
         NativeBuffer buffer = NativeBuffer.copyOf("abc");
         assertThat(buffer.toArray(1, 2)).containsExactly('b', 'c');
