@@ -31,6 +31,9 @@ final class PrimaryRole implements Role {
     /** How long a handover waits for replies. A primary whose disk or event loop hangs must still be able to leave. */
     private static final long REPLIES_WAIT_NANOS = 2_000_000_000;
 
+    /** How long a handover relies on the hold of writes, which ends by itself a little later. */
+    private static final long HOLD_NANOS = 3_000_000_000L;
+
     private final LocalNode node;
     private final ShardControl control;
     private final String shard;
@@ -143,15 +146,16 @@ final class PrimaryRole implements Role {
 
     /** Asks for replies first: only when none is owed does the journal's end stand still. */
     private boolean mayRelease(Handover running, long now) {
-        boolean answered = !control.owesReplies() || now - running.sinceNanos > REPLIES_WAIT_NANOS;
-        return answered && inSync.allHave(control.offset(), running.successor) && !isInVain(running, now);
+        long waited = now - running.sinceNanos;
+        boolean answered = !control.owesReplies() || waited > REPLIES_WAIT_NANOS;
+        return answered && waited <= HOLD_NANOS && inSync.allHave(control.offset(), running.successor);
     }
 
     /** Whether the successor lags, or this process has stood still for so long that writes may be running again. */
     private boolean isInVain(Handover running, long now) {
         long waited = now - running.sinceNanos;
         return waited > timing.renewalNanos()
-                && (waited > REPLIES_WAIT_NANOS * 3 / 2 || !inSync.allHave(control.offset(), running.successor));
+                && (waited > HOLD_NANOS || !inSync.allHave(control.offset(), running.successor));
     }
 
     /**

@@ -225,6 +225,27 @@ class FailoverTest {
         });
     }
 
+    /** A server holds writes for five seconds at most, however long the node timeout is. */
+    @Test
+    void aSuccessorThatCatchesUpAfterTheHoldOfWritesWaitsForTheNextHold() {
+        play(0, 1, Timing.of(60_000), (world, primary) -> {
+            Replication old = world.running(primary).replication;
+            SimulatedNode successor = world.running(world.nodeIds().stream()
+                    .filter(id -> !id.equals(primary))
+                    .findFirst()
+                    .orElseThrow());
+            successor.stop();
+            awaitWrite(world, SECOND);
+            world.request(SHARD, new Request(Request.Kind.FAILOVER, ""));
+            world.run(6 * SECOND);
+            successor.resume();
+
+            world.run(5 * SECOND);
+            assertThat(old.leads()).isTrue();
+            world.await("another primary", 20 * SECOND, () -> !old.leads());
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aPrimaryWhoseRepliesNeverLeaveStillHandsOver(int acks) {
