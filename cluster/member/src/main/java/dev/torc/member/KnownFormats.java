@@ -43,7 +43,7 @@ final class KnownFormats {
     void adopt(Topology next) {
         topology = next;
         NodeFormats known = formats;
-        FormatLimit limit = known.oldest()
+        FormatLimit limit = known.oldest(next.nodes().stream().map(Node::id).toList())
                 .map(id -> FormatLimit.NONE.lower(new FormatLimit(known.level(id), "node " + address(id))))
                 .orElse(FormatLimit.NONE);
         older.nodes(limit, known.lowest());

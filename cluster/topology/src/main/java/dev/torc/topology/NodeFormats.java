@@ -1,12 +1,14 @@
 package dev.torc.topology;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The format level of each node of the topology: what its version of Torc can hold. Older versions refuse a topology
@@ -49,9 +51,14 @@ public record NodeFormats(int highest, Map<String, Integer> lower) {
         return lower.values().stream().min(Integer::compare).orElse(highest);
     }
 
-    /** Returns a node with the lowest known level, unless all known levels are the same. */
-    public Optional<String> oldest() {
-        return lower.keySet().stream()
+    /**
+     * Returns a node with the lowest known level. All known levels may be the same and still lie below the caller's,
+     * whose own new level is not published yet.
+     *
+     * @param nodes the ids of the topology's nodes
+     */
+    public Optional<String> oldest(Collection<String> nodes) {
+        return Stream.concat(lower.keySet().stream(), nodes.stream())
                 .filter(node -> level(node) != UNKNOWN)
                 .min(Comparator.comparingInt(this::level).thenComparing(Comparator.naturalOrder()));
     }

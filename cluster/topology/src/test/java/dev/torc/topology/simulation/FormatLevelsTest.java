@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.NodeFormats;
 import dev.torc.topology.Paths;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,7 @@ class FormatLevelsTest {
         world.restart(node);
         awaitLowest(1);
         assertThat(published()).isEqualTo(new NodeFormats(3, Map.of(node, 1)));
-        assertThat(published().oldest()).contains(node);
+        assertThat(published().oldest(world.nodeIds())).contains(node);
 
         world.formatLevels.clear();
         world.kill(node);
@@ -60,11 +61,19 @@ class FormatLevelsTest {
     }
 
     @Test
+    void aNewNodeKnowsThatAllOthersAreOldBeforeItsOwnLevelIsPublished() {
+        NodeFormats formats = NodeFormats.of(Map.of("new", NodeFormats.UNKNOWN, "old", 1));
+
+        assertThat(formats.oldest(List.of("new", "old"))).contains("old");
+        assertThat(NodeFormats.NONE.oldest(List.of("new", "old"))).isEmpty();
+    }
+
+    @Test
     void aNodeThatHasNotAnsweredKeepsTheLowestLevelUnknown() {
         NodeFormats formats = NodeFormats.of(Map.of("a", 3, "b", NodeFormats.UNKNOWN, "c", 2));
 
         assertThat(formats.lowest()).isEqualTo(NodeFormats.UNKNOWN);
-        assertThat(formats.oldest()).contains("c");
+        assertThat(formats.oldest(List.of("a", "b", "c"))).contains("c");
         assertThat(formats.encode()).asString().isEqualTo("torc-formats 1 3\nb 0\nc 2\n");
     }
 }
