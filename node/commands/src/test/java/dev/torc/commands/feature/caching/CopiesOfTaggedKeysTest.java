@@ -105,8 +105,9 @@ class CopiesOfTaggedKeysTest {
         origin.run("set", "k", "v", "tags", "1", "t");
         invalidateRandomTags(origin, TOO_MANY / 2, 2);
 
-        assertThat(origin.run("exists", "k")).isEqualTo(":0\r\n");
+        // The copy comes first, because a look at the origin's dead key would send it a DELETE.
         assertThat(copy.run("exists", "k")).isEqualTo(":0\r\n");
+        assertThat(origin.run("exists", "k")).isEqualTo(":0\r\n");
     }
 
     @Test
@@ -220,6 +221,8 @@ class CopiesOfTaggedKeysTest {
         });
         origin.run("restore", "h", "0", dump.substring(dump.indexOf('\n') + 1, dump.length() - 2));
         origin.advance(100);
+        origin.run("hget", "h", "living"); // removes the first 10,000 fields
+        assertThat(digest(other)).isEqualTo(digest(origin.keyspace()));
         set.subList(0, 6).clear();
         set.addAll(0, List.of("hset", "h"));
         origin.run(set.subList(0, 2_002).toArray(String[]::new));
