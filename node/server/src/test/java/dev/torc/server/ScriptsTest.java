@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +85,9 @@ class ScriptsTest extends PersistenceFixture {
                 TestClient other = server.connect()) {
             String script = "local a,b={},{} for i=1,1e6 do a[i]=1 b[i]=a end return b";
 
-            assertThatThrownBy(() -> runner.ask("eval \"" + script + "\" 0")).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> runner.ask("eval \"" + script + "\" 0"))
+                    .isInstanceOf(IOException.class)
+                    .isNotInstanceOf(SocketTimeoutException.class);
             assertThat(other.ask("ping")).isEqualTo("+PONG");
         }
     }
@@ -93,7 +96,8 @@ class ScriptsTest extends PersistenceFixture {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "local e,t={},{} for i=1,1e6 do e[i]=1 end for i=1,1e6 do e[i]=nil t[i]={set=e} end return t",
+                "local e={} for i=1,1e5 do e[i]=1 end for i=1,1e5 do e[i]=nil end"
+                        + " local t={set=e} for i=1,21 do t={t,t} end return t",
                 "return ('a'):rep(3e6):find('[' .. ('b'):rep(3e6) .. 'a]*x')",
                 "local s=('1'):rep(1e6) while true do tonumber(s) end",
                 "local s=('x'):rep(5e6) while true do redis.sha1hex(s) end",
