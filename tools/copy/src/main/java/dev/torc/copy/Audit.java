@@ -93,8 +93,12 @@ public final class Audit implements AutoCloseable {
             return;
         }
         List<Map<String, String>> present = Definitions.libraries(to);
+        // A source that has lost everything by a restart must not empty the target.
+        boolean deletes = replaces
+                && (!wanted.isEmpty()
+                        || from.atAll(NodeClient::databases).stream().anyMatch(keys -> !keys.isEmpty()));
         for (String name : known) {
-            if (replaces && !wanted.containsKey(name)) {
+            if (deletes && !wanted.containsKey(name)) {
                 // A primary that lacks the library answers with an error, which does no harm.
                 to.atAll(node -> {
                     node.send(NodeClient.words("FUNCTION", "DELETE", name));

@@ -49,7 +49,12 @@ public final class Copier implements AutoCloseable {
         this(target, replaces, losses, null);
     }
 
-    /** Creates a copier that overwrites keys, and adds those that the source must read again to {@code stale}. */
+    /**
+     * Creates a copier for a source that is followed. It overwrites keys, and deletes those whose new values it cannot
+     * carry, because their old values would be wrong for ever.
+     *
+     * @param stale gets the keys that the source must read again
+     */
     public Copier(Cluster target, Set<DatabaseKey> stale, Losses losses) throws IOException {
         this(target, true, losses, stale);
     }
@@ -60,7 +65,7 @@ public final class Copier implements AutoCloseable {
         this.stale = stale;
         this.client = new ClusterClient(target, PATIENCE);
         this.commands = new CommandWriter(target, this::failed, this::doubt);
-        this.values = new ValueWriter(client, replaces, losses, commands);
+        this.values = new ValueWriter(client, replaces, stale != null, losses, commands);
         client.onDoubt(this::doubt);
     }
 
@@ -124,7 +129,7 @@ public final class Copier implements AutoCloseable {
         }
     }
 
-    /** Counts a key that cannot be carried, and deletes the older value that the target may have. */
+    /** Counts a key that cannot be carried. */
     public void leaveOut(DatabaseKey key, Loss reason, String why) throws IOException {
         note(key);
         values.leaveOut(key, reason, why);

@@ -69,7 +69,7 @@ public final class Losses {
         tally(reason).others = count;
     }
 
-    synchronized void forget(DatabaseKey key) {
+    public synchronized void forget(DatabaseKey key) {
         tallies.values().forEach(tally -> tally.keys.remove(key));
     }
 
@@ -90,9 +90,17 @@ public final class Losses {
         return tallies.values().stream().anyMatch(tally -> tally.keys.containsKey(key));
     }
 
-    /** Returns whether a key is among the losses of a reason, or may be among those that are only counted. */
-    public synchronized boolean mayHave(Loss reason, DatabaseKey key) {
-        return tally(reason).others > 0 || tally(reason).keys.containsKey(key);
+    /** Takes over the losses of each reason for which a comparison has found more. */
+    public synchronized void adopt(Losses found) {
+        for (Loss reason : found.reasons()) {
+            if (found.count(reason) > count(reason)) {
+                tallies.put(reason, found.tally(reason));
+            }
+        }
+    }
+
+    public synchronized boolean has(Loss reason, DatabaseKey key) {
+        return tally(reason).keys.containsKey(key);
     }
 
     public synchronized long count(Loss reason) {

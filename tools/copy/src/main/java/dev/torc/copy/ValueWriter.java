@@ -42,6 +42,7 @@ final class ValueWriter implements AutoCloseable {
 
     private final ClusterClient client;
     private final boolean replaces;
+    private final boolean follows;
     private final Losses losses;
     private final CommandWriter commands;
     private final Dialect dialect;
@@ -57,8 +58,13 @@ final class ValueWriter implements AutoCloseable {
     private long written;
     private long kept;
 
-    /** @param commands drained before any value is sent */
-    ValueWriter(ClusterClient client, boolean replaces, Losses losses, CommandWriter commands) throws IOException {
+    /**
+     * @param follows whether to delete a key whose new value is lost
+     * @param commands drained before any value is sent
+     */
+    ValueWriter(ClusterClient client, boolean replaces, boolean follows, Losses losses, CommandWriter commands)
+            throws IOException {
+        this.follows = follows;
         this.client = client;
         this.replaces = replaces;
         this.losses = losses;
@@ -221,8 +227,17 @@ final class ValueWriter implements AutoCloseable {
     }
 
     void leaveOut(DatabaseKey key, Loss reason, String why) throws IOException {
-        restore(key, 0, null);
+        writeOpen();
+        loseKey(key, reason, why);
+        finishIfFull();
+    }
+
+    private void loseKey(DatabaseKey key, Loss reason, String why) {
+        losses.forget(key);
         losses.add(reason, key, why);
+        if (follows) {
+            delete(key);
+        }
     }
 
     /** Counts a key as refused and has it deleted. It sends nothing, so it may be called while replies are read. */
@@ -284,15 +299,14 @@ final class ValueWriter implements AutoCloseable {
             written++;
             return;
         }
-        losses.forget(key);
         Matcher unknown = UNKNOWN.matcher(error);
         if (error.startsWith(Draft.EXISTS)) {
+            losses.forget(key);
             kept++;
         } else if (unknown.matches()) {
-            losses.add(Loss.TYPES, key, Objects.requireNonNullElse(unknown.group(1), ""));
-            delete(key); // an older value would be wrong for ever
+            loseKey(key, Loss.TYPES, Objects.requireNonNullElse(unknown.group(1), ""));
         } else {
-            discard(key, error);
+            loseKey(key, Loss.REFUSED, error);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.sync;
 
+import dev.torc.copy.Losses;
 import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.FilterOptions;
 import dev.torc.nodes.ServerOptions;
@@ -9,6 +10,7 @@ import dev.torc.terminal.VisibleText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -47,11 +49,12 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         Filter filter = keys.filter(terminal);
         ProgressLine line = terminal.progress();
-        try (Comparison comparison = new Comparison(from.cluster(), to.cluster(), filter, (_, _) -> false, count -> {
-            if (line.due()) {
-                line.show(String.format(Locale.ROOT, "%,d keys compared", count));
-            }
-        })) {
+        try (Comparison comparison =
+                new Comparison(from.cluster(), to.cluster(), filter, Set.of(), new Losses(), count -> {
+                    if (line.due()) {
+                        line.show(String.format(Locale.ROOT, "%,d keys compared", count));
+                    }
+                })) {
             comparison.compareAll(true);
             comparison.confirm();
             List<String> libraries = comparison.compareFunctions();

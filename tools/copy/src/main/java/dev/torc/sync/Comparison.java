@@ -3,6 +3,7 @@ package dev.torc.sync;
 import dev.torc.copy.DatabaseKey;
 import dev.torc.copy.Definitions;
 import dev.torc.copy.Loss;
+import dev.torc.copy.Losses;
 import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.KeyFetch;
 import dev.torc.nodes.Cluster;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +86,9 @@ final class Comparison implements AutoCloseable {
     private final Side from;
     private final Side to;
     private final Filter filter;
-    private final BiPredicate<DatabaseKey, Loss> isExcused;
+    private final Set<Loss> accepted;
+    private final Losses known;
+    private Losses excused = new Losses();
     private final Watcher watcher;
     private final HeldValue held = new HeldValue();
     private final Map<DatabaseKey, String> differences = new LinkedHashMap<>();
@@ -94,19 +96,27 @@ final class Comparison implements AutoCloseable {
     private long keys;
     private long more;
 
-    /** @param isExcused tells whether a key's difference does not count if this loss explains it */
-    Comparison(
-            Cluster source, Cluster target, Filter filter, BiPredicate<DatabaseKey, Loss> isExcused, Watcher watcher) {
+    /**
+     * @param accepted a difference that one of these losses would explain does not count
+     * @param known what the running copy has lost
+     */
+    Comparison(Cluster source, Cluster target, Filter filter, Set<Loss> accepted, Losses known, Watcher watcher) {
         this.from = new Side(source);
         this.to = new Side(target);
         this.filter = filter;
-        this.isExcused = isExcused;
+        this.accepted = accepted;
+        this.known = known;
         this.watcher = watcher;
     }
 
     /** Returns the number of the source's keys in the last {@link #compareAll}. */
     long keys() {
         return keys;
+    }
+
+    /** Returns the differences that do not count. An earlier run of the copy may have caused them. */
+    Losses excused() {
+        return excused;
     }
 
     /** Returns the number of keys that differ. */
@@ -135,6 +145,7 @@ final class Comparison implements AutoCloseable {
         differences.clear();
         keys = 0;
         more = 0;
+        excused = new Losses();
         filter.scan(from.scanned, page -> {
             keys += page.size();
             compare(page);
@@ -178,11 +189,7 @@ final class Comparison implements AutoCloseable {
             Map<DatabaseKey, Value> here = from.read(some, nowMs);
             Map<DatabaseKey, Value> there = to.read(some, nowMs);
             for (DatabaseKey key : some) {
-                Value one = here.get(key);
-                Value other = there.get(key);
-                String difference = one == null || other == null
-                        ? "its type changes all the time"
-                        : one.differenceTo(other, isExact, reason -> isExcused.test(key, reason));
+                String difference = difference(key, here.get(key), there.get(key));
                 if (difference.isEmpty()) {
                     differences.remove(key);
                 } else if (differences.size() < KEPT_MAX || differences.containsKey(key)) {
@@ -193,6 +200,22 @@ final class Comparison implements AutoCloseable {
             }
             watcher.compared(keys);
         }
+    }
+
+    private String difference(DatabaseKey key, @Nullable Value here, @Nullable Value there) {
+        excused.forget(key);
+        if (here == null || there == null) {
+            return "its type changes all the time";
+        }
+        if (accepted.contains(Loss.TYPES) && known.has(Loss.TYPES, key)) {
+            return "";
+        }
+        return here.differenceTo(there, isExact, reason -> {
+            if (accepted.contains(reason)) {
+                excused.add(reason, key, "");
+            }
+            return accepted.contains(reason);
+        });
     }
 
     /** Returns a line for each library of functions that differs. */

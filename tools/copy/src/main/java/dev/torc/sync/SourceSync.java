@@ -105,6 +105,9 @@ final class SourceSync {
                     replica.run(server, client);
                 }
             } catch (NoFeedException | PsyncRefusedException e) {
+                if (e instanceof NoFeedException none && none.isForLackOfRights()) {
+                    job.messages().accept("all keys are read again and again, because this user may not run TORC FEED");
+                }
                 ScanSource.run(server, client, copy);
             }
         }

@@ -54,7 +54,7 @@ final class Switch {
     /** Runs beside the copy, and ends it. */
     void run() {
         try (Comparison comparison =
-                new Comparison(job.from(), job.to(), job.filter(), this::isExcused, _ -> progress.checkStopped())) {
+                new Comparison(job.from(), job.to(), job.filter(), accepted, losses, _ -> progress.checkStopped())) {
             awaitCaughtUp(progress);
             requireAccepted();
             for (int i = 0; i < ROUNDS_MAX && compareChanged(comparison) > FEW; i++) {
@@ -70,6 +70,7 @@ final class Switch {
             compareChanged(comparison);
             comparison.confirm();
             requireAccepted();
+            losses.adopt(comparison.excused());
             verdict = verdict(comparison);
         } catch (IOException e) {
             failure = progress.isStopped() ? null : e;
@@ -93,17 +94,6 @@ final class Switch {
         }
         comparison.compareAgain(changed);
         return changed.size();
-    }
-
-    /** A part of a key that is missing counts as a loss from now on, because an earlier run may have dropped it. */
-    private boolean isExcused(DatabaseKey key, Loss reason) {
-        if (!accepted.contains(reason)) {
-            return false;
-        }
-        if ((reason == Loss.ATTRIBUTES || reason == Loss.FIELD_TTLS) && !losses.mayHave(reason, key)) {
-            losses.add(reason, key, "");
-        }
-        return losses.mayHave(reason, key);
     }
 
     private void requireAccepted() throws IOException {
@@ -159,7 +149,7 @@ final class Switch {
                 Locale.ROOT,
                 "Now: the target has %s. Writers at the source wait for %.1f more seconds: let applications use %s. What"
                         + " is written to the source later is not copied.",
-                losses.count() == 0 ? "everything" : "all but the accepted losses",
+                losses.count() + comparison.excused().count() == 0 ? "everything" : "all but the accepted losses",
                 left,
                 job.to());
     }

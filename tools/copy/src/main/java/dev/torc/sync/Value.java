@@ -9,7 +9,6 @@ import dev.torc.store.Extension;
 import dev.torc.store.types.ValueType;
 import java.util.HexFormat;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A short description of a key's value, which does not depend on the server's encodings.
@@ -57,7 +56,7 @@ record Value(String type, long expireAtMs, HeldValue.Digest digest, String attri
         }
     }
 
-    boolean exists() {
+    private boolean exists() {
         return !type.equals(NONE);
     }
 
@@ -68,7 +67,9 @@ record Value(String type, long expireAtMs, HeldValue.Digest digest, String attri
      */
     String differenceTo(Value other, boolean isExact, Predicate<Loss> isExcused) {
         if (exists() && !other.exists()) {
-            boolean isLost = Stream.of(Loss.TYPES, Loss.REFUSED, Loss.EVICTED).anyMatch(isExcused);
+            boolean isLost = type.equals(UNKNOWN) && isExcused.test(Loss.TYPES)
+                    || isExcused.test(Loss.EVICTED)
+                    || isExcused.test(Loss.REFUSED);
             return isLost ? "" : "missing at the target";
         }
         if (!type.equals(other.type)) {

@@ -16,6 +16,7 @@ import dev.torc.terminal.Terminal;
 import dev.torc.terminal.VisibleText;
 import dev.torc.warm.Warming.Job;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -95,7 +96,8 @@ public final class WarmCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (IOException e) {
             progress.end();
-            terminal.fail(Problem.of(e) + (state == null ? "" : ". The same command goes on from here"));
+            terminal.fail(Problem.of(e)
+                    + (state == null || !Files.exists(state) ? "" : ". The same command goes on from here"));
             return ExitCode.SOFTWARE;
         }
     }

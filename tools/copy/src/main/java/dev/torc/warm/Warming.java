@@ -111,11 +111,10 @@ final class Warming {
             }
         }
         finish();
-        if (!from.now().hasSamePrimaries(map)) {
-            throw new IOException("slots of the source have moved or failed over, so keys may be missing. Start again"
-                    + " without a state file");
-        }
         state.delete();
+        if (!from.now().hasSamePrimaries(map)) {
+            throw new IOException("slots of the source have moved or failed over, so keys may be missing. Start again");
+        }
     }
 
     private void copy(NodeClient source, KeyFetch fetch, List<DatabaseKey> keys) throws IOException {

@@ -144,9 +144,11 @@ class CopierTest {
     void aLargeValueThatIsRefusedLeavesNoDraft() throws IOException {
         fill("SADD");
         redis.command("ACL", "SETUSER", "default", "-rename");
+        redis.command("SET", "key", "mine");
         restore(target("redis"), dump(), 0, true);
         assertThat(losses.line(Loss.REFUSED)).contains("1 keys", "'key' (NOPERM");
-        assertThat(redis.command("DBSIZE")).isEqualTo(0L);
+        assertThat(redis.command("DBSIZE")).isEqualTo(1L);
+        assertThat(redis.text("GET", "key")).isEqualTo("mine");
     }
 
     /** A source's link breaks while its last command is still in a buffer, and a new copy follows. */

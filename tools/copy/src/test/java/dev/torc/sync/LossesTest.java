@@ -5,6 +5,8 @@ import static dev.torc.sync.SyncLab.run;
 import static dev.torc.sync.SyncLab.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.copy.Audit;
+import dev.torc.copy.Losses;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,6 +95,33 @@ class LossesTest {
         source.command("RENAME", "b", "a");
         soon().until(() -> target.text("DBSIZE").equals("0"));
         soon().until(() -> lab.json().contains("\"types\":1"));
+    }
+
+    @Test
+    void lossesOfAnEarlierRunCountAtTheSwitch(@TempDir Path files) throws IOException {
+        RedisServer source = lab.start("redis8");
+        source.command("ARSET", "array", "0", "v");
+        source.command("SET", "plain", "v");
+        int target = lab.port("redis7");
+        String state = "--state=" + files.resolve("state");
+        assertThat(run(source.port(), target, "--once", state)).startsWith("1 ").contains("--accept-loss types");
+        assertThat(run(source.port(), target, "--switch=600", state, "--accept-loss=types"))
+                .startsWith("0 ")
+                .contains("Not copied: 1 keys whose values the target cannot store: 'array'")
+                .doesNotContain("everything");
+    }
+
+    @Test
+    void aSourceThatHasLostEverythingLeavesTheTargetItsFunctions() throws IOException {
+        RedisServer source = lab.start("redis7");
+        int target = lab.port("torc");
+        source.command("FUNCTION", "LOAD", library("kept", 1));
+        try (Audit audit = new Audit(SyncLab.side(source.port()), SyncLab.side(target), true, false, new Losses())) {
+            audit.run();
+            lab.restart(source);
+            audit.run();
+        }
+        assertThat(ask(target, "FCALL", "kept", "0")).isEqualTo("1");
     }
 
     @Test

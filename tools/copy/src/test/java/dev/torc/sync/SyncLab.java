@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.copy.Audit;
+import dev.torc.copy.Losses;
 import dev.torc.copy.scan.Filter;
 import dev.torc.links.SocketConnector;
 import dev.torc.nodes.Cluster;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.core.ConditionFactory;
@@ -133,7 +135,8 @@ final class SyncLab implements AutoCloseable {
 
     /** Returns the keys that differ. The source must have some. */
     static List<String> differences(int from, int to) throws IOException {
-        try (Comparison comparison = new Comparison(side(from), side(to), Filter.ALL, (_, _) -> false, _ -> {})) {
+        try (Comparison comparison =
+                new Comparison(side(from), side(to), Filter.ALL, Set.of(), new Losses(), _ -> {})) {
             comparison.compareAll(true);
             assertThat(comparison.keys()).isPositive();
             return comparison.lines(100);

@@ -131,8 +131,10 @@ class SyncFaultsTest {
                 String[] warm = {"--from", url(source.port()), "--to", url(target.port(0))};
                 assertThat(new CommandLine(new WarmCommand()).execute(warm)).isZero();
                 awaitEqual(source.port(), target.port(0));
-                try (RespConnection node = new RespConnection(TestCluster.HOST, target.port(0))) {
-                    node.expect("FLUSHALL");
+                for (int i = 0; i < 2; i++) {
+                    try (RespConnection node = new RespConnection(TestCluster.HOST, target.port(i))) {
+                        node.expect("FLUSHALL");
+                    }
                 }
                 running.start(sync);
                 TestCluster.await("it follows, see " + home)
