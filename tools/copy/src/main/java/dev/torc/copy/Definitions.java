@@ -73,12 +73,12 @@ public final class Definitions {
         }
     }
 
-    /** Returns the items of a reply, or none if the server does not have the command. */
+    /** Returns the items of a reply, or none if the server lacks the command, as Redis 6 and the first Torc do. */
     private static List<RespValue> list(NodeClient node, String... words) throws IOException {
         try {
             return node.call(words).items();
         } catch (RefusedException e) {
-            if (e.error().startsWith("ERR unknown command")) {
+            if (e.error().startsWith("ERR unknown command") || e.error().startsWith("ERR Torc does not run scripts")) {
                 return List.of();
             }
             throw e;

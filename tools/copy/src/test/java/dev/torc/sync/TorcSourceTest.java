@@ -61,6 +61,8 @@ class TorcSourceTest {
         ask(source, "INVALIDATE", "TAG", "r");
         soon().until(() -> ask(target, "EXISTS", "red").equals("0"));
         assertThat(ask(target, "EXISTS", "blue")).isEqualTo("1");
+        ask(source, "INVALIDATE", "MATCH", "bl*");
+        soon().until(() -> ask(target, "DBSIZE").equals("0"));
         assertThat(lab.messages).noneMatch(message -> message.contains("copied again"));
     }
 }
