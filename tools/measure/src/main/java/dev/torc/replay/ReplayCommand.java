@@ -89,7 +89,9 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--key-prefix", paramLabel = "TEXT", description = "put before every key")
     private String keyPrefix = "";
 
-    @Option(names = "--flush", description = "empty the server first (FLUSHALL: everything in it is lost)")
+    @Option(
+            names = "--flush",
+            description = "empty the server first (FLUSHALL: everything in it is lost), or the address's database")
     private boolean flush;
 
     @Option(names = "--json", description = "print one JSON object instead of the tables")

@@ -35,13 +35,13 @@ final class ServerFigures {
         return new ServerFigures(memcached, figures);
     }
 
-    /** Deletes all of the server's data. */
+    /** Deletes all of the server's data, or only the database that its address names. */
     static void flush(Endpoint endpoint) throws IOException {
         try (Conversation conversation = endpoint.converse()) {
             if (endpoint.protocol() == Protocol.MEMCACHED) {
                 conversation.askLine("flush_all");
             } else {
-                conversation.ask("FLUSHALL");
+                conversation.ask(endpoint.database() == null ? "FLUSHALL" : "FLUSHDB");
             }
         }
     }

@@ -303,4 +303,23 @@ class BenchCommandTest {
             Thread.currentThread().interrupt();
         }
     }
+
+    @Test
+    void theFirstNodeThatAnswersGetsTheLoadInTheNamedDatabase() throws IOException {
+        try (FakeServer server = new FakeServer()) {
+            server.answer(words -> words.getFirst().equals("SELECT") ? "+OK\r\n" : null);
+            String dead = "127.0.0.1:" + FreePort.find();
+            String both = "--server=" + dead + ",127.0.0.1:" + server.port() + "/3";
+            CommandRunner run = CommandRunner.run(new BenchCommand(), both, "-n1", "-c1", "--mix=get");
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            assertThat(server.seen().reversed().get(1)).containsExactly("SELECT", "3");
+            assertThat(server.seen().getLast()).startsWith("GET");
+            assertThat(CommandRunner.run(new BenchCommand(), both, "--protocol=memcached")
+                            .err())
+                    .startsWith("--server names a database");
+            assertThat(CommandRunner.run(new BenchCommand(), "--server=" + dead + "," + dead)
+                            .err())
+                    .contains(dead + ": connection refused; " + dead);
+        }
+    }
 }

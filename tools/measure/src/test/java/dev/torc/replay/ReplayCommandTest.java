@@ -317,4 +317,15 @@ class ReplayCommandTest {
             assertThat(number(run, "used_bytes")).isPositive();
         }
     }
+
+    @Test
+    void onlyTheNamedDatabaseIsFlushed() throws IOException {
+        try (FakeServer server = new FakeServer()) {
+            server.answer(words -> List.of("SELECT", "FLUSHDB").contains(words.getFirst()) ? "+OK\r\n" : null);
+            CommandRunner run = CommandRunner.run(
+                    new ReplayCommand(), "--server=127.0.0.1:" + server.port() + "/2", "--flush", "--limit=2");
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            assertThat(server.seen()).startsWith(List.of("SELECT", "2"), List.of("FLUSHDB"));
+        }
+    }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A server's address and login.
  *
  * @param socket path of a Unix socket that replaces host and port, or null
+ * @param database null if the address names none
  * @param timeout for connecting, for each reply to the login, and for a run in which no reply arrives
  */
 public record Endpoint(
@@ -28,6 +29,7 @@ public record Endpoint(
         Protocol protocol,
         @Nullable String user,
         @Nullable String password,
+        @Nullable Integer database,
         Duration timeout) {
 
     /** Opens a connection and logs in. Returns the non-blocking channel. Fails as {@link #converse()} does. */
@@ -36,7 +38,7 @@ public record Endpoint(
     }
 
     /**
-     * Opens a connection, logs in, switches to RESP3 if wanted, and checks that the server answers.
+     * Opens a connection, logs in, switches to RESP3 and a database if wanted, and checks that the server answers.
      *
      * @throws IOException if that fails; the message names the endpoint
      */
@@ -56,7 +58,7 @@ public record Endpoint(
 
     /** Returns another node of the same cluster, with the same login. */
     Endpoint at(Node node) {
-        return new Endpoint(node.host(), node.port(), null, protocol, user, password, timeout);
+        return new Endpoint(node.host(), node.port(), null, protocol, user, password, database, timeout);
     }
 
     /** Leaves the password out. */
@@ -121,6 +123,9 @@ public record Endpoint(
             } else {
                 conversation.ask("AUTH", userName, password);
             }
+        }
+        if (database != null && database != 0) {
+            conversation.ask("SELECT", database.toString());
         }
         // Reports a missing password or a full server before the run begins.
         conversation.ask("PING");

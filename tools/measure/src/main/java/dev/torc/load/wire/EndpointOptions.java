@@ -3,9 +3,12 @@ package dev.torc.load.wire;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.ServerAddress;
 import dev.torc.nodes.ServerOptions;
+import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -13,7 +16,8 @@ import picocli.CommandLine.Option;
 /** The command-line options for the server to measure. A picocli mixin. */
 public final class EndpointOptions {
     @Mixin
-    private ServerOptions server = ServerOptions.server().withoutSentinel().withoutTls();
+    private ServerOptions server =
+            ServerOptions.server().withoutSentinel().withoutTls().withDatabase();
 
     @Option(names = "--host", hidden = true)
     private @Nullable String host;
@@ -52,28 +56,48 @@ public final class EndpointOptions {
     private int timeoutSeconds = 10;
 
     /**
+     * Returns the server. Of several nodes, that is the first one that answers.
+     *
      * @throws IllegalArgumentException if the options contradict each other
-     * @throws IOException if the password file cannot be read
+     * @throws IOException if the password file cannot be read, or none of several nodes answers
      */
     public Endpoint endpoint() throws IOException {
         Protocol spoken = resp3 ? Protocol.RESP3 : protocol;
         ServerAddress address = server.address(spoken.defaultPort());
-        if (server.isGiven()
-                && (host != null
-                        || port != null
-                        || socket != null
-                        || address.hosts().size() > 1)) {
-            throw new IllegalArgumentException("more than one server is named (expected: --server with one address)");
+        if (server.isGiven() && (host != null || port != null || socket != null)) {
+            throw new IllegalArgumentException("more than one server is named (expected: --server alone)");
+        }
+        if (spoken == Protocol.MEMCACHED && address.database() != null && address.database() != 0) {
+            throw new IllegalArgumentException("--server names a database (expected: none, for memcached's protocol)");
         }
         NodeAccess access = server.access(address);
         String secret = password != null ? password : access.passwordToSend();
-        return new Endpoint(
-                host != null ? host : address.hosts().getFirst().name(),
-                port != null ? port : address.hosts().getFirst().port(),
-                socket,
-                spoken,
-                access.user(),
-                spoken == Protocol.MEMCACHED ? null : secret,
-                Duration.ofSeconds(Math.max(1, timeoutSeconds)));
+        return firstThatAnswers(address.hosts().stream()
+                .map(named -> new Endpoint(
+                        host != null ? host : named.name(),
+                        port != null ? port : named.port(),
+                        socket,
+                        spoken,
+                        access.user(),
+                        spoken == Protocol.MEMCACHED ? null : secret,
+                        address.database(),
+                        Duration.ofSeconds(Math.max(1, timeoutSeconds))))
+                .toList());
+    }
+
+    /** A single server is not asked, since a prediction needs none. */
+    private static Endpoint firstThatAnswers(List<Endpoint> nodes) throws IOException {
+        if (nodes.size() == 1) {
+            return nodes.getFirst();
+        }
+        List<String> problems = new ArrayList<>();
+        for (Endpoint node : nodes) {
+            try (Conversation _ = node.converse()) {
+                return node;
+            } catch (IOException e) {
+                problems.add(Problem.of(e));
+            }
+        }
+        throw new IOException(String.join("; ", problems));
     }
 }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class EndpointTest {
     private static Endpoint endpoint(String port, Protocol protocol, @Nullable String user, @Nullable String password) {
-        return new Endpoint("127.0.0.1", Integer.parseInt(port), null, protocol, user, password, Duration.ofSeconds(1));
+        return new Endpoint(
+                "127.0.0.1", Integer.parseInt(port), null, protocol, user, password, null, Duration.ofSeconds(1));
     }
 
     private static @Nullable String greeted(List<String> words) {
