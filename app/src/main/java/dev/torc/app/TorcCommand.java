@@ -3,6 +3,7 @@ package dev.torc.app;
 import dev.torc.app.cache.CacheCommand;
 import dev.torc.app.cluster.ClusterCommand;
 import dev.torc.app.console.ConsoleCommand;
+import dev.torc.app.process.ArgumentFiles;
 import dev.torc.app.process.Version;
 import dev.torc.app.proxy.ProxyCommand;
 import dev.torc.app.regions.RegionsCommand;
@@ -82,6 +83,11 @@ final class TorcCommand implements Callable<Integer> {
 
     /** Runs the command that the arguments name, and returns its exit code. */
     static int execute(CommandLine line, String... arguments) {
+        for (CommandLine command : line.getSubcommands().values()) {
+            if (command.getCommand() instanceof ProxyCommand proxy) {
+                proxy.typedAs(arguments);
+            }
+        }
         try {
             return line.execute(Main.asMeant(ArgumentFiles.expanded(arguments)));
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package dev.torc.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.app.process.ArgumentFiles;
 import dev.torc.peers.FakeServer;
 import dev.torc.terminal.CommandRunner;
 import java.io.IOException;

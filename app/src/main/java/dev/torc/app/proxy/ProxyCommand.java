@@ -1,5 +1,6 @@
 package dev.torc.app.proxy;
 
+import dev.torc.app.process.ArgumentFiles;
 import dev.torc.app.process.Signals;
 import dev.torc.app.process.Version;
 import dev.torc.nodes.ServerAddress;
@@ -70,14 +71,27 @@ public final class ProxyCommand implements Callable<Integer> {
     @Mixin
     private Terminal terminal = new Terminal();
 
+    private String @Nullable [] typed;
+
+    /** Takes the command line as it was typed, with the names of its files of arguments. */
+    public void typedAs(String... arguments) {
+        typed = arguments.clone();
+    }
+
+    /** Returns the arguments behind the command's name, with the words that their files have now. */
+    private List<String> arguments() throws IOException {
+        List<String> all = typed == null
+                ? command.commandLine().getParseResult().originalArgs()
+                : List.of(ArgumentFiles.expanded(typed));
+        return all.subList(all.indexOf(command.name()) + 1, all.size());
+    }
+
     ProxyOptions options() {
         return options;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        List<String> all = command.commandLine().getParseResult().originalArgs();
-        List<String> arguments = all.subList(all.indexOf(command.name()) + 1, all.size());
         CountDownLatch stopped = new CountDownLatch(1);
         Signals.on("TERM", stopped::countDown);
         Signals.on("INT", stopped::countDown);
@@ -86,10 +100,10 @@ public final class ProxyCommand implements Callable<Integer> {
         }
         Path config = file == null ? this.config : file;
         try {
-            ProxyOptions now = ProxyFile.read(config, arguments);
+            ProxyOptions now = ProxyFile.read(config, arguments());
             ProxySettings settings = now.settings();
             try (ProxyServer proxy = new ProxyServer(Version.current(), settings, now.source(settings))) {
-                Signals.on("HUP", new Reload(proxy, config, arguments, now)::run);
+                Signals.on("HUP", new Reload(proxy, config, now)::run);
                 LOG.info(
                         "The proxy accepts connections on port {}, pid {}",
                         IntStream.of(proxy.port(), proxy.tlsPort(), proxy.memcachedPort())
@@ -110,23 +124,21 @@ public final class ProxyCommand implements Callable<Integer> {
         }
     }
 
-    /** Reads the configuration file again. If it has an error, nothing changes. */
-    private static final class Reload {
+    /** Reads the configuration file and each {@code @FILE} again. If one has an error, nothing changes. */
+    private final class Reload {
         private final ProxyServer proxy;
         private final @Nullable Path config;
-        private final List<String> arguments;
         private ProxyOptions options;
 
-        Reload(ProxyServer proxy, @Nullable Path config, List<String> arguments, ProxyOptions options) {
+        Reload(ProxyServer proxy, @Nullable Path config, ProxyOptions options) {
             this.proxy = proxy;
             this.config = config;
-            this.arguments = arguments;
             this.options = options;
         }
 
         synchronized void run() {
             try {
-                ProxyOptions now = ProxyFile.read(config, arguments);
+                ProxyOptions now = ProxyFile.read(config, arguments());
                 ProxySettings settings = now.settings();
                 Function<Consumer<Placement>, TopologySource> source = now.source(settings);
                 boolean moved = !now.backends().equals(options.backends());

@@ -1,4 +1,4 @@
-package dev.torc.app;
+package dev.torc.app.process;
 
 import dev.torc.text.TextFile;
 import java.io.IOException;
@@ -16,11 +16,11 @@ import java.util.Set;
  * join them, {@code #} begins a comment, and {@code @@} stands for {@code @}. An argument that names no file stays.
  * picocli's own reader knows neither byte order marks nor UTF-16.
  */
-final class ArgumentFiles {
+public final class ArgumentFiles {
     private ArgumentFiles() {}
 
     /** @throws IOException if a file is not text */
-    static String[] expanded(String... arguments) throws IOException {
+    public static String[] expanded(String... arguments) throws IOException {
         List<String> words = new ArrayList<>();
         for (String argument : arguments) {
             add(argument, words, new HashSet<>());
