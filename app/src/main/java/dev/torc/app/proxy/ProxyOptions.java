@@ -341,10 +341,11 @@ final class ProxyOptions {
     }
 
     private boolean isEncrypted() {
-        return nodeTls
-                || nodeTrusted != null
-                || nodeKeys != null
-                || nodes != null && address("--server", nodes).isEncrypted();
+        return nodeTls || nodeTrusted != null || nodeKeys != null || hasEncryptedAddress();
+    }
+
+    private boolean hasEncryptedAddress() {
+        return nodes != null && address("--server", nodes).isEncrypted();
     }
 
     private static ServerAddress address(String option, String text) {
@@ -429,7 +430,7 @@ final class ProxyOptions {
 
     private TlsConfig tlsToNodes() {
         Path trusted = nodeTrusted != null ? nodeTrusted : authorities;
-        if (trusted == null) {
+        if (trusted == null && !hasEncryptedAddress()) {
             throw new IllegalArgumentException(
                     "--node-tls-trusted is missing (expected: for TLS, it or --tls-ca-cert-file, to know the nodes by)");
         }

@@ -51,7 +51,7 @@ class ProxyFileTest {
         assertThat(links.password()).isEqualTo("s@");
         assertThat(options.settings().nodeTls()).extracting(TlsConfig::caFile).isEqualTo(Path.of("ca.pem"));
         assertThat(read("server a:1\n", "--nodes=b:2").backends()).contains("b:2");
-        assertThatThrownBy(() -> read("server rediss://a\n").settings()).hasMessageStartingWith("--node-tls-trusted");
+        assertThatThrownBy(() -> read("server a\nnode-tls\n").settings()).hasMessageStartingWith("--node-tls-trusted");
         assertThatThrownBy(() -> read("server redis://a/1\n").settings()).hasMessageContaining("names a database");
         ProxyOptions other = read("server a:1\nnext-region redis://:secret@b:2\n");
         assertThatThrownBy(() -> other.source(other.settings()))

@@ -111,6 +111,11 @@ final class Listening {
 
     /** Returns the TLS settings for connections to other servers. */
     static dev.torc.transport.TlsConfig outgoingTls(TlsSettings tls) throws IOException {
+        if (tls.authorityFile.value().isEmpty()
+                && tls.authorityDirectory.value().isEmpty()) {
+            throw new IOException(
+                    "tls-ca-cert-file and tls-ca-cert-dir (expected: one of them, to know the other server by)");
+        }
         return tls.clientCertificateFile.value().isEmpty()
                 ? tls(tls)
                 : tls(tls, tls.clientCertificateFile, tls.clientKeyFile, tls.clientKeyFilePassword);

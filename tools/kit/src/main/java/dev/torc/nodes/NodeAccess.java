@@ -19,11 +19,17 @@ import org.jspecify.annotations.Nullable;
  * @param password null for none
  * @param tls null to use only ports without TLS
  * @param user null for the default user
+ * @param isPasswordOptional whether a server that has no password is accepted too
  */
 public record NodeAccess(
         @Nullable String password,
         @Nullable SSLSocketFactory tls,
-        @Nullable String user) {
+        @Nullable String user,
+        boolean isPasswordOptional) {
+    public NodeAccess(@Nullable String password, @Nullable SSLSocketFactory tls, @Nullable String user) {
+        this(password, tls, user, false);
+    }
+
     /** Creates an access for the default user. */
     public NodeAccess(@Nullable String password, @Nullable SSLSocketFactory tls) {
         this(password, tls, null);
@@ -54,9 +60,10 @@ public record NodeAccess(
         return new NodeAccess(firstLine(password), trusted == null ? null : sockets(keys, trusted));
     }
 
-    private static SSLSocketFactory sockets(@Nullable Path keys, Path trusted) throws IOException {
+    /** @param trusted null to trust the JVM's authorities, and to check the host's name */
+    static SSLSocketFactory sockets(@Nullable Path keys, @Nullable Path trusted) throws IOException {
         Path own = keys == null ? Path.of("") : keys;
-        return TlsClient.sockets(TlsConfig.of(own, own).withClients(TlsConfig.ClientCertificates.YES, trusted));
+        return TlsClient.sockets(TlsConfig.of(own, own).withClients(TlsConfig.ClientCertificates.NO, trusted));
     }
 
     /**
@@ -150,8 +157,7 @@ public record NodeAccess(
                 node.host(),
                 encrypted ? node.tlsPort() : node.port(),
                 encrypted ? tls : null,
-                user,
-                passwordToSend(),
+                this,
                 answerMillis,
                 replyBytesMax);
     }

@@ -21,6 +21,10 @@ public final class NodeClient implements AutoCloseable {
     /** The line of a database in INFO. */
     private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]{1,9}):keys=([0-9]{1,18}),");
 
+    /** The reply to AUTH of a server without a password, since Redis 6 and before. */
+    private static final Pattern NO_PASSWORD =
+            Pattern.compile("ERR (AUTH <password> called without any password|Client sent AUTH, but no password)");
+
     private static final int DATABASES_MAX = 1 << 16;
     private static final int CONNECT_MS = 5_000;
 
@@ -44,8 +48,7 @@ public final class NodeClient implements AutoCloseable {
             String host,
             int port,
             @Nullable SSLSocketFactory tls,
-            @Nullable String user,
-            @Nullable String password,
+            NodeAccess login,
             int answerMillis,
             long replyBytesMax)
             throws IOException {
@@ -54,12 +57,22 @@ public final class NodeClient implements AutoCloseable {
         try {
             socket = ClientSockets.connect(host, port, tls, CONNECT_MS, answerMillis);
             client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, replyBytesMax);
-            client.authenticate(user, password);
+            logIn(login);
         } catch (IOException e) {
             if (socket != null) {
                 socket.close();
             }
             throw named(e);
+        }
+    }
+
+    private void logIn(NodeAccess login) throws IOException {
+        try {
+            client.authenticate(login.user(), login.passwordToSend());
+        } catch (ErrorReplyException e) {
+            if (!login.isPasswordOptional() || !NO_PASSWORD.matcher(e.text()).lookingAt()) {
+                throw e;
+            }
         }
     }
 

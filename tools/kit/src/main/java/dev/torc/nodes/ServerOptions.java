@@ -101,7 +101,7 @@ public final class ServerOptions {
         add(
                 addresses(name),
                 "ADDRESS",
-                whose + (takesTls ? ", or any nodes of its cluster: HOST:PORT,... or redis[s]" : ": HOST:PORT or redis")
+                whose + ", or any nodes of its cluster: HOST:PORT,... or redis" + (takesTls ? "[s]" : "")
                         + "://[USER:PASSWORD@]HOST:PORT"
                         + (takesDatabase ? "[/DB]" : "")
                         + (isRequired && variable == null ? "" : " (default: " + otherwise + ")"));
@@ -116,7 +116,7 @@ public final class ServerOptions {
         add(
                 option("tls-trusted", Path.class).hidden(!takesTls),
                 "FILE",
-                "use TLS; PEM file with the certificates to trust");
+                "use TLS; PEM file with the certificates to trust (default for rediss://: the JVM's authorities)");
         add(
                 option("tls-keys", Path.class).hidden(!takesTls),
                 "FILE",
@@ -205,17 +205,19 @@ public final class ServerOptions {
         if (!takesTls && (address.isEncrypted() || trusted != null || keys != null)) {
             throw wrong("this command does not speak TLS (expected: a port without TLS)");
         }
-        if (trusted == null && (address.isEncrypted() || keys != null)) {
-            throw wrong(prefix + "tls-trusted is missing (expected: for TLS, a PEM file with the certificates to know "
-                    + whose + " by)");
+        boolean isEncrypted = trusted != null || address.isEncrypted();
+        if (keys != null && !isEncrypted) {
+            throw wrong(prefix + "tls-trusted is missing (expected: with " + prefix + "tls-keys, it or rediss://)");
         }
-        NodeAccess files = NodeAccess.of(value(prefix + "password-file"), keys, trusted);
-        String password = files.password() != null ? files.password() : address.password();
-        if (password == null && !isSide()) {
-            password = System.getenv(PASSWORD_VARIABLE);
-        }
+        String filed = NodeAccess.firstLine(value(prefix + "password-file"));
+        String named = filed != null ? filed : address.password();
         String user = value(prefix + "user");
-        return new NodeAccess(password, files.tls(), user != null ? user : address.user());
+        // The variable may be set for another server, so this one need not have a password.
+        return new NodeAccess(
+                named != null || isSide() ? named : System.getenv(PASSWORD_VARIABLE),
+                isEncrypted ? NodeAccess.sockets(keys, trusted) : null,
+                user != null ? user : address.user(),
+                named == null);
     }
 
     private ParameterException wrong(String message) {

@@ -60,7 +60,6 @@ class ServerOptionsTest {
             --from=a:b                        | --from a:b (expected: HOST:PORT
             --from=a --nodes=redis://b/1      | --nodes names database 1
             --from=a --to=b --nodes=c         | --to and --nodes are the same option
-            --from=rediss://a                 | --from-tls-trusted is missing
             --from=a --to-tls-keys=keys.pem   | --to-tls-trusted is missing
             """)
     void wrongOptionsAreNamed(String arguments, String message) {

@@ -239,7 +239,7 @@ final class NettyLoop implements EventLoop {
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         channel.config().setAutoRead(false);
         NettyConnection connection =
-                new NettyConnection(this, channel, address, tls ? transport.newOutgoingTls() : null);
+                new NettyConnection(this, channel, address, tls ? transport.newOutgoingTls(address) : null);
         ConnectionHandler opened = factory.open(connection);
         if (opened == null) {
             channel.unsafe().closeForcibly();

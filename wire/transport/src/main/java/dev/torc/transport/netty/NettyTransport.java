@@ -11,6 +11,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
 import java.net.Inet6Address;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -154,12 +155,12 @@ public final class NettyTransport implements TlsTransport {
         outgoingTls = TlsClient.context(settings);
     }
 
-    TlsHandler newOutgoingTls() {
+    TlsHandler newOutgoingTls(InetSocketAddress server) {
         SSLContext context = outgoingTls;
         if (context == null) {
             throw new IllegalStateException("no TLS settings for connections to other servers");
         }
-        SSLEngine engine = context.createSSLEngine();
+        SSLEngine engine = context.createSSLEngine(server.getHostString(), server.getPort());
         engine.setUseClientMode(true);
         return new TlsHandler(engine);
     }

@@ -9,12 +9,14 @@ import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Opens TLS connections to other servers. As in Redis, a server's certificate must be signed by an authority of
- * {@code tls-ca-cert-file} or {@code tls-ca-cert-dir}, but may have any name. Servers are shown this process's
- * certificate.
+ * {@code tls-ca-cert-file} or {@code tls-ca-cert-dir}, but may have any name. If the settings name neither, it must be
+ * signed by one of the JVM's authorities and name the host. Servers are shown this process's certificate.
  */
 public final class TlsClient {
     private TlsClient() {}
@@ -33,20 +35,10 @@ public final class TlsClient {
      * settings name one.
      */
     static SSLContext context(TlsConfig settings) throws IOException {
-        List<X509Certificate> authorities = TlsContext.authorities(settings);
-        if (authorities.isEmpty()) {
-            throw new IOException(
-                    "tls-ca-cert-file and tls-ca-cert-dir (expected: one of them, to know the other server by)");
-        }
         boolean named = !settings.certificate().toString().isEmpty();
         char[] password = new char[0];
         try {
-            KeyStore trusted = empty();
-            for (int i = 0; i < authorities.size(); i++) {
-                trusted.setCertificateEntry("ca" + i, authorities.get(i));
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
+            TrustManager[] trust = trust(settings);
             KeyStore own = empty();
             if (named) {
                 own.setKeyEntry(
@@ -58,11 +50,29 @@ public final class TlsClient {
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, password);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            context.init(keys.getKeyManagers(), trust, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("TLS: " + e.getMessage(), e);
         }
+    }
+
+    private static TrustManager[] trust(TlsConfig settings) throws GeneralSecurityException, IOException {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        if (settings.caFile() == null && settings.caFolder() == null) {
+            trust.init((KeyStore) null);
+            return new TrustManager[] {new HostNameCheck((X509ExtendedTrustManager) trust.getTrustManagers()[0])};
+        }
+        List<X509Certificate> authorities = TlsContext.authorities(settings);
+        if (authorities.isEmpty()) {
+            throw new IOException("tls-ca-cert-dir, " + settings.caFolder() + " (expected: certificates in PEM)");
+        }
+        KeyStore trusted = empty();
+        for (int i = 0; i < authorities.size(); i++) {
+            trusted.setCertificateEntry("ca" + i, authorities.get(i));
+        }
+        trust.init(trusted);
+        return trust.getTrustManagers();
     }
 
     private static KeyStore empty() throws GeneralSecurityException, IOException {

@@ -129,9 +129,4 @@ final class TlsContext {
         engine.setSSLParameters(parameters);
         return new TlsHandler(engine);
     }
-
-    /** Returns the names of the ciphers on offer, for tests. */
-    List<String> cipherSuites() {
-        return context.cipherSuites();
-    }
 }
