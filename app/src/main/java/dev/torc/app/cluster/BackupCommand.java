@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         description = "Save all keys of a cluster to a new directory, while it serves.",
         footer = {
             "",
-            "Each shard's file has its keys as they were at one moment; the shards' moments are close together.",
+            "Each shard's file has its keys as they were at one moment, when its copy ended.",
             "torc cluster restore brings them back, also into a cluster of another size. Example:",
             "  torc cluster backup /backups/monday"
         })

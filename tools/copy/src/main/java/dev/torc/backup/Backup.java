@@ -104,7 +104,7 @@ public final class Backup {
                     // A server without a feed has dumps.
                 }
             }
-            omissions.add("Not saved: users, because the backup has dumps");
+            omissions.add("Not saved: users that are in no dump");
             long length = client.snapshot();
             return save(source, Manifest.DUMP, out -> copyDump(client, length, out));
         }

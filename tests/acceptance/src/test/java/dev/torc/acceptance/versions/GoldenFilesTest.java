@@ -81,6 +81,10 @@ class GoldenFilesTest {
             assertThat(server.ask("EXISTS tagged"))
                     .as("a key whose tag was invalidated")
                     .isEqualTo("0");
+            if (build == Build.TODAY) {
+                assertThat(server.ask("FCALL answer 0")).isEqualTo("42");
+                assertThat(server.ask("AUTH shop secret")).isEqualTo("OK");
+            }
         }
     }
 

@@ -112,6 +112,12 @@ class GoldenFilesWriter {
         try (MixedCluster cluster = new MixedCluster(home)) {
             cluster.start(build);
             Sample.write(cluster::call, build.level);
+            if (build == Build.TODAY) {
+                try (RespConnection client = cluster.primary(0).connect()) {
+                    client.expect("ACL", "SETUSER", "shop", "on", ">secret", "~shop:*", "+get");
+                    client.expect("FUNCTION", "LOAD", LIBRARY);
+                }
+            }
             String managers = cluster.manager.address();
             Program.run(home, build, "cluster", "backup", "--managers", managers, build.golden() + "/backup");
 
