@@ -224,8 +224,7 @@ public final class MovingSlots implements AutoCloseable {
                 return fetch;
             }
         }
-        return new SlotFetch(
-                what, role.epoch(), server, torc.persistence().newLoopLog(), connector, new HomeOfFetches());
+        return new SlotFetch(what, server, torc.persistence().newLoopLog(), connector, new HomeOfFetches());
     }
 
     /** Ends all moves, holds and deletions. Called when this server does not lead any more. */
@@ -255,6 +254,12 @@ public final class MovingSlots implements AutoCloseable {
     }
 
     private final class HomeOfFetches implements SlotFetch.Home {
+        @Override
+        public long leadingEpoch() {
+            long epoch = role.epoch();
+            return role.leads(epoch) ? epoch : 0;
+        }
+
         @Override
         public void hold(SlotFetch fetch) {
             synchronized (MovingSlots.this) {

@@ -50,6 +50,9 @@ import org.jspecify.annotations.Nullable;
 final class SlotFetch implements Runnable {
     /** The parts of the server that a fetch needs. */
     interface Home {
+        /** Returns the number of the epoch in which this server leads, or 0 while its role is still changing. */
+        long leadingEpoch();
+
         /** Lets commands on these slots, and commands on all keys, wait. Returns when all running ones have ended. */
         void hold(SlotFetch fetch);
 
@@ -81,7 +84,6 @@ final class SlotFetch implements Runnable {
     private static final long SAFE_WAIT_NS = 200_000;
 
     private final MovingSlots.Fetch what;
-    private final long targetEpoch;
     private final ServerState server;
     private final Keyspace keyspace;
     private final LoopLog log;
@@ -108,10 +110,8 @@ final class SlotFetch implements Runnable {
     /** Position in this server's journal after the changes of {@link #last}. */
     private long lastAt;
 
-    SlotFetch(
-            MovingSlots.Fetch what, long targetEpoch, ServerState server, LoopLog log, Connector connector, Home home) {
+    SlotFetch(MovingSlots.Fetch what, ServerState server, LoopLog log, Connector connector, Home home) {
         this.what = what;
-        this.targetEpoch = targetEpoch;
         this.server = server;
         this.keyspace = server.keyspace();
         this.log = log;
@@ -175,6 +175,10 @@ final class SlotFetch implements Runnable {
     // ---- the link
 
     private void fetch() throws IOException {
+        long targetEpoch = home.leadingEpoch();
+        if (targetEpoch == 0) {
+            return; // the source commits a move only to the epoch that the topology has
+        }
         try (Socket open = connector.connect(what.host(), what.port())) {
             socket = open;
             if (stopped) {

@@ -55,6 +55,19 @@ class MovingSlotsTest {
         }
     }
 
+    /** A spare that becomes a new shard's primary may hear of a move before its role has changed. */
+    @Test
+    void aMoveThatBeginsBeforeItsTargetLeadsIsSealedInTheTargetsNewEpoch() throws Exception {
+        try (TwoShards shards = new TwoShards(directory)) {
+            shards.role(1).standBy();
+            awaitTrue(() -> !shards.role(1).leads(shards.role(1).epoch()));
+            String move = shards.begin(SLOT_OF_FOO, 1);
+            shards.role(1).lead(77, true);
+            shards.sealInTheEnd(move, SLOT_OF_FOO, 1);
+            assertThat(shards.slots(0).leaving().progress(move).targetEpoch()).isEqualTo(77);
+        }
+    }
+
     /** Sends each command to the cluster and to a single server, and compares the replies. */
     @Test
     void clientsNoticeNothingOfSlotsThatMove() throws Exception {

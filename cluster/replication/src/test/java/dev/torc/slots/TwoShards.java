@@ -74,7 +74,7 @@ final class TwoShards implements AutoCloseable {
         return servers.get(shard);
     }
 
-    private ClusterRole role(int shard) {
+    ClusterRole role(int shard) {
         return Objects.requireNonNull(members.get(shard).role);
     }
 
