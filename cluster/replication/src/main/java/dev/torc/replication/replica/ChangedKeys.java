@@ -2,6 +2,9 @@ package dev.torc.replication.replica;
 
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Notes;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -9,20 +12,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Sums up changes: which databases were flushed or swapped, and which keys differ after that. Each key is there once,
- * under the database in which it is at the end.
+ * Sums up changes: the commands without keys, such as flushes and invalidations, and which keys differ after them. Each
+ * key is there once, under the database in which it is at the end.
  */
 final class ChangedKeys {
     /** What the Java heap takes for a key beside its name, or for a command, about. */
     private static final int OVERHEAD_BYTES = 100;
 
-    /** FLUSHDB, if both databases are the same; otherwise SWAPDB. */
-    record DatabaseCommand(int db, int other) {}
+    /** Finds a library's name in its first line. */
+    private static final Pattern LIBRARY = Pattern.compile("name=[\"']?(\\w+)");
+
+    /** A command in a database. Each character of its words is one byte. */
+    record Command(int db, List<String> words) {}
 
     private final long bytesMax;
-    private final List<DatabaseCommand> commands = new ArrayList<>();
+    private final List<Command> commands = new ArrayList<>();
     private final Map<Integer, Set<String>> names = new TreeMap<>();
     private long bytes;
     private long changes;
@@ -39,12 +47,12 @@ final class ChangedKeys {
         }
         switch (change.effect()) {
             case FLUSH -> {
-                add(new DatabaseCommand(change.db(), change.db()));
+                add(change.db(), List.of("FLUSHDB"));
                 names.remove(change.db());
             }
             case SWAP -> swap(change.db(), change.offset());
-            case NOTE -> {}
-            case INVALIDATE -> {} // a command would need the tags' names
+            case NOTE -> note(new String(change.valueToArray(), StandardCharsets.ISO_8859_1), change.number() != 0);
+            case INVALIDATE -> invalidate(ByteBuffer.wrap(change.valueToArray()).order(ByteOrder.LITTLE_ENDIAN));
             case SET, SET_RANGE, DELETE, EXPIRE_AT, EDIT, EXTEND -> {
                 if (namesOf(change.db()).add(new String(change.keyToArray(), StandardCharsets.ISO_8859_1))) {
                     bytes += OVERHEAD_BYTES + change.keyLength();
@@ -55,16 +63,36 @@ final class ChangedKeys {
 
     private void swap(int db, int other) {
         if (db != other) {
-            add(new DatabaseCommand(db, other));
+            add(db, List.of("SWAPDB", Integer.toString(db), Integer.toString(other)));
             Set<String> moved = namesOf(db);
             names.put(db, namesOf(other));
             names.put(other, moved);
         }
     }
 
-    private void add(DatabaseCommand command) {
-        commands.add(command);
-        bytes += OVERHEAD_BYTES;
+    /** Adds a library that was loaded or deleted. Other notes are no client's data. */
+    private void note(String text, boolean isThere) {
+        Matcher name = LIBRARY.matcher(text);
+        if (text.startsWith(Notes.FUNCTION) && name.find()) {
+            String source = text.substring(Notes.FUNCTION.length());
+            add(
+                    0,
+                    isThere
+                            ? List.of("FUNCTION", "LOAD", "REPLACE", source)
+                            : List.of("FUNCTION", "DELETE", name.group(1)));
+        }
+    }
+
+    /** The journal has only the hashes of tags, and only REGION FORGET takes these. */
+    private void invalidate(ByteBuffer hashes) {
+        while (hashes.hasRemaining()) {
+            add(0, List.of("REGION", "FORGET", "TAG", Integer.toString(hashes.getInt())));
+        }
+    }
+
+    private void add(int db, List<String> words) {
+        commands.add(new Command(db, words));
+        bytes += OVERHEAD_BYTES + words.getLast().length();
     }
 
     private Set<String> namesOf(int db) {
@@ -81,7 +109,7 @@ final class ChangedKeys {
         return changes;
     }
 
-    List<DatabaseCommand> commands() {
+    List<Command> commands() {
         return commands;
     }
 

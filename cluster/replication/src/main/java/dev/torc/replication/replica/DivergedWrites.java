@@ -5,6 +5,7 @@ import dev.torc.journal.Effects;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
@@ -87,12 +88,8 @@ final class DivergedWrites {
     }
 
     private static long write(ChangedKeys changed, EntryCommands to) throws IOException {
-        for (ChangedKeys.DatabaseCommand command : changed.commands()) {
-            if (command.db() == command.other()) {
-                to.command(command.db(), "FLUSHDB");
-            } else {
-                to.command(command.db(), "SWAPDB", Integer.toString(command.db()), Integer.toString(command.other()));
-            }
+        for (ChangedKeys.Command command : changed.commands()) {
+            to.command(command.db(), command.words().toArray(String[]::new));
         }
         for (Map.Entry<Integer, Set<String>> names : changed.names().entrySet()) {
             for (String name : names.getValue()) {
@@ -102,9 +99,12 @@ final class DivergedWrites {
         return changed.changes();
     }
 
-    /** Writes all keys, and returns their number. */
+    /** Writes all functions and keys, and returns the number of keys. */
     private static long writeAll(Keyspace keyspace, EntryCommands to) throws IOException {
         record Name(int db, String text) {}
+        for (Notes.Note note : keyspace.notes().of(Notes.FUNCTION)) {
+            to.command(0, "FUNCTION", "LOAD", "REPLACE", note.text().substring(Notes.FUNCTION.length()));
+        }
         RangeWalk walk = new RangeWalk(keyspace);
         long keys = 0;
         long next = 0;
