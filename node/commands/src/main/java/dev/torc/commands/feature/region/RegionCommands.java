@@ -61,6 +61,9 @@ public final class RegionCommands {
     /** Replies with a key's state, if this region has contributed to it. */
     private void replyState(Call call, Key key) {
         StateEvent told = replicated.toTell(call.partition(key), key, call.nowMs(), ReplicateMode.WHOLE_BYTES);
+        if (told == null) {
+            told = replicated.lostToTell(call.partition(key), key, call.nowMs());
+        }
         if (told == null || !told.state().isPartlyOf(regions.config().number())) {
             call.reply().nullValue();
         } else {

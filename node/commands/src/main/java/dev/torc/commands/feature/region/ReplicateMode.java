@@ -54,7 +54,9 @@ final class ReplicateMode {
         KeyState known = stamps.read(partition, key, nowMs, only);
         long record = values.find(partition, key, nowMs);
         if (record == 0) {
-            return known == null ? KeyState.UNKNOWN : withoutValue(known);
+            return known == null
+                    ? KeyState.UNKNOWN
+                    : withoutValue(known, stamps.hasLostTaggedString(partition, key, 0, nowMs));
         }
         int type = Record.plainType(record);
         String extension = values.extension(record);
@@ -71,8 +73,11 @@ final class ReplicateMode {
         return new KeyState(known.base(), type, value, extension, known.expiry(), known.parts(), Map.of());
     }
 
-    /** Leaves out elements that were evicted with the value. */
-    private static KeyState withoutValue(KeyState known) {
+    /** Leaves out elements that were evicted with the value, and a count that may have been invalidated. */
+    private static KeyState withoutValue(KeyState known, boolean hadTags) {
+        if (hadTags) {
+            return new KeyState(known.base(), known.type(), null, "", known.expiry(), Map.of(), Map.of());
+        }
         Map<String, Element> removed = new HashMap<>(known.elements());
         removed.values().removeIf(Element::isThere);
         return new KeyState(
@@ -239,6 +244,15 @@ final class ReplicateMode {
                 || state.value() != null
                 || StampRecords.hasElements(state.type()) && !state.elements().isEmpty();
         return isHere ? new StateEvent(state, false) : null;
+    }
+
+    /**
+     * Returns the stamps of a value that this region has stored and lost since, or null if the value was another
+     * region's. Regions that still have an older value forget it.
+     */
+    @Nullable StateEvent lostToTell(Partition partition, Key key, long nowMs) {
+        KeyState state = read(partition, key, nowMs, Set.of());
+        return Stamp.region(state.base()) == regions.config().number() ? new StateEvent(state, false) : null;
     }
 
     private @Nullable StateEvent partToTell(Partition partition, Key key, long record, long nowMs) {

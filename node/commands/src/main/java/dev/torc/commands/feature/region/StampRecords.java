@@ -5,12 +5,14 @@ import dev.torc.commands.feature.region.state.Expiry;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Part;
 import dev.torc.store.CollectionEditor;
+import dev.torc.store.Extension;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
+import dev.torc.values.Kind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  * The stamps of keys in replicate mode. They lie in the hidden database, under the key's name, so that they outlive the
  * value. One thread uses an object, with the key's partition locked.
  *
- * <p>A collection's stamps are a hash: the field "" has the head, and "=" with an element's name has its stamp (8) and
- * 1 if the element is there. All others are a string with the head alone. Numbers are big-endian.
+ * <p>A collection's stamps are a hash: the field "" has the head, and "=" with an element's name has its stamp (8), 1
+ * if the element is there, and the expiry time of a field that has one (8). All others are a string with the head
+ * alone. Numbers are big-endian.
  *
  * <pre>
  * 0  1  type of the value, 0 for a deleted key
- * 1  1  bit 0: an expiry time follows, bit 1: parts of a counter follow
+ * 1  1  bit 0: an expiry time follows, bit 1: parts of a counter follow, bit 2: the string has tags
  * 2  8  base
  *    8  stamp of the expiry time, and 8 of Unix milliseconds or -1; otherwise the base, and never
  *    8  the counter's value without the parts, 1 number of parts; for each: region (1), stamp (8), sum (8)
@@ -38,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class StampRecords {
     private static final int HAS_EXPIRY = 1;
     private static final int HAS_PARTS = 2;
+    private static final int HAS_TAGS = 4;
     private static final int PART_BYTES = 1 + 8 + 8;
     private static final int ELEMENTS_AT_ONCE = 200;
     private static final String HEAD = "";
@@ -45,6 +49,7 @@ final class StampRecords {
 
     private final int db;
     private final CollectionEditor editor;
+    private final Extension extension = new Extension();
     private final NativeText names = new NativeText();
     private final NativeText values = new NativeText();
 
@@ -77,42 +82,74 @@ final class StampRecords {
         try {
             long entry = find(stamps, HEAD);
             KeyState head = head(stamps.valueToArray(entry));
-            return head.changed(head.type(), only == null ? all(stamps) : some(stamps, only));
+            return head.changed(head.type(), only == null ? all(stamps, nowMs) : some(stamps, only, nowMs));
         } finally {
             editor.close();
         }
+    }
+
+    /**
+     * Returns whether a key's string had tags at its last write, and is gone since. An invalidation may have ended it,
+     * so nothing may build on it.
+     *
+     * @param record the key's record now, or 0
+     */
+    boolean hasLostTaggedString(Partition partition, Key key, long record, long nowMs) {
+        long stamps = hasTags(record) ? 0 : partition.find(db, key, nowMs, Access.OBSERVE);
+        return stamps != 0 && Record.type(stamps) == Record.STRING && (Record.valueToArray(stamps)[1] & HAS_TAGS) != 0;
+    }
+
+    private boolean hasTags(long record) {
+        return record != 0
+                && extension
+                                .read(Record.extension(record, Record.layout(record)))
+                                .tagCount()
+                        > 0;
+    }
+
+    /** Returns whether a string has tags here, or came with tags that have ended it at once. */
+    private boolean hasTags(Partition partition, Key key, KeyState state, long nowMs) {
+        long told = names.of(state.extension());
+        return hasTags(partition.find(RegionCommands.DB, key, nowMs, Access.OBSERVE))
+                || !state.extension().isEmpty()
+                        && Extension.isWellFormed(told, names.length())
+                        && extension.read(told).tagCount() > 0;
     }
 
     private long find(Collection in, String name) {
         return in.find(names.of(name), names.length());
     }
 
-    private static Map<String, Element> all(Collection stamps) {
+    private static Map<String, Element> all(Collection stamps, long nowMs) {
         Map<String, Element> elements = new HashMap<>();
         for (int i = stamps.next(0); i >= 0; i = stamps.next(i + 1)) {
             long entry = stamps.entry(i);
             String name = NativeText.latin1(stamps.nameToArray(entry));
             if (!name.equals(HEAD)) {
-                elements.put(name.substring(1), element(stamps, entry));
+                elements.put(name.substring(1), element(stamps, entry, nowMs));
             }
         }
         return elements;
     }
 
-    private Map<String, Element> some(Collection stamps, Set<String> wanted) {
+    private Map<String, Element> some(Collection stamps, Set<String> wanted, long nowMs) {
         Map<String, Element> elements = new HashMap<>();
         for (String name : wanted) {
             long entry = find(stamps, ELEMENT + name);
             if (entry != 0) {
-                elements.put(name, element(stamps, entry));
+                elements.put(name, element(stamps, entry, nowMs));
             }
         }
         return elements;
     }
 
-    private static Element element(Collection stamps, long entry) {
+    /** A field that has expired counts as removed, because other regions may never have heard of its time. */
+    private static Element element(Collection stamps, long entry, long nowMs) {
         ByteBuffer value = ByteBuffer.wrap(stamps.valueToArray(entry));
-        return new Element(value.getLong(), value.get() != 0, 0, "");
+        long stamp = value.getLong();
+        boolean isThere = value.get() != 0;
+        double expireAtMs = value.hasRemaining() ? (double) value.getLong() : Kind.NEVER;
+        return isThere && expireAtMs >= nowMs ? new Element(stamp, true, expireAtMs, "") : Element.removed(stamp);
     }
 
     private static KeyState head(byte[] bytes) {
@@ -145,6 +182,9 @@ final class StampRecords {
     void write(Partition partition, Key key, KeyState state, long forgetAtMs, long nowMs) {
         byte[] head = head(state);
         if (!hasElements(state.type())) {
+            if (state.type() == Record.STRING && hasTags(partition, key, state, nowMs)) {
+                head[1] |= HAS_TAGS;
+            }
             partition.set(db, key, Record.STRING, 0, values.of(head), head.length, forgetAtMs, nowMs);
             return;
         }
@@ -160,7 +200,7 @@ final class StampRecords {
             put(stamps, HEAD, head(state));
             state.elements().forEach((name, element) -> {
                 if (element.stamp() != 0) {
-                    put(stamps, ELEMENT + name, stamp(element));
+                    put(stamps, ELEMENT + name, stamp(element, state.type() == Record.HASH));
                 }
             });
         } finally {
@@ -189,7 +229,7 @@ final class StampRecords {
             long next = stamps.cursorAfter(cursor, ELEMENTS_AT_ONCE);
             stamps.scan(cursor, ELEMENTS_AT_ONCE, entry -> {
                 String name = NativeText.latin1(stamps.nameToArray(entry));
-                if (!name.equals(HEAD) && element(stamps, entry).stamp() < before) {
+                if (!name.equals(HEAD) && element(stamps, entry, nowMs).stamp() < before) {
                     old.add(name);
                 }
             });
@@ -204,11 +244,12 @@ final class StampRecords {
         stamps.put(names.of(name), names.length(), values.of(value), value.length);
     }
 
-    private static byte[] stamp(Element element) {
-        return ByteBuffer.allocate(Long.BYTES + 1)
+    private static byte[] stamp(Element element, boolean isField) {
+        boolean expires = isField && element.isThere() && element.score() != Kind.NEVER;
+        ByteBuffer out = ByteBuffer.allocate(Long.BYTES + 1 + (expires ? Long.BYTES : 0))
                 .putLong(element.stamp())
-                .put((byte) (element.isThere() ? 1 : 0))
-                .array();
+                .put((byte) (element.isThere() ? 1 : 0));
+        return (expires ? out.putLong((long) element.score()) : out).array();
     }
 
     private static byte[] head(KeyState state) {

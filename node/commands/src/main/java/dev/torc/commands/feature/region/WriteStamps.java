@@ -106,7 +106,9 @@ public final class WriteStamps {
     private KeyState before(Partition partition, long record, UnstampedWrite write, long nowMs) {
         KeyState known = mode.stamps().read(partition, key, nowMs, write.elements);
         if (known != null) {
-            return known.current(nowMs);
+            return mode.stamps().hasLostTaggedString(partition, key, record, nowMs)
+                    ? KeyState.deleted(known.base() + 1) // all regions find the same stamp, so new counts add up
+                    : known.current(nowMs);
         }
         return record == 0
                 ? KeyState.UNKNOWN
@@ -145,7 +147,8 @@ public final class WriteStamps {
         Map<String, Element> there = record == 0 ? Map.of() : mode.values().elements(partition, record, names);
         Map<String, Element> changes = new HashMap<>();
         for (String each : names) {
-            changes.put(each, there.containsKey(each) ? new Element(stamp, true, 0, "") : Element.removed(stamp));
+            Element element = there.get(each);
+            changes.put(each, element == null ? Element.removed(stamp) : new Element(stamp, true, element.score(), ""));
         }
         return changes;
     }

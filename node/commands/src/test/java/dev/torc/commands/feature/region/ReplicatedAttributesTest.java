@@ -72,4 +72,43 @@ class ReplicatedAttributesTest {
             assertThat(us.run("exists eu:k")).as("lost: " + isLostMeanwhile).isEqualTo(":0\r\n");
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set eu:k v", "rpush eu:k a", "sadd eu:k a", "hset eu:k f v", "xadd eu:k * f v"})
+    void aValueThatIsTaggedAndInvalidatedBeforeItIsToldEndsInAllRegions(String creation) {
+        write(creation);
+        eu.run("tag eu:k t");
+        write("invalidate tag t");
+        assertThat(us.run("exists eu:k")).isEqualTo(":0\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hset eu:k a 1", "hset eu:k a 1 b 2"})
+    void aFieldThatExpiresBeforeItsTimeIsToldEndsInAllRegions(String creation) {
+        write(creation);
+        eu.run("hpexpire eu:k 10 fields 1 a");
+        eu.commands.advance(11);
+        us.commands.advance(11);
+        eu.run("hgetall eu:k");
+        eu.tell(us, "eu:k");
+        assertThat(us.run("hexists eu:k a")).isEqualTo(":0\r\n");
+        assertThat(us.run("hgetall eu:k")).isEqualTo(eu.run("hgetall eu:k"));
+    }
+
+    @Test
+    void anInvalidatedCounterBeginsAnewInAllRegions() {
+        eu.run("set k 100 tags 1 t");
+        eu.run("incr k");
+        eu.tell(us, "k");
+        eu.run("invalidate tag t");
+        us.run("invalidate tag t");
+        eu.tell(us, "k");
+        assertThat(us.run("exists k")).isEqualTo(":0\r\n");
+        eu.run("incr k");
+        us.run("incrby k 2");
+        assertThat(us.run("get k")).isEqualTo("$1\r\n2\r\n");
+        eu.tell(us, "k");
+        us.tell(eu, "k");
+        assertThat(eu.run("get k")).isEqualTo(us.run("get k")).isEqualTo("$1\r\n3\r\n");
+    }
 }
