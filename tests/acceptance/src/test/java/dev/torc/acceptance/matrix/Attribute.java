@@ -1,0 +1,164 @@
+package dev.torc.acceptance.matrix;
+
+import static dev.torc.acceptance.matrix.Type.FAR;
+import static dev.torc.acceptance.matrix.Type.Family.HASH;
+import static dev.torc.acceptance.matrix.Type.Family.STREAM;
+import static dev.torc.acceptance.matrix.Type.Family.STRING;
+
+import dev.torc.acceptance.matrix.Type.Family;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Something that a key or a server has beside values, or that happens to a key while a path runs. Each text is one
+ * {@link Step}.
+ */
+final class Attribute {
+    /** The pattern of {@code maxmemory-spared-keys} on all servers matches keys with this prefix. */
+    static final String SPARED = "spared:";
+
+    static final int OTHER_DATABASE = 3;
+
+    /** Gives a stream an idle group, and a group with pending entries of two consumers and with an idle consumer. */
+    private static final String GROUPS = "XGROUP CREATE $ idle 5-1 ENTRIESREAD 1; XGROUP CREATE $ busy 0;"
+            + " XGROUP CREATECONSUMER $ busy cy; XREADGROUP GROUP busy ann COUNT 7 STREAMS $ >;"
+            + " XCLAIM $ busy bob 0 5-1 TIME 1700000000000 RETRYCOUNT 9 JUSTID";
+
+    private static final String FLAGS = "MEMCACHED $ 'set $ 4000000000 0 0' ''";
+    private static final String FIELDS =
+            "HPEXPIREAT $ " + FAR + " FIELDS 2 e2 e3; HPEXPIREAT $ 4000000000000 FIELDS 1 e0";
+    private static final String TTL = "PEXPIREAT $ " + FAR;
+    private static final String TAG = "TAG $ bystander %";
+    private static final String INVALIDATE = "INVALIDATE TAG %";
+    private static final String STALE_WITH_CAS = "MEMCACHED $ 'md $ I E4711'";
+    private static final String CALL = "FCALL_RO f% 0; FUNCTION LIST LIBRARYNAME % WITHCODE";
+    private static final String USER = "ACL SETUSER % on >secret '~a:*' &news +@read -keys '(+set ~b:*)'";
+
+    static final Attribute NONE = ofKeys("none");
+
+    static final List<Attribute> ALL = List.of(
+            NONE,
+            ofKeys("TTL").then(TTL),
+            ofKeys("fields' TTLs", HASH).then(FIELDS),
+            ofKeys("groups", STREAM).then(GROUPS),
+            ofKeys("tags").then(TAG).proof(INVALIDATE),
+            ofKeys("soft expiry", STRING).options("FRESH", "1"),
+            ofKeys("flags", STRING).first(FLAGS).options("KEEPFLAGS"),
+            ofKeys("cas", STRING).then("MEMCACHED $ 'ms $ 0 MA E4711' ''"),
+            ofKeys("spared").prefix(SPARED),
+            ofKeys("database").database(OTHER_DATABASE),
+            ofKeys("all of a string", STRING)
+                    .first(FLAGS)
+                    .options("KEEPFLAGS")
+                    .then(TTL, TAG, STALE_WITH_CAS)
+                    .proof(INVALIDATE),
+            ofKeys("all of a hash", HASH).then(FIELDS, TTL, TAG).proof(INVALIDATE),
+            ofKeys("all of a stream", STREAM).then(GROUPS, TTL, TAG).proof(INVALIDATE),
+            ofKeys("tag that was invalidated earlier")
+                    .first(INVALIDATE)
+                    .then(TAG)
+                    .proof(INVALIDATE),
+            ofKeys("invalidated before").then(TAG, INVALIDATE),
+            ofKeys("invalidated meanwhile").then(TAG).meanwhile(INVALIDATE),
+            ofKeys("tagged meanwhile").meanwhile(TAG + "; " + TTL).proof(INVALIDATE),
+            ofKeys("created meanwhile").createdMeanwhile().then(TTL, TAG).proof(INVALIDATE),
+            ofKeys("deleted meanwhile").meanwhile("DEL $"),
+            ofKeys("expired meanwhile").meanwhile("PEXPIRE $ 1"),
+            ofKeys("field expired meanwhile", HASH).meanwhile("HPEXPIRE $ 1 FIELDS 1 e3"),
+            ofKeys("entries read meanwhile", STREAM)
+                    .then(GROUPS)
+                    .meanwhile("XACK $ busy 5-1", "XREADGROUP GROUP idle di COUNT 2 STREAMS $ >"),
+            ofServers("function", CALL).then(library(1)),
+            ofServers("function replaced meanwhile", CALL).then(library(1)).meanwhile(library(2)),
+            ofServers("function deleted meanwhile", CALL).then(library(1)).meanwhile("FUNCTION DELETE %"),
+            ofServers("user", "ACL GETUSER %").then(USER),
+            ofServers("user changed meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL SETUSER % off +del"),
+            ofServers("user deleted meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL DELUSER %"));
+
+    final String name;
+
+    /** The families whose keys can have this attribute. Empty for an attribute of servers. */
+    final Set<Family> families;
+
+    /** Commands that show an attribute of servers. */
+    final String reads;
+
+    final List<String> first = new ArrayList<>();
+    final List<String> options = new ArrayList<>();
+    final List<String> then = new ArrayList<>();
+    final List<String> meanwhile = new ArrayList<>();
+    final List<String> proof = new ArrayList<>();
+    String prefix = "";
+    int database;
+    boolean isCreatedMeanwhile;
+
+    private Attribute(String name, Set<Family> families, String reads) {
+        this.name = name;
+        this.families = families;
+        this.reads = reads;
+    }
+
+    private static Attribute ofKeys(String name) {
+        return new Attribute(name, EnumSet.allOf(Family.class), "");
+    }
+
+    private static Attribute ofKeys(String name, Family only) {
+        return new Attribute(name, EnumSet.of(only), "");
+    }
+
+    private static Attribute ofServers(String name, String reads) {
+        return new Attribute(name, Set.of(), reads);
+    }
+
+    private static String library(int result) {
+        return "FUNCTION LOAD REPLACE '#!lua name=%\nredis.register_function{function_name=\"f%\","
+                + " callback=function() return " + result + " end, flags={\"no-writes\"}}'";
+    }
+
+    /** Adds a step before the value is created. */
+    private Attribute first(String step) {
+        first.add(step);
+        return this;
+    }
+
+    /** Adds options to the SET that creates a string. */
+    private Attribute options(String... words) {
+        options.addAll(List.of(words));
+        return this;
+    }
+
+    /** Adds steps after the value is created. */
+    private Attribute then(String... steps) {
+        then.addAll(List.of(steps));
+        return this;
+    }
+
+    /** Adds steps while the path runs. They follow the type's edits. */
+    private Attribute meanwhile(String... steps) {
+        meanwhile.addAll(List.of(steps));
+        return this;
+    }
+
+    /** Adds a step after the path that shows the attribute by deleting the key. */
+    private Attribute proof(String step) {
+        proof.add(step);
+        return this;
+    }
+
+    private Attribute prefix(String ofKey) {
+        prefix = ofKey;
+        return this;
+    }
+
+    private Attribute database(int number) {
+        database = number;
+        return this;
+    }
+
+    private Attribute createdMeanwhile() {
+        isCreatedMeanwhile = true;
+        return this;
+    }
+}

@@ -1,0 +1,52 @@
+package dev.torc.acceptance.matrix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import dev.torc.app.logging.Logging;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code -Dtorc.paths='sync|warm'} plays only the paths with these names. */
+@Timeout(900)
+class MatrixTest {
+    private static final long SEED = Long.getLong("torc.seed", 1);
+    private static final String PATHS = System.getProperty("torc.paths", ".*");
+
+    /** Paths wait much of their time, so more of them run at once than a small machine has cores. */
+    private static final int AT_ONCE = 4;
+
+    @Test
+    void everyTypeWithEveryAttributeSurvivesEveryPath(@TempDir Path home) throws Exception {
+        Logging.setLevel("nothing");
+        Story story = new Story(SEED);
+        try (Server reference = new Server(home.resolve("reference"), false)) {
+            story.record(reference, () -> RowChecks.assertTypes(story, reference));
+        }
+        RowChecks.assertAttributes(story);
+        List<Future<List<String>>> plays = new ArrayList<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
+            for (DataPath path : DataPath.ALL) {
+                for (boolean hasSsd : path.name().matches(PATHS) ? List.of(false, true) : List.<Boolean>of()) {
+                    Play play = new Play(story, path, hasSsd, home.resolve("play-" + plays.size()));
+                    plays.add(threads.submit(play::run));
+                }
+            }
+        }
+        assertThat(plays).as("paths that match " + PATHS).isNotEmpty();
+        List<String> failures = new ArrayList<>();
+        for (Future<List<String>> play : plays) {
+            failures.addAll(play.get());
+        }
+        if (!failures.isEmpty()) {
+            fail("%d cells fail with seed %d:%n%s", failures.size(), SEED, String.join("\n", failures));
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package dev.torc.acceptance.matrix;
+
+import dev.torc.acceptance.matrix.Client.Turn;
+import dev.torc.acceptance.matrix.DataPath.Arrival;
+import dev.torc.acceptance.matrix.Exemption.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All rows on one path, with or without an SSD. The path starts servers here, and says when clients write. Then
+ * {@link #run} compares what has arrived, edits it, invalidates its tags and evicts it.
+ */
+final class Play {
+    /** Clients' writes during a path come in so many bursts at most. */
+    private static final int BURSTS = 40;
+
+    final Story story;
+    final Client client = new Client(port -> Objects.requireNonNull(this.servers.get(port)));
+
+    private final DataPath path;
+    private final boolean hasSsd;
+    private final Path home;
+    private final Map<Integer, Server> servers = new ConcurrentHashMap<>();
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+    private final List<String> failures = new ArrayList<>();
+
+    /** Rows that have failed, or that have rightly not arrived. */
+    private final Set<Row> done = new HashSet<>();
+
+    private final Map<Attribute, Outcome> outcomes = new ConcurrentHashMap<>();
+    private int written;
+
+    Play(Story story, DataPath path, boolean hasSsd, Path home) {
+        this.story = story;
+        this.path = path;
+        this.hasSsd = hasSsd;
+        this.home = home;
+    }
+
+    // ---- for paths
+
+    Path folder(String name) {
+        return home.resolve(name);
+    }
+
+    /** Closes something when the play ends. */
+    <T extends AutoCloseable> T keep(T closeable) {
+        started.push(closeable);
+        return closeable;
+    }
+
+    /** Starts an empty server with these lines of redis.conf. */
+    Server server(String... lines) throws IOException {
+        Server server = keep(new Server(folder("server-" + servers.size()), hasSsd, lines));
+        servers.put(server.port, server);
+        return server;
+    }
+
+    /**
+     * Starts an empty server that has invalidated the rows' tags in its past. These invalidations must not reach keys
+     * that it gets later.
+     */
+    Server usedServer(String... lines) throws IOException {
+        Server server = server(lines);
+        client.send(server, story.proofs);
+        return server;
+    }
+
+    /** Writes what is there before the path begins. */
+    Server fill(Server source) {
+        return fill(source, _ -> true);
+    }
+
+    Server fill(Server source, Predicate<Row> rows) {
+        check(
+                "before the path",
+                source,
+                story.before.stream().filter(turn -> rows.test(turn.row())).toList());
+        useSsd(source);
+        return source;
+    }
+
+    void useSsd(Server server) {
+        if (hasSsd) {
+            server.moveStringsToSsd();
+        }
+    }
+
+    /** Lets clients write until this share of their writes during the path is done. Any thread may call this. */
+    synchronized void write(Server to, double share) {
+        int until = story.meanwhile.size() * (int) (Math.min(1, share) * BURSTS) / BURSTS;
+        if (until > written) {
+            check("during the path", to, story.meanwhile.subList(written, until));
+            written = until;
+        }
+    }
+
+    /** Returns a port for copies from a source. Clients do this share of their writes while the first half passes. */
+    Gate gate(Server source, double share) throws IOException {
+        return keep(new Gate(source, bytes -> write(source, share * Math.min(1, 2.0 * bytes / story.bytes))));
+    }
+
+    /** Runs a {@code torc} command to its end. */
+    void torc(String line) throws ReflectiveOperationException {
+        keep(new Tool(line)).finish();
+    }
+
+    synchronized void fail(Row row, String what) {
+        if (done.add(row)) {
+            failures.add(row + " | " + this + " | " + what);
+        }
+    }
+
+    // ---- the comparison
+
+    /** Returns a line for each row that fails. */
+    List<String> run() {
+        try {
+            Arrival arrival = path.steps().play(this);
+            compare(arrival);
+        } catch (Exception | AssertionError e) {
+            failures.addFirst("all rows | " + this + " | " + e + " at " + List.of(e.getStackTrace()));
+        }
+        while (!started.isEmpty()) {
+            try {
+                started.pop().close();
+            } catch (Exception e) {
+                failures.add("all rows | " + this + " | at the end: " + e);
+            }
+        }
+        return failures;
+    }
+
+    private void compare(Arrival at) {
+        synchronized (this) {
+            if (written < story.meanwhile.size()) {
+                throw new IllegalStateException("the path has ended before clients had written everything");
+            }
+        }
+        at.awaitReader();
+        Story.awaitShortTimes();
+        useSsd(at.reader());
+        check("when the missed writes are repeated", at.writer(), compareArrived(at.reader()));
+        useSsd(at.reader());
+        check("writing after the path", at.writer(), story.after);
+        at.awaitReader();
+        check("after later writes", at.reader(), story.lastLooks);
+        useSsd(at.reader());
+        check("invalidating after the path", at.writer(), story.proofs);
+        at.awaitReader();
+        check("after its tag was invalidated", at.reader(), story.provedLooks);
+        at.writer().evict();
+        at.awaitReader();
+        check("after all that is not spared was evicted", at.reader(), story.evictedLooks);
+    }
+
+    /** Compares what the path has brought. Returns the writes that it has rightly missed. */
+    private List<Turn> compareArrived(Server reader) {
+        Set<String> strays = new HashSet<>(reader.keys(""));
+        List<Replies> all = client.send(reader, story.looks());
+        Map<Row, Replies> looks = new LinkedHashMap<>();
+        for (int i = 0; i < all.size(); i++) {
+            Row row = story.rows.get(i);
+            strays.remove(row.attribute.database + " " + client.key(row));
+            Replies empty = story.replies(story.emptyLooks.get(i));
+            Outcome outcome = outcome(row);
+            if (outcome.mayArrive()
+                    && !(outcome == Outcome.MAY_BE_DROPPED && all.get(i).equals(empty))) {
+                looks.put(row, all.get(i));
+                continue;
+            }
+            failIfAny(row, "it must not arrive", all.get(i).differenceFrom(empty));
+            done.add(row);
+        }
+        strays.forEach(key -> failures.add("no row | " + this + " | a key that nobody wrote, in database " + key));
+        Map<Row, Integer> writes = path.moment().writesOf(story, looks);
+        looks.forEach((row, look) -> failIfAny(
+                row,
+                "after the path",
+                look.differenceFrom(outcome(row).expected(story.states(row).get(writes.getOrDefault(row, 0))))));
+        return story.meanwhile.stream()
+                .filter(turn -> writes.merge(turn.row(), -1, Integer::sum) < 0)
+                .toList();
+    }
+
+    private Outcome outcome(Row row) {
+        return outcomes.computeIfAbsent(row.attribute, attribute -> Exemption.of(attribute, path));
+    }
+
+    private synchronized void check(String when, Server server, List<Turn> turns) {
+        List<Turn> open =
+                turns.stream().filter(turn -> !done.contains(turn.row())).toList();
+        List<Replies> replies = client.send(server, open);
+        for (int i = 0; i < open.size(); i++) {
+            Row row = open.get(i).row();
+            if (outcome(row).mayArrive()) {
+                failIfAny(row, when, replies.get(i).differenceFrom(outcome(row).expected(story.replies(open.get(i)))));
+            }
+        }
+    }
+
+    private void failIfAny(Row row, String when, @Nullable String difference) {
+        if (difference != null) {
+            fail(row, when + ": " + difference);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "path: " + path.name() + " | " + (hasSsd ? "with" : "without") + " SSD";
+    }
+}
