@@ -1,5 +1,10 @@
 package dev.torc.proxy.client;
 
+import static dev.torc.proxy.client.Replies.firstElement;
+import static dev.torc.proxy.client.Replies.lengthOf;
+import static dev.torc.proxy.client.Replies.number;
+import static dev.torc.proxy.client.Replies.writeLine;
+
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
@@ -20,194 +25,143 @@ final class Merges {
     }
 
     static Merge of(CommandSpec spec, BufferPool pool, int parts) {
+        return new Replies(pool, parts, ruleOf(spec));
+    }
+
+    private static Replies.Rule ruleOf(CommandSpec spec) {
         if (spec.name().equals("randomkey")) {
-            return new OneOf(pool, parts);
+            return Merges::oneOf;
         }
         if (isInvalidation(spec)) {
-            return new AllSucceeded(pool, parts, true);
+            return (replies, output) -> allSucceeded(replies, true, output);
         }
         if (SubscriberMerges.isFor(spec)) {
             return spec.fullName().endsWith("|numpat")
-                    ? new Sum(pool, parts, false)
-                    : SubscriberMerges.of(spec, pool, parts);
+                    ? (replies, output) -> sum(replies, false, output)
+                    : SubscriberMerges.of(spec);
         }
         List<String> tips = spec.tips();
         if (tips.contains("response_policy:agg_sum")) {
-            return new Sum(pool, parts, spec.isWrite());
+            return (replies, output) -> sum(replies, spec.isWrite(), output);
         }
         if (tips.contains("response_policy:agg_min") || tips.contains("response_policy:agg_logical_and")) {
-            return new Least(pool, parts);
+            return Merges::least;
         }
         if (tips.contains("response_policy:all_succeeded")) {
-            return new AllSucceeded(pool, parts, spec.isWrite());
+            return (replies, output) -> allSucceeded(replies, spec.isWrite(), output);
         }
         if (tips.contains("response_policy:one_succeeded")) {
-            return new OneSucceeded(pool, parts);
+            return Merges::oneSucceeded;
         }
-        return new AllElements(pool, parts);
+        return Merges::allElements;
     }
 
-    private static final class Sum extends Replies {
-        private final boolean writes;
-
-        Sum(BufferPool pool, int parts, boolean writes) {
-            super(pool, parts);
-            this.writes = writes;
+    private static boolean sum(Replies replies, boolean writes, Bytes output) {
+        if (replies.firstError() >= 0) {
+            return replies.writeError(writes, output);
         }
-
-        @Override
-        boolean write(Bytes output) {
-            if (firstError() >= 0) {
-                return writeError(writes, output);
-            }
-            long sum = 0;
-            for (int i = 0; i < parts(); i++) {
-                sum += number(address(i));
-            }
-            return writeLine(output, ':', sum);
+        long sum = 0;
+        for (int i = 0; i < replies.parts(); i++) {
+            sum += number(replies.address(i));
         }
+        return writeLine(output, ':', sum);
     }
 
     /** Returns the least number, or for arrays the least number at each index. */
-    private static final class Least extends Replies {
-        Least(BufferPool pool, int parts) {
-            super(pool, parts);
+    private static boolean least(Replies replies, Bytes output) {
+        if (replies.firstError() >= 0) {
+            return replies.writePart(replies.firstError(), output);
         }
-
-        @Override
-        boolean write(Bytes output) {
-            if (firstError() >= 0) {
-                return writePart(firstError(), output);
+        boolean array = Memory.getByte(replies.address(0)) == '*';
+        long count = array ? number(replies.address(0)) : 1;
+        for (int i = 1; i < replies.parts(); i++) {
+            boolean same = Memory.getByte(replies.address(i)) == Memory.getByte(replies.address(0));
+            if (!same || array && number(replies.address(i)) != count) {
+                return output.append(Answer.error("ERR the nodes' replies do not fit together"));
             }
-            boolean array = Memory.getByte(address(0)) == '*';
-            long count = array ? number(address(0)) : 1;
-            for (int i = 1; i < parts(); i++) {
-                boolean same = Memory.getByte(address(i)) == Memory.getByte(address(0));
-                if (!same || array && number(address(i)) != count) {
-                    return output.append(Answer.error("ERR the nodes' replies do not fit together"));
-                }
-            }
-            boolean written = !array || writeLine(output, '*', count);
-            long[] at = new long[parts()];
+        }
+        boolean written = !array || writeLine(output, '*', count);
+        long[] at = new long[replies.parts()];
+        for (int i = 0; i < at.length; i++) {
+            at[i] = array ? firstElement(replies.address(i)) : replies.address(i);
+        }
+        for (long n = 0; n < count; n++) {
+            long least = Long.MAX_VALUE;
             for (int i = 0; i < at.length; i++) {
-                at[i] = array ? firstElement(address(i)) : address(i);
+                least = Math.min(least, number(at[i]));
+                at[i] = firstElement(at[i]);
             }
-            for (long n = 0; n < count; n++) {
-                long least = Long.MAX_VALUE;
-                for (int i = 0; i < at.length; i++) {
-                    least = Math.min(least, number(at[i]));
-                    at[i] = firstElement(at[i]);
-                }
-                written &= writeLine(output, ':', least);
-            }
-            return written;
+            written &= writeLine(output, ':', least);
         }
+        return written;
     }
 
-    private static final class AllSucceeded extends Replies {
-        private final boolean writes;
-
-        AllSucceeded(BufferPool pool, int parts, boolean writes) {
-            super(pool, parts);
-            this.writes = writes;
-        }
-
-        @Override
-        boolean write(Bytes output) {
-            return firstError() < 0 ? writePart(0, output) : writeError(writes, output);
-        }
+    private static boolean allSucceeded(Replies replies, boolean writes, Bytes output) {
+        return replies.firstError() < 0 ? replies.writePart(0, output) : replies.writeError(writes, output);
     }
 
-    private static final class OneSucceeded extends Replies {
-        OneSucceeded(BufferPool pool, int parts) {
-            super(pool, parts);
-        }
-
-        @Override
-        boolean write(Bytes output) {
-            for (int i = 0; i < parts(); i++) {
-                if (!isError(i)) {
-                    return writePart(i, output);
-                }
+    private static boolean oneSucceeded(Replies replies, Bytes output) {
+        for (int i = 0; i < replies.parts(); i++) {
+            if (!replies.isError(i)) {
+                return replies.writePart(i, output);
             }
-            return writePart(0, output);
         }
+        return replies.writePart(0, output);
     }
 
     /** Returns any reply that is not null. */
-    private static final class OneOf extends Replies {
-        OneOf(BufferPool pool, int parts) {
-            super(pool, parts);
-        }
-
-        @Override
-        boolean write(Bytes output) {
-            int from = ThreadLocalRandom.current().nextInt(parts());
-            for (int i = 0; i < parts(); i++) {
-                int part = (from + i) % parts();
-                if (Memory.getByte(address(part)) == '$' && Memory.getByte(address(part) + 1) != '-') {
-                    return writePart(part, output);
-                }
+    private static boolean oneOf(Replies replies, Bytes output) {
+        int from = ThreadLocalRandom.current().nextInt(replies.parts());
+        for (int i = 0; i < replies.parts(); i++) {
+            int part = (from + i) % replies.parts();
+            if (Memory.getByte(replies.address(part)) == '$' && Memory.getByte(replies.address(part) + 1) != '-') {
+                return replies.writePart(part, output);
             }
-            return writePart(Math.max(0, firstError()), output);
         }
+        return replies.writePart(Math.max(0, replies.firstError()), output);
     }
 
     /** Returns one array with the elements of all. */
-    private static final class AllElements extends Replies {
-        AllElements(BufferPool pool, int parts) {
-            super(pool, parts);
+    private static boolean allElements(Replies replies, Bytes output) {
+        if (replies.firstError() >= 0) {
+            return replies.writePart(replies.firstError(), output);
         }
-
-        @Override
-        boolean write(Bytes output) {
-            if (firstError() >= 0) {
-                return writePart(firstError(), output);
-            }
-            long count = 0;
-            for (int i = 0; i < parts(); i++) {
-                count += Math.max(0, number(address(i)));
-            }
-            boolean written = writeLine(output, (char) Memory.getByte(address(0)), count);
-            for (int i = 0; i < parts(); i++) {
-                long from = firstElement(address(i));
-                written &= output.append(from, (int) (address(i) + length(i) - from));
-            }
-            return written;
+        long count = 0;
+        for (int i = 0; i < replies.parts(); i++) {
+            count += Math.max(0, number(replies.address(i)));
         }
+        boolean written = writeLine(output, (char) Memory.getByte(replies.address(0)), count);
+        for (int i = 0; i < replies.parts(); i++) {
+            long from = firstElement(replies.address(i));
+            written &= output.append(from, (int) (replies.address(i) + replies.length(i) - from));
+        }
+        return written;
     }
 
-    /** Returns the values of MGET in the order of its keys. */
-    static final class InOrder extends Replies {
-        private final int[] partOfKey;
-
-        /** @param partOfKey for each key the index of its part; a part has its keys in their original order */
-        InOrder(BufferPool pool, int parts, int[] partOfKey) {
-            super(pool, parts);
-            this.partOfKey = partOfKey;
+    /**
+     * Returns the values of MGET in the order of its keys.
+     *
+     * @param partOfKey for each key the index of its part; a part has its keys in their original order
+     */
+    static boolean inOrder(Replies replies, int[] partOfKey, Bytes output) {
+        if (replies.firstError() >= 0) {
+            return replies.writePart(replies.firstError(), output);
         }
-
-        @Override
-        boolean write(Bytes output) {
-            if (firstError() >= 0) {
-                return writePart(firstError(), output);
-            }
-            long[] at = new long[parts()];
-            long[] end = new long[parts()];
-            long start = address(0);
-            for (int i = 0; i < at.length; i++) {
-                at[i] = firstElement(start);
-                start += length(i);
-                end[i] = start;
-            }
-            boolean written = writeLine(output, '*', partOfKey.length);
-            for (int part : partOfKey) {
-                int length = lengthOf(at[part], end[part]);
-                written &= output.append(at[part], length);
-                at[part] += length;
-            }
-            return written;
+        long[] at = new long[replies.parts()];
+        long[] end = new long[replies.parts()];
+        long start = replies.address(0);
+        for (int i = 0; i < at.length; i++) {
+            at[i] = firstElement(start);
+            start += replies.length(i);
+            end[i] = start;
         }
+        boolean written = writeLine(output, '*', partOfKey.length);
+        for (int part : partOfKey) {
+            int length = lengthOf(at[part], end[part]);
+            written &= output.append(at[part], length);
+            at[part] += length;
+        }
+        return written;
     }
 
     /** Returns a page of SCAN. The shard's number is added to its cursor. */

@@ -8,7 +8,14 @@ import dev.torc.proxy.link.Bytes;
 import java.nio.charset.StandardCharsets;
 
 /** Collects the replies to all parts of a command, one behind the other. */
-abstract class Replies implements Merge {
+final class Replies implements Merge {
+    /** Makes one reply of those of all parts. */
+    interface Rule {
+        /** Writes the merged reply. Returns false if there is no memory for it. */
+        boolean write(Replies replies, Bytes output);
+    }
+
+    private final Rule rule;
     private final Bytes bytes;
     private final int parts;
 
@@ -18,7 +25,8 @@ abstract class Replies implements Merge {
     private int here;
 
     /** @param parts number of replies to come, at least 1 */
-    Replies(BufferPool pool, int parts) {
+    Replies(BufferPool pool, int parts, Rule rule) {
+        this.rule = rule;
         this.bytes = new Bytes(pool);
         this.parts = parts;
         this.starts = new int[parts + 1];
@@ -34,39 +42,36 @@ abstract class Replies implements Merge {
         if (here < parts) {
             return true;
         }
-        boolean written = write(output);
+        boolean written = rule.write(this, output);
         release();
         return written;
     }
-
-    /** Writes the merged reply. Returns false if there is no memory for it. */
-    abstract boolean write(Bytes output);
 
     @Override
     public void release() {
         bytes.release();
     }
 
-    final int parts() {
+    int parts() {
         return parts;
     }
 
     /** Returns the address of a part's reply. */
-    final long address(int part) {
+    long address(int part) {
         return bytes.first() + starts[part];
     }
 
-    final int length(int part) {
+    int length(int part) {
         return starts[part + 1] - starts[part];
     }
 
-    final boolean isError(int part) {
+    boolean isError(int part) {
         int type = Memory.getByte(address(part));
         return type == '-' || type == '!';
     }
 
     /** Returns the index of the first part that failed, or -1 if none did. */
-    final int firstError() {
+    int firstError() {
         for (int i = 0; i < parts; i++) {
             if (isError(i)) {
                 return i;
@@ -75,7 +80,7 @@ abstract class Replies implements Merge {
         return -1;
     }
 
-    final boolean writePart(int part, Bytes output) {
+    boolean writePart(int part, Bytes output) {
         return output.append(address(part), length(part));
     }
 
@@ -84,7 +89,7 @@ abstract class Replies implements Merge {
      *
      * @param writes whether the command changes something
      */
-    final boolean writeError(boolean writes, Bytes output) {
+    boolean writeError(boolean writes, Bytes output) {
         int failed = 0;
         for (int i = 0; i < parts; i++) {
             failed += isError(i) ? 1 : 0;

@@ -33,8 +33,9 @@ final class Splitter {
         }
         int step = spec.keyStep(); // MSET has a value behind each key
         int[] partOfKey = new int[sorted.length];
-        Merge merge =
-                spec.name().equals("mget") ? new Merges.InOrder(pool, parts, partOfKey) : Merges.of(spec, pool, parts);
+        Merge merge = spec.name().equals("mget")
+                ? new Replies(pool, parts, (replies, output) -> Merges.inOrder(replies, partOfKey, output))
+                : Merges.of(spec, pool, parts);
         int part = 0;
         for (int from = 0; from < sorted.length; part++) {
             int to = from;
