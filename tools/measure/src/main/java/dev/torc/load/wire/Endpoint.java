@@ -8,8 +8,6 @@ import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,16 +86,12 @@ public record Endpoint(
             throw new IOException("unknown host");
         }
         SocketChannel channel = SocketChannel.open();
-        try (Selector selector = Selector.open()) {
-            channel.configureBlocking(false);
-            if (!channel.connect(address)) {
-                channel.register(selector, SelectionKey.OP_CONNECT);
-                if (selector.select(timeout.toMillis()) == 0) {
-                    throw new SocketTimeoutException("not connected within " + timeout.toSeconds() + " s");
-                }
-                channel.finishConnect();
-            }
+        try {
+            channel.socket().connect(address, (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE));
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        } catch (SocketTimeoutException e) {
+            channel.close();
+            throw new SocketTimeoutException("not connected within " + timeout.toSeconds() + " s");
         } catch (IOException e) {
             channel.close();
             throw e;
