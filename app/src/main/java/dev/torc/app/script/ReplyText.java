@@ -1,10 +1,12 @@
 package dev.torc.app.script;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.protocol.client.MalformedReplyException;
 import dev.torc.protocol.client.RespType;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.text.QuotedWords;
 import java.util.List;
 import java.util.Objects;
 
@@ -29,7 +31,7 @@ final class ReplyText {
         } else if (value.type() == RespType.INTEGER) {
             to.append("(integer) ").append(value.text());
         } else if (value.type() == RespType.STRING) {
-            quote(Objects.requireNonNull(value.bytes()), to);
+            to.append(QuotedWords.quote(new String(Objects.requireNonNull(value.bytes()), ISO_8859_1)));
         } else {
             to.append(value.text());
         }
@@ -49,28 +51,6 @@ final class ReplyText {
             to.append(" ".repeat(width - number.length())).append(number).append(") ");
             append(items.get(i), deeper, to);
         }
-    }
-
-    private static void quote(byte[] bytes, StringBuilder to) {
-        to.append('"');
-        for (byte each : bytes) {
-            switch (each) {
-                case '\\', '"' -> to.append('\\').append((char) each);
-                case '\n' -> to.append("\\n");
-                case '\r' -> to.append("\\r");
-                case '\t' -> to.append("\\t");
-                case '\b' -> to.append("\\b");
-                case 7 -> to.append("\\a");
-                default -> {
-                    if (each >= ' ' && each < 127) {
-                        to.append((char) each);
-                    } else {
-                        to.append(String.format("\\x%02x", each));
-                    }
-                }
-            }
-        }
-        to.append('"');
     }
 
     /** Formats a reply for programs: its bytes alone, one element on each line. */

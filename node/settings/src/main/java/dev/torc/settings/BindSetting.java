@@ -5,16 +5,11 @@ import java.util.List;
 /**
  * {@code bind}: addresses to listen on. {@code *} and {@code ::*} stand for all; a minus before one makes it optional.
  */
-public final class BindSetting extends Setting<List<String>> {
+public final class BindSetting extends WordsSetting<List<String>> {
     private static final int MOST_ADDRESSES = 16;
 
     BindSetting(Spec spec, String... defaultValue) {
         super(spec, List.of(defaultValue));
-    }
-
-    @Override
-    boolean takesManyWords() {
-        return true;
     }
 
     @Override
@@ -26,21 +21,7 @@ public final class BindSetting extends Setting<List<String>> {
     }
 
     @Override
-    String text(List<String> shown) {
-        return String.join(" ", shown);
-    }
-
-    @Override
-    String typeName() {
-        return "up to " + MOST_ADDRESSES + " addresses";
-    }
-
-    @Override
-    void rewrite(Rewriter rewriter) {
-        if (isDefault()) {
-            rewriter.without(name());
-        } else {
-            rewriter.line(name(), ConfigText.joinValue(value()), true);
-        }
+    List<String> words(List<String> shown) {
+        return shown;
     }
 }

@@ -34,14 +34,4 @@ public final class BooleanSetting extends Setting<Boolean> {
     String text(Boolean shown) {
         return shown ? "yes" : "no";
     }
-
-    @Override
-    String typeName() {
-        return "yes or no";
-    }
-
-    @Override
-    void rewrite(Rewriter rewriter) {
-        rewriter.line(name(), text(), !isDefault());
-    }
 }

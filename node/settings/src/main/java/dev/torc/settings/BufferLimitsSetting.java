@@ -75,11 +75,6 @@ public final class BufferLimitsSetting extends Setting<BufferLimitsSetting.Limit
     }
 
     @Override
-    String typeName() {
-        return "class, hard limit, soft limit, seconds";
-    }
-
-    @Override
     void rewrite(Rewriter rewriter) {
         for (int i = 0; i < CLASSES.size(); i++) {
             Limit limit = value().get(i);

@@ -79,14 +79,4 @@ public final class ChoiceSetting extends Setting<List<String>> {
     String text(List<String> shown) {
         return String.join(" ", shown);
     }
-
-    @Override
-    String typeName() {
-        return (combining ? "any of " : "one of ") + String.join(", ", choices);
-    }
-
-    @Override
-    void rewrite(Rewriter rewriter) {
-        rewriter.line(name(), text(), !isDefault());
-    }
 }

@@ -1,5 +1,6 @@
 package dev.torc.settings;
 
+import dev.torc.protocol.text.QuotedWords;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,12 +41,12 @@ public record CommandLine(@Nullable String file, boolean readsStandardInput, Str
                 }
                 Matcher joined = JOINED.matcher(argument);
                 if (joined.matches()) {
-                    options.append(joined.group(1)).append(' ').append(ConfigText.quote(joined.group(2)));
+                    options.append(joined.group(1)).append(' ').append(QuotedWords.quote(joined.group(2)));
                     hasValue = true;
                     continue;
                 }
                 options.append(argument, 2, argument.length()).append(' ');
-                List<String> words = ConfigText.words(argument);
+                List<String> words = QuotedWords.split(argument);
                 hasValue = words == null || words.size() != 1;
                 boolean nextIsOption = i == last || arguments.get(i + 1).startsWith("--");
                 if (!hasValue && nextIsOption && ConfigText.lowerCase(argument).equals("--save")) {
@@ -55,7 +56,7 @@ public record CommandLine(@Nullable String file, boolean readsStandardInput, Str
             } else if (options.isEmpty() && (!memcached.isEmpty() || MemcachedOptions.isShort(argument))) {
                 memcached.add(argument);
             } else {
-                options.append(ConfigText.quote(argument)).append(' ');
+                options.append(QuotedWords.quote(argument)).append(' ');
                 hasValue = true;
             }
         }

@@ -1,5 +1,6 @@
 package dev.torc.settings;
 
+import dev.torc.protocol.text.QuotedWords;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,12 +42,7 @@ public final class DirectorySetting extends Setting<String> {
     }
 
     @Override
-    String typeName() {
-        return "path";
-    }
-
-    @Override
     void rewrite(Rewriter rewriter) {
-        rewriter.line(name(), ConfigText.quote(value()), true);
+        rewriter.line(name(), QuotedWords.quote(value()), true);
     }
 }

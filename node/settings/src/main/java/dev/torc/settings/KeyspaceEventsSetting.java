@@ -1,5 +1,6 @@
 package dev.torc.settings;
 
+import dev.torc.protocol.text.QuotedWords;
 import java.util.List;
 
 /** {@code notify-keyspace-events}: classes of events, given as letters and kept as Redis's bits. */
@@ -73,12 +74,7 @@ public final class KeyspaceEventsSetting extends Setting<Integer> {
     }
 
     @Override
-    String typeName() {
-        return "letters out of Ag$lshzxeKEtmdn";
-    }
-
-    @Override
     void rewrite(Rewriter rewriter) {
-        rewriter.line(name(), ConfigText.quote(text()), !isDefault());
+        rewriter.line(name(), QuotedWords.quote(text()), !isDefault());
     }
 }

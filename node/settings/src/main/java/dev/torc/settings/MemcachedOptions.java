@@ -2,6 +2,7 @@ package dev.torc.settings;
 
 import static java.util.Map.entry;
 
+import dev.torc.protocol.text.QuotedWords;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -105,7 +106,7 @@ public final class MemcachedOptions {
     /** Returns the settings as lines of a file. */
     public String lines() {
         StringBuilder lines = new StringBuilder();
-        settings.forEach((name, value) -> lines.append(name + " " + ConfigText.quote(value) + "\n"));
+        settings.forEach((name, value) -> lines.append(name + " " + QuotedWords.quote(value) + "\n"));
         if (!addresses.isEmpty()) {
             lines.append("bind " + String.join(" ", addresses) + "\n");
         }
@@ -193,7 +194,7 @@ public final class MemcachedOptions {
         for (String address : list.split(",", -1)) {
             boolean hasPort = address.matches("[^:]*:\\d+|.*]:\\d+|notls:.*");
             require(!hasPort, "'" + address + "' (expected: an address alone, and the port behind -p)");
-            addresses.add(ConfigText.quote(address));
+            addresses.add(QuotedWords.quote(address));
         }
     }
 

@@ -6,25 +6,23 @@ import java.util.List;
 /** A whole number: a count, an amount of memory, a share of it, or a file mode. */
 public final class NumberSetting extends Setting<Long> {
     enum Form {
-        INTEGER("integer", "argument couldn't be parsed into an integer"),
+        INTEGER("argument couldn't be parsed into an integer"),
         /** Bytes, with an optional unit; shown unsigned. */
-        MEMORY("memory", "argument must be a memory value"),
+        MEMORY("argument must be a memory value"),
         /** Bytes, or a percentage, which is stored as a negative number. */
-        MEMORY_OR_PERCENT("memory or percent", "argument must be a memory or percent value"),
-        OCTAL("octal", "argument couldn't be parsed as an octal number");
+        MEMORY_OR_PERCENT("argument must be a memory or percent value"),
+        OCTAL("argument couldn't be parsed as an octal number");
 
-        private final String typeName;
         private final String complaint;
 
-        Form(String typeName, String complaint) {
-            this.typeName = typeName;
+        Form(String complaint) {
             this.complaint = complaint;
         }
     }
 
-    private final Form form;
-    private final long least;
-    private final long most;
+    final Form form;
+    final long least;
+    final long most;
     private long clampedFrom = Long.MIN_VALUE;
     private long clampedTo = Long.MAX_VALUE;
     private volatile long number;
@@ -114,27 +112,6 @@ public final class NumberSetting extends Setting<Long> {
             case MEMORY -> Long.toUnsignedString(shown);
             case MEMORY_OR_PERCENT -> shown < 0 ? -shown + "%" : Long.toString(shown);
         };
-    }
-
-    @Override
-    String typeName() {
-        return form.typeName;
-    }
-
-    /** Returns the bounds as the manual shows them, or "" if they are not worth showing. */
-    String bounds() {
-        if (most == UNBOUNDED || (form != Form.INTEGER && least == 0 && most == Long.MAX_VALUE)) {
-            return "";
-        }
-        int radix = form == Form.OCTAL ? 8 : 10;
-        if (form == Form.MEMORY_OR_PERCENT) {
-            return "at most " + -least + "%";
-        }
-        String from = form == Form.MEMORY ? CText.memoryText(least) : Long.toString(least, radix);
-        if (most >= Integer.MAX_VALUE) {
-            return least == Integer.MIN_VALUE ? "" : "from " + from;
-        }
-        return from + " to " + Long.toString(most, radix);
     }
 
     @Override

@@ -87,11 +87,6 @@ public final class ObjectivesSetting extends Setting<List<ObjectivesSetting.Obje
     }
 
     @Override
-    String typeName() {
-        return "pairs of a name and a number";
-    }
-
-    @Override
     void rewrite(Rewriter rewriter) {
         rewriter.line(name(), value().isEmpty() ? "\"\"" : text(), !value().isEmpty());
     }

@@ -37,14 +37,4 @@ public final class OomScoresSetting extends Setting<List<Integer>> {
     String text(List<Integer> shown) {
         return String.join(" ", shown.stream().map(String::valueOf).toList());
     }
-
-    @Override
-    String typeName() {
-        return "three integers";
-    }
-
-    @Override
-    void rewrite(Rewriter rewriter) {
-        rewriter.line(name(), text(), !isDefault());
-    }
 }

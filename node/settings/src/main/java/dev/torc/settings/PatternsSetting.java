@@ -3,16 +3,11 @@ package dev.torc.settings;
 import java.util.List;
 
 /** Glob patterns, as KEYS has them, with blanks between. */
-public final class PatternsSetting extends Setting<List<String>> {
+public final class PatternsSetting extends WordsSetting<List<String>> {
     private static final int MOST_PATTERNS = 100;
 
     PatternsSetting(Spec spec) {
         super(spec, List.of());
-    }
-
-    @Override
-    boolean takesManyWords() {
-        return true;
     }
 
     @Override
@@ -24,21 +19,7 @@ public final class PatternsSetting extends Setting<List<String>> {
     }
 
     @Override
-    String text(List<String> shown) {
-        return String.join(" ", shown);
-    }
-
-    @Override
-    String typeName() {
-        return "patterns";
-    }
-
-    @Override
-    void rewrite(Rewriter rewriter) {
-        if (isDefault()) {
-            rewriter.without(name());
-        } else {
-            rewriter.line(name(), ConfigText.joinValue(value()), true);
-        }
+    List<String> words(List<String> shown) {
+        return shown;
     }
 }

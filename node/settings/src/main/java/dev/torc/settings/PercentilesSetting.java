@@ -49,11 +49,6 @@ public final class PercentilesSetting extends Setting<List<Double>> {
     }
 
     @Override
-    String typeName() {
-        return "numbers";
-    }
-
-    @Override
     void rewrite(Rewriter rewriter) {
         rewriter.line(name(), value().isEmpty() ? "\"\"" : text(), true);
     }

@@ -2,10 +2,10 @@ package dev.torc.settings;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code region-homes}: key patterns, each followed by the only region that may write such keys. */
-public final class RegionHomesSetting extends Setting<List<RegionHomesSetting.Home>> {
+public final class RegionHomesSetting extends WordsSetting<List<RegionHomesSetting.Home>> {
     private static final int MOST_HOMES = 100;
 
     /** @param pattern a glob pattern, as KEYS has it */
@@ -13,11 +13,6 @@ public final class RegionHomesSetting extends Setting<List<RegionHomesSetting.Ho
 
     RegionHomesSetting(Spec spec) {
         super(spec, List.of());
-    }
-
-    @Override
-    boolean takesManyWords() {
-        return true;
     }
 
     @Override
@@ -35,26 +30,9 @@ public final class RegionHomesSetting extends Setting<List<RegionHomesSetting.Ho
     }
 
     @Override
-    String text(List<Home> shown) {
-        return shown.stream().map(home -> home.pattern() + " " + home.region()).collect(Collectors.joining(" "));
-    }
-
-    @Override
-    String typeName() {
-        return "pairs of a pattern and a region";
-    }
-
-    @Override
-    void rewrite(Rewriter rewriter) {
-        if (isDefault()) {
-            rewriter.without(name());
-        } else {
-            rewriter.line(
-                    name(),
-                    value().stream()
-                            .map(home -> ConfigText.quote(home.pattern()) + " " + ConfigText.quote(home.region()))
-                            .collect(Collectors.joining(" ")),
-                    true);
-        }
+    List<String> words(List<Home> shown) {
+        return shown.stream()
+                .flatMap(home -> Stream.of(home.pattern(), home.region()))
+                .toList();
     }
 }

@@ -1,24 +1,17 @@
 package dev.torc.settings;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** {@code regions}: the number of each region, by its name. */
-public final class RegionNumbersSetting extends Setting<Map<String, Integer>> {
+public final class RegionNumbersSetting extends WordsSetting<Map<String, Integer>> {
     private static final int LARGEST_NUMBER = 255;
     private static final int MOST_REGIONS = 16;
 
     RegionNumbersSetting(Spec spec) {
         super(spec, Map.of());
-    }
-
-    @Override
-    boolean takesManyWords() {
-        return true;
     }
 
     @Override
@@ -46,25 +39,9 @@ public final class RegionNumbersSetting extends Setting<Map<String, Integer>> {
     }
 
     @Override
-    String text(Map<String, Integer> shown) {
+    List<String> words(Map<String, Integer> shown) {
         return shown.entrySet().stream()
                 .map(region -> region.getKey() + "=" + region.getValue())
-                .collect(Collectors.joining(" "));
-    }
-
-    @Override
-    String typeName() {
-        return "name=number pairs";
-    }
-
-    @Override
-    void rewrite(Rewriter rewriter) {
-        if (isDefault()) {
-            rewriter.without(name());
-        } else {
-            List<String> words = new ArrayList<>();
-            value().forEach((region, number) -> words.add(region + "=" + number));
-            rewriter.line(name(), ConfigText.joinValue(words), true);
-        }
+                .toList();
     }
 }

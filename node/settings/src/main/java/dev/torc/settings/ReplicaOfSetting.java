@@ -3,7 +3,7 @@ package dev.torc.settings;
 import java.util.List;
 
 /** {@code replicaof}: the primary to copy. An empty host means none. */
-public final class ReplicaOfSetting extends Setting<ReplicaOfSetting.Primary> {
+public final class ReplicaOfSetting extends WordsSetting<ReplicaOfSetting.Primary> {
     public record Primary(String host, int port) {
         static final Primary NONE = new Primary("", 0);
     }
@@ -20,11 +20,6 @@ public final class ReplicaOfSetting extends Setting<ReplicaOfSetting.Primary> {
      */
     public void now(String host, int port) {
         store(host.isEmpty() ? Primary.NONE : new Primary(host, port));
-    }
-
-    @Override
-    boolean takesManyWords() {
-        return true;
     }
 
     @Override
@@ -45,26 +40,12 @@ public final class ReplicaOfSetting extends Setting<ReplicaOfSetting.Primary> {
     }
 
     @Override
-    String text(Primary shown) {
-        return shown.host().isEmpty() ? "" : shown.host() + " " + shown.port();
-    }
-
-    @Override
-    String typeName() {
-        return "host and port";
+    List<String> words(Primary shown) {
+        return shown.host().isEmpty() ? List.of() : List.of(shown.host(), Integer.toString(shown.port()));
     }
 
     @Override
     String defaultInFile() {
         return "no one";
-    }
-
-    @Override
-    void rewrite(Rewriter rewriter) {
-        if (isDefault()) {
-            rewriter.without(name());
-        } else {
-            rewriter.line(name(), ConfigText.join(List.of(value().host(), Integer.toString(value().port()))), true);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.torc.settings;
 
+import dev.torc.protocol.text.QuotedWords;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -43,7 +44,7 @@ final class Rewriter {
                 lines.add(line);
                 continue;
             }
-            List<String> words = ConfigText.words(line);
+            List<String> words = QuotedWords.split(line);
             String word = words == null || words.isEmpty() ? "" : ConfigText.lowerCase(words.getFirst());
             String name = mainName.apply(word);
             if (name == null && !DIRECTIVES.contains(word)) {

@@ -63,11 +63,6 @@ public final class SaveSetting extends Setting<List<SaveSetting.Point>> {
     }
 
     @Override
-    String typeName() {
-        return "pairs of seconds and changes";
-    }
-
-    @Override
     void rewrite(Rewriter rewriter) {
         if (value().isEmpty() || rewriter.isLast(name())) { // the empty value removes the points of included files
             rewriter.line(name(), "\"\"", true);

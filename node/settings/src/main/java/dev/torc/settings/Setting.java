@@ -1,5 +1,6 @@
 package dev.torc.settings;
 
+import dev.torc.protocol.text.QuotedWords;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +48,6 @@ public abstract class Setting<V> {
 
     public final Use use() {
         return spec.use();
-    }
-
-    /** Returns one line for the manual. */
-    public final String meaning() {
-        return spec.meaning();
     }
 
     final Spec spec() {
@@ -120,7 +116,7 @@ public abstract class Setting<V> {
         }
         boolean inOne =
                 takesManyWords() && words.size() == 1 && !words.getFirst().isEmpty();
-        List<String> split = inOne ? ConfigText.words(words.getFirst()) : words;
+        List<String> split = inOne ? QuotedWords.split(words.getFirst()) : words;
         if (split == null) {
             throw new InvalidValueException("unbalanced quotes");
         }
@@ -142,14 +138,13 @@ public abstract class Setting<V> {
 
     abstract String text(V shown);
 
-    /** Returns the kind of value in a few words, for the manual. */
-    abstract String typeName();
-
     /** Returns the words that restore the default in a file, for settings that {@link #rewrite} leaves out then. */
     String defaultInFile() {
-        return ConfigText.quote(text(defaultValue));
+        return QuotedWords.quote(text(defaultValue));
     }
 
     /** Writes this setting's lines into a rewritten file. */
-    abstract void rewrite(Rewriter rewriter);
+    void rewrite(Rewriter rewriter) {
+        rewriter.line(name(), text(), !isDefault());
+    }
 }

@@ -1,5 +1,6 @@
 package dev.torc.settings;
 
+import dev.torc.protocol.text.QuotedWords;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,7 +89,7 @@ final class SettingsLoader {
     }
 
     private void readLine(String line) throws InvalidValueException {
-        List<String> words = ConfigText.words(line);
+        List<String> words = QuotedWords.split(line);
         if (words == null) {
             throw new InvalidValueException("a quoted word has no end, or goes on after it");
         }

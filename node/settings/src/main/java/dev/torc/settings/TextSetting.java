@@ -1,5 +1,6 @@
 package dev.torc.settings;
 
+import dev.torc.protocol.text.QuotedWords;
 import java.util.List;
 
 /** Free text. The empty text means "not set", unless the default says otherwise. */
@@ -88,16 +89,11 @@ public final class TextSetting extends Setting<String> {
     }
 
     @Override
-    String typeName() {
-        return "text";
-    }
-
-    @Override
     void rewrite(Rewriter rewriter) {
         if (unsetWhenEmpty && !isSet()) {
             rewriter.without(name());
         } else {
-            rewriter.line(name(), ConfigText.quote(value()), !isDefault());
+            rewriter.line(name(), QuotedWords.quote(value()), !isDefault());
         }
     }
 }

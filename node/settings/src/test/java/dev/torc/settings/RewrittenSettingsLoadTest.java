@@ -55,7 +55,7 @@ class RewrittenSettingsLoadTest {
     /** Gives a setting a random value that it accepts, or its default. Returns false if it accepts none. */
     private static boolean change(Setting<?> setting, Random random) {
         List<String> values = new ArrayList<>(VALUES);
-        values.addAll(List.of(setting.typeName().split("[, ]+")));
+        values.addAll(List.of(SettingsPage.typeName(setting).split("[, ]+")));
         for (int i = 0; i < 40; i++) {
             try {
                 setting.set(values.get(random.nextInt(values.size())));

@@ -1,6 +1,8 @@
 package dev.torc.settings;
 
+import dev.torc.settings.NumberSetting.Form;
 import java.util.List;
+import java.util.Locale;
 
 /** Writes docs/settings.md from the registry. */
 final class SettingsPage {
@@ -49,23 +51,27 @@ final class SettingsPage {
         String alias = setting.alias();
         String name = "`" + setting.name() + "`" + (alias == null ? "" : " (`" + alias + "`)");
         List<String> cells = List.of(
-                name, value(setting), defaultValue(setting), use(setting), change(setting.spec()), setting.meaning());
+                name,
+                value(setting),
+                defaultValue(setting),
+                use(setting),
+                change(setting.spec()),
+                setting.spec().meaning());
         page.append("| ").append(String.join(" | ", cells)).append(" |\n");
     }
 
     private static String value(Setting<?> setting) {
-        String bounds = setting instanceof NumberSetting number ? number.bounds() : "";
-        return bounds.isEmpty() ? setting.typeName() : setting.typeName() + ", " + bounds;
+        String bounds = setting instanceof NumberSetting number ? bounds(number) : "";
+        return bounds.isEmpty() ? typeName(setting) : typeName(setting) + ", " + bounds;
     }
 
     private static String defaultValue(Setting<?> setting) {
         if (setting instanceof DirectorySetting) {
             return "where it was started";
         }
-        String text =
-                setting instanceof NumberSetting number && number.typeName().equals("memory")
-                        ? CText.memoryText(number.longValue())
-                        : setting.text();
+        String text = setting instanceof NumberSetting number && number.form == Form.MEMORY
+                ? CText.memoryText(number.longValue())
+                : setting.text();
         return text.isEmpty() ? "none" : "`" + text + "`";
     }
 
@@ -81,5 +87,49 @@ final class SettingsPage {
 
     private static String change(Spec spec) {
         return spec.immutable() ? "at start" : spec.secured() ? "protected" : "any time";
+    }
+
+    /** Returns the kind of value in a few words. */
+    static String typeName(Setting<?> setting) {
+        return switch (setting) {
+            case BindSetting _ -> "up to 16 addresses";
+            case BooleanSetting _ -> "yes or no";
+            case BufferLimitsSetting _ -> "class, hard limit, soft limit, seconds";
+            case ChoiceSetting choice ->
+                (choice.takesManyWords() ? "any of " : "one of ") + String.join(", ", choice.choices());
+            case DirectorySetting _ -> "path";
+            case KeyspaceEventsSetting _ -> "letters out of Ag$lshzxeKEtmdn";
+            case NumberSetting number ->
+                number.form.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            case ObjectivesSetting _ -> "pairs of a name and a number";
+            case OomScoresSetting _ -> "three integers";
+            case PatternsSetting _ -> "patterns";
+            case PercentilesSetting _ -> "numbers";
+            case RegionHomesSetting _ -> "pairs of a pattern and a region";
+            case RegionNumbersSetting _ -> "name=number pairs";
+            case ReplicaOfSetting _ -> "host and port";
+            case SaveSetting _ -> "pairs of seconds and changes";
+            case TextSetting _ -> "text";
+            default -> throw new AssertionError("the page has no words for " + setting.getClass());
+        };
+    }
+
+    /** Returns the bounds, or "" if they are not worth showing. */
+    private static String bounds(NumberSetting number) {
+        Form form = number.form;
+        long least = number.least;
+        long most = number.most;
+        if (most == NumberSetting.UNBOUNDED || (form != Form.INTEGER && least == 0 && most == Long.MAX_VALUE)) {
+            return "";
+        }
+        int radix = form == Form.OCTAL ? 8 : 10;
+        if (form == Form.MEMORY_OR_PERCENT) {
+            return "at most " + -least + "%";
+        }
+        String from = form == Form.MEMORY ? CText.memoryText(least) : Long.toString(least, radix);
+        if (most >= Integer.MAX_VALUE) {
+            return least == Integer.MIN_VALUE ? "" : "from " + from;
+        }
+        return from + " to " + Long.toString(most, radix);
     }
 }

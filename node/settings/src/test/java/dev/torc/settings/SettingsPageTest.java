@@ -52,7 +52,10 @@ class SettingsPageTest {
     void everySettingHasAMeaning() {
         for (SettingGroup group : settings.groups()) {
             for (Setting<?> setting : group.settings()) {
-                assertThat(setting.meaning()).as(setting.name()).isNotBlank().doesNotContain("|", "\n");
+                assertThat(setting.spec().meaning())
+                        .as(setting.name())
+                        .isNotBlank()
+                        .doesNotContain("|", "\n");
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.torc.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.protocol.text.QuotedWords;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,6 @@ class SettingsTest {
         for (char c = 0; c < 256; c++) {
             all.append(c);
         }
-        assertThat(ConfigText.words(ConfigText.quote(all.toString()) + " x")).containsExactly(all.toString(), "x");
+        assertThat(QuotedWords.split(QuotedWords.quote(all.toString()) + " x")).containsExactly(all.toString(), "x");
     }
 }

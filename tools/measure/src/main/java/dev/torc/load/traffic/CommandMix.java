@@ -1,6 +1,7 @@
 package dev.torc.load.traffic;
 
 import dev.torc.load.wire.Protocol;
+import dev.torc.protocol.text.QuotedWords;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,11 @@ public final class CommandMix {
         }
         // From here on, each character of the line is one byte, as QuotedWords expects.
         String line = new String(command.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-        List<String> words = new ArrayList<>(QuotedWords.split(line));
+        List<String> words = QuotedWords.split(line);
+        if (words == null) {
+            throw new IllegalArgumentException(
+                    "command '" + command + "' (expected: a closing quote for each opening one, and a blank after it)");
+        }
         boolean weighted = !words.isEmpty() && words.get(0).matches("[0-9]+");
         weights.add(weighted ? weight(command, words.removeFirst()) : 1);
         if (words.isEmpty()) {

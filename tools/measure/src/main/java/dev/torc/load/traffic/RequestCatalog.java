@@ -1,8 +1,10 @@
 package dev.torc.load.traffic;
 
 import dev.torc.load.wire.Protocol;
+import dev.torc.protocol.text.QuotedWords;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,7 +25,7 @@ final class RequestCatalog {
     static String named(String name, Protocol protocol, KeySpace keys, int ttlSeconds) {
         return protocol == Protocol.MEMCACHED
                 ? memcached(name, ttlSeconds)
-                : resp(QuotedWords.split(words(name)), keys, ttlSeconds);
+                : resp(Objects.requireNonNull(QuotedWords.split(words(name))), keys, ttlSeconds);
     }
 
     /**

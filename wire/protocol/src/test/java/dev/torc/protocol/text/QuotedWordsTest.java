@@ -1,13 +1,12 @@
-package dev.torc.load.traffic;
+package dev.torc.protocol.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class WordsTest {
+class QuotedWordsTest {
     @Test
     void blanksSeparateWords() {
         assertThat(QuotedWords.split("  GET \t key ")).containsExactly("GET", "key");
@@ -28,8 +27,6 @@ class WordsTest {
     @ParameterizedTest
     @ValueSource(strings = {"GET \"a", "GET 'a", "GET 'a'b"})
     void unbalancedQuotesAreRefused(String line) {
-        assertThatThrownBy(() -> QuotedWords.split(line))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("command '" + line + "'");
+        assertThat(QuotedWords.split(line)).isNull();
     }
 }
