@@ -141,26 +141,20 @@ final class ManagerCommand implements Callable<Integer> {
         if (replicas < 0) {
             throw terminal.wrongOption("--replicas " + replicas + " (expected: 0 or more)");
         }
-        if ((tlsKeys == null) != (tlsTrusted == null)) {
-            throw terminal.wrongOption("--tls-keys and --tls-trusted belong together");
-        }
-        try {
-            Managers all = Managers.parse(managers);
-            all.get(id);
-            return new ManagerSettings(
-                    id,
-                    all,
-                    directory == null ? Path.of("manager-" + id) : directory,
-                    zookeeper,
-                    cluster,
-                    NodeAccess.firstLine(passwordFile),
-                    NodeAccess.firstLine(nodePasswordFile),
-                    tlsKeys == null || tlsTrusted == null ? null : TlsFiles.of(tlsKeys, tlsTrusted),
-                    new Plan(shards, replicas, nobodyLeft(), !distrustsRefusals),
-                    new SharedSettings(nodeTimeout).timing());
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        }
+        TlsFiles tls = TlsFiles.ofOptions("--", tlsKeys, tlsTrusted);
+        Managers all = Managers.parse(managers);
+        all.get(id);
+        return new ManagerSettings(
+                id,
+                all,
+                directory == null ? Path.of("manager-" + id) : directory,
+                zookeeper,
+                cluster,
+                NodeAccess.firstLine(passwordFile),
+                NodeAccess.firstLine(nodePasswordFile),
+                tls,
+                new Plan(shards, replicas, nobodyLeft(), !distrustsRefusals),
+                new SharedSettings(nodeTimeout).timing());
     }
 
     private Plan.NobodyLeft nobodyLeft() {

@@ -16,15 +16,13 @@ import dev.torc.relay.RelayCommand;
 import dev.torc.replay.ReplayCommand;
 import dev.torc.sql.SqlCommand;
 import dev.torc.sync.SyncCommand;
+import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Problem;
 import dev.torc.warm.WarmCommand;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Spec;
 
 /** The root of the command line: lists the commands. */
 @Command(
@@ -56,12 +54,8 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         versionProvider = TorcCommand.VersionLine.class,
-        synopsisSubcommandLabel = "COMMAND",
         usageHelpAutoWidth = true)
-final class TorcCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
+final class TorcCommand extends CommandGroup {
 
     /** Returns the parser of all commands. Each of them has {@code --help}. */
     static CommandLine line() {
@@ -95,12 +89,6 @@ final class TorcCommand implements Callable<Integer> {
             line.getErr().flush();
             return CommandLine.ExitCode.USAGE;
         }
-    }
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getErr());
-        return CommandLine.ExitCode.USAGE;
     }
 
     /**

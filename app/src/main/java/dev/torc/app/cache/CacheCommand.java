@@ -2,6 +2,7 @@ package dev.torc.app.cache;
 
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ServerOptions;
+import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.TextTable;
@@ -16,31 +17,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code torc cache}: shows and sets the policies of caches. */
 @Command(
         name = "cache",
         description = "Set once for all services how long the values of a cache live.",
-        synopsisSubcommandLabel = "COMMAND",
         subcommands = {CacheCommand.OfOne.class, CacheCommand.OfAll.class})
-public final class CacheCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
-    @Option(names = "--help", usageHelp = true, description = "print this help")
-    @SuppressWarnings("UnusedVariable") // picocli sets and reads it by reflection
-    private boolean help;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getErr());
-        return ExitCode.USAGE;
-    }
+public final class CacheCommand extends CommandGroup {
 
     /** A command that talks to a server and prints policies. */
     abstract static class Showing implements Callable<Integer> {

@@ -61,10 +61,7 @@ final class ClusterAccess {
     private @Nullable Path tlsTrusted;
 
     @Nullable TlsFiles tls() throws IOException {
-        if ((tlsKeys == null) != (tlsTrusted == null)) {
-            throw new IllegalArgumentException("--tls-keys and --tls-trusted belong together");
-        }
-        return tlsKeys == null || tlsTrusted == null ? null : TlsFiles.of(tlsKeys, tlsTrusted);
+        return TlsFiles.ofOptions("--", tlsKeys, tlsTrusted);
     }
 
     String cluster() {

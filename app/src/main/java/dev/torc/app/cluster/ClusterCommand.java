@@ -4,6 +4,7 @@ import dev.torc.app.logging.Logging;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.ShardState;
+import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.TextTable;
@@ -17,21 +18,17 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code torc cluster}: shows a cluster's state, and asks its managers to change it. */
 @Command(
         name = "cluster",
         description = "Try a cluster, look at one, or ask its managers for something.",
-        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             TryCommand.class,
             ClusterCommand.Status.class,
@@ -52,23 +49,9 @@ import picocli.CommandLine.Spec;
             ClusterCommand.NodeTimeout.class,
             PasswordCommand.class
         })
-public final class ClusterCommand implements Callable<Integer> {
+public final class ClusterCommand extends CommandGroup {
     /** Longest wait for the cluster, enough for any failover that goes well. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
-    @Option(names = "--help", usageHelp = true, description = "print this help")
-    @SuppressWarnings("UnusedVariable") // picocli sets and reads it by reflection
-    private boolean help;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getErr());
-        return ExitCode.USAGE;
-    }
 
     /** A command that first reads the cluster's state. */
     abstract static class Looking implements Callable<Integer> {
@@ -93,15 +76,6 @@ public final class ClusterCommand implements Callable<Integer> {
 
         abstract int run(ClusterObserver observer, ClusterReport report) throws IOException;
 
-        Shard shard(ClusterReport report, String id) throws IOException {
-            Shard shard = report.shard(id);
-            if (shard == null) {
-                throw new IOException("there is no shard '" + id + "' (expected: "
-                        + report.topology().shards().stream().map(Shard::id).collect(Collectors.joining(", ")) + ")");
-            }
-            return shard;
-        }
-
         int await(ClusterObserver observer, String shard) throws IOException {
             if (!observer.awaitRequest(shard, PATIENCE_NS)) {
                 terminal.fail(
@@ -109,10 +83,10 @@ public final class ClusterCommand implements Callable<Integer> {
                 return ExitCode.SOFTWARE;
             }
             ClusterReport after = observer.look();
-            Node primary = after.members(shard(after, shard)).getFirst();
+            Node primary = after.members(ClusterText.shard(after, shard)).getFirst();
             terminal.out()
                     .println(shard + ": " + ClusterText.address(primary) + " is primary, in epoch "
-                            + shard(after, shard).epoch());
+                            + ClusterText.shard(after, shard).epoch());
             return ExitCode.OK;
         }
     }
@@ -226,23 +200,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
-            Shard wanted = shard(report, shard);
-            List<Node> ready = report.members(wanted).stream()
-                    .filter(node -> report.state(node) == ClusterReport.NodeState.REPLICA)
-                    .toList();
-            Node next = ready.stream()
-                    .filter(node -> to == null
-                            || node.id().equals(to)
-                            || ClusterText.address(node).equals(to))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException(
-                            ready.isEmpty()
-                                    ? shard + " has no replica in sync. See torc cluster status"
-                                    : to + " is no replica in sync (expected: one of "
-                                            + ready.stream()
-                                                    .map(ClusterText::address)
-                                                    .collect(Collectors.joining(", "))
-                                            + ")"));
+            Node next = ClusterText.successor(report, ClusterText.shard(report, shard), to);
             observer.request(shard, new Request(Kind.FAILOVER, next.id()));
             return await(observer, shard);
         }
@@ -284,7 +242,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
-            Shard asked = shard(report, shard);
+            Shard asked = ClusterText.shard(report, shard);
             boolean waits = report.state(asked) == ShardState.FAILING_OVER
                     && report.members(asked).stream()
                             .anyMatch(node -> report.state(node) == ClusterReport.NodeState.LOADING);

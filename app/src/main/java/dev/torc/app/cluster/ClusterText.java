@@ -2,20 +2,23 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.nodes.NodeAccess;
 import dev.torc.topology.Node;
+import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Formats parts of a cluster's state for people. */
+/** Formats parts of a cluster's state for people, and finds the parts that people name. */
 final class ClusterText {
     private ClusterText() {}
 
     static String address(Node node) {
-        return node.host() + ":" + (node.port() != 0 ? node.port() : node.tlsPort());
+        return NodeAccess.address(node);
     }
 
     /**
@@ -33,6 +36,37 @@ final class ClusterText {
                                 .sorted()
                                 .collect(Collectors.joining(", "))
                         + ")"));
+    }
+
+    /** @throws IOException if there is no shard with this id */
+    static Shard shard(ClusterReport report, String id) throws IOException {
+        Shard shard = report.shard(id);
+        if (shard == null) {
+            throw new IOException("there is no shard '" + id + "' (expected: "
+                    + report.topology().shards().stream().map(Shard::id).collect(Collectors.joining(", ")) + ")");
+        }
+        return shard;
+    }
+
+    /**
+     * Returns the replica that takes over in a failover.
+     *
+     * @param name its address or id; null for any replica in sync
+     */
+    static Node successor(ClusterReport report, Shard shard, @Nullable String name) throws IOException {
+        List<Node> ready = report.members(shard).stream()
+                .filter(node -> report.state(node) == NodeState.REPLICA)
+                .toList();
+        if (ready.isEmpty()) {
+            throw new IOException(shard.id() + " has no replica in sync. See torc cluster status");
+        }
+        String addresses = ready.stream().map(ClusterText::address).collect(Collectors.joining(", "));
+        return ready.stream()
+                .filter(node ->
+                        name == null || node.id().equals(name) || address(node).equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IOException(name + " is no replica in sync (expected: one of " + addresses + ")"));
     }
 
     static String slots(Topology topology, String shard) {

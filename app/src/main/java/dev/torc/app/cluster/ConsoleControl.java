@@ -92,8 +92,8 @@ public final class ConsoleControl implements ClusterControl {
         ClusterReport report = observer.look();
         return switch (action.kind()) {
             case FAILOVER -> {
-                Shard shard = shard(report, action.of());
-                Node next = next(report, shard, action.to());
+                Shard shard = ClusterText.shard(report, action.of());
+                Node next = ClusterText.successor(report, shard, action.to().isEmpty() ? null : action.to());
                 yield List.of(
                         ClusterText.address(next) + " becomes primary of " + shard.id() + ".",
                         ClusterText.address(report.members(shard).getFirst()) + " becomes its replica.",
@@ -145,8 +145,8 @@ public final class ConsoleControl implements ClusterControl {
         ClusterReport report = observer.look();
         return switch (action.kind()) {
             case FAILOVER -> {
-                Shard shard = shard(report, action.of());
-                Node next = next(report, shard, action.to());
+                Shard shard = ClusterText.shard(report, action.of());
+                Node next = ClusterText.successor(report, shard, action.to().isEmpty() ? null : action.to());
                 observer.request(shard.id(), new Request(Kind.FAILOVER, next.id()));
                 boolean isDone = observer.awaitRequest(shard.id(), FAILOVER_NS);
                 yield List.of(
@@ -209,27 +209,6 @@ public final class ConsoleControl implements ClusterControl {
             balance = known;
         }
         return known;
-    }
-
-    private static Shard shard(ClusterReport report, String id) throws IOException {
-        Shard shard = report.shard(id);
-        if (shard == null) {
-            throw new IOException("there is no shard '" + id + "'");
-        }
-        return shard;
-    }
-
-    /** Returns the replica that takes over: the one asked for, or any in sync. */
-    private static Node next(ClusterReport report, Shard shard, String to) throws IOException {
-        return report.members(shard).stream()
-                .filter(node -> report.state(node) == NodeState.REPLICA)
-                .filter(node -> to.isEmpty()
-                        || node.id().equals(to)
-                        || ClusterText.address(node).equals(to))
-                .findFirst()
-                .orElseThrow(() -> new IOException(
-                        (to.isEmpty() ? shard.id() + " has no replica" : to + " is no replica of " + shard.id())
-                                + " in sync"));
     }
 
     @Override

@@ -3,11 +3,11 @@ package dev.torc.app.cluster;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.nodes.Work;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -54,7 +54,7 @@ final class HandOverCommand extends ClusterCommand.Looking {
                 observer.request(shard.id(), new Request(Request.Kind.FAILOVER, ""));
                 observer.awaitRequest(shard.id(), FAILOVER_NS);
             } else {
-                pause();
+                Work.pause(PAUSE_MS, TimeUnit.MILLISECONDS);
             }
         }
     }
@@ -62,14 +62,5 @@ final class HandOverCommand extends ClusterCommand.Looking {
     /** Whether a replica could take over now. */
     static boolean hasReplica(ClusterReport report, Shard shard) {
         return report.members(shard).stream().anyMatch(member -> report.state(member) == NodeState.REPLICA);
-    }
-
-    private static void pause() throws IOException {
-        try {
-            Thread.sleep(PAUSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        }
     }
 }

@@ -302,7 +302,7 @@ final class ResizeCommands {
                 return super.run(observer, report);
             }
             if (what.startsWith("shard-")) {
-                shard(report, what); // fails with a list of the shards if there is no such one
+                ClusterText.shard(report, what); // fails with a list of the shards if there is no such one
             }
             return NodeCommands.drain(observer, report, terminal, ClusterText.node(report, what));
         }

@@ -2,11 +2,12 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
+import dev.torc.nodes.Work;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Terminal;
 import dev.torc.topology.Move;
 import java.io.IOException;
-import java.io.InterruptedIOException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -46,11 +47,8 @@ final class Waiting {
                         shown = line;
                     }
                 }
-                Thread.sleep(LOOK_MS);
+                Work.pause(LOOK_MS, TimeUnit.MILLISECONDS);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
         } finally {
             try {
                 Runtime.getRuntime().removeShutdownHook(farewell);

@@ -555,21 +555,12 @@ final class ProxyOptions {
         return new RoutedPlacement.Route(route.substring(0, equals), target);
     }
 
-    private @Nullable TlsFiles managersTls() throws IOException {
-        if ((clusterTlsKeys == null) != (clusterTlsTrusted == null)) {
-            throw new IllegalArgumentException("--cluster-tls-keys and --cluster-tls-trusted belong together");
-        }
-        return clusterTlsKeys == null || clusterTlsTrusted == null
-                ? null
-                : TlsFiles.of(clusterTlsKeys, clusterTlsTrusted);
-    }
-
     private Function<Consumer<Placement>, TopologySource> managersSource() throws IOException {
         CoordinationSettings settings = new CoordinationSettings(
                 String.valueOf(managers),
                 cluster,
                 firstLine(clusterPasswordFile),
-                managersTls(),
+                TlsFiles.ofOptions("--cluster-", clusterTlsKeys, clusterTlsTrusted),
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
         return listener -> new WatchedManagers(settings, isEncrypted(), zone, listener);
     }

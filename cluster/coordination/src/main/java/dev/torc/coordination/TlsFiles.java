@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.apache.zookeeper.common.ClientX509Util;
 import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.common.ZKConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Certificates for connections to ZooKeeper's servers and between them. Both sides show one.
@@ -15,6 +16,20 @@ import org.apache.zookeeper.common.ZKConfig;
  * @param trusted PEM file with the certificates that have signed the other side's
  */
 public record TlsFiles(Path keys, Path trusted) {
+    /**
+     * Reads a pair of options. Returns null if both are missing.
+     *
+     * @param prefix of the options' names, before {@code tls-keys} and {@code tls-trusted}
+     * @throws IllegalArgumentException if only one is given
+     */
+    public static @Nullable TlsFiles ofOptions(String prefix, @Nullable Path keys, @Nullable Path trusted)
+            throws IOException {
+        if ((keys == null) != (trusted == null)) {
+            throw new IllegalArgumentException(prefix + "tls-keys and " + prefix + "tls-trusted belong together");
+        }
+        return keys == null || trusted == null ? null : of(keys, trusted);
+    }
+
     /** @throws IOException if the files do not contain that; ZooKeeper would repeat the error at each connection */
     public static TlsFiles of(Path keys, Path trusted) throws IOException {
         TlsFiles files = new TlsFiles(keys, trusted);

@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  * pass over events of a type that they do not know, so that newer ones can say more.
  */
 sealed interface Event {
-    /** The record's key. Kafka's tools show it. */
-    byte @Nullable [] recordKey();
+    /** The record's key, if the event is about one key. Kafka's tools show it. */
+    default byte @Nullable [] recordKey() {
+        return null;
+    }
 
     byte[] recordValue();
 
@@ -45,11 +47,6 @@ sealed interface Event {
         private static final char TYPE = 'T';
 
         @Override
-        public byte @Nullable [] recordKey() {
-            return null;
-        }
-
-        @Override
         public byte[] recordValue() {
             ByteBuffer bytes = ByteBuffer.allocate(hashes.size() * Integer.BYTES);
             hashes.forEach(bytes::putInt);
@@ -74,11 +71,6 @@ sealed interface Event {
      */
     record Clock(int partitions, Map<String, Long> shards, Map<String, Long> heard) implements Event {
         private static final char TYPE = 'C';
-
-        @Override
-        public byte @Nullable [] recordKey() {
-            return null;
-        }
 
         @Override
         public byte[] recordValue() {
@@ -122,11 +114,6 @@ sealed interface Event {
         private static final char TYPE = 'F';
 
         @Override
-        public byte @Nullable [] recordKey() {
-            return null;
-        }
-
-        @Override
         public byte[] recordValue() {
             return concat(TYPE, (firstSlot + " " + lastSlot).getBytes(StandardCharsets.US_ASCII));
         }
@@ -146,11 +133,6 @@ sealed interface Event {
      */
     record Digests(int rounds, int firstSlot, List<String> digests) implements Event {
         private static final char TYPE = 'D';
-
-        @Override
-        public byte @Nullable [] recordKey() {
-            return null;
-        }
 
         @Override
         public byte[] recordValue() {

@@ -1,5 +1,6 @@
 package dev.torc.relay;
 
+import dev.torc.nodes.Work;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -72,7 +73,7 @@ final class TopicSetup {
         long startNs = System.nanoTime();
         int found = find(topic);
         while (found == 0 && System.nanoTime() - startNs < PATIENCE_NS) {
-            pause();
+            Work.pause(PAUSE_MS, TimeUnit.MILLISECONDS);
             found = find(topic);
         }
         if (found == 0) {
@@ -93,15 +94,6 @@ final class TopicSetup {
                 return 0;
             }
             throw failed(topic, e);
-        }
-    }
-
-    private static void pause() throws IOException {
-        try {
-            Thread.sleep(PAUSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.torc.nodes;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -193,7 +195,7 @@ public final class Cluster {
                         || System.nanoTime() - failedNs >= patience.toNanos()) {
                     throw e;
                 }
-                RateLimit.sleep(tries == 0 ? 1 : PAUSE_NS); // after a redirect, the second try mostly works
+                Work.pause(tries == 0 ? 1 : PAUSE_NS, NANOSECONDS); // after a redirect, the second try mostly works
             }
         }
     }

@@ -6,7 +6,6 @@ import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.load.ShardLoad;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -80,7 +79,7 @@ public final class LoadMeter {
         try (NodeClient client = access.connect(source.primary(), ANSWER_MS)) {
             long startNanos = System.nanoTime();
             long before = operations(client);
-            pause(LOOK_MS);
+            Work.pause(LOOK_MS, TimeUnit.MILLISECONDS);
             double elapsed = (System.nanoTime() - startNanos) / 1e9;
             double operations = Math.max(0, operations(client) - before) / elapsed;
             return new Reading(source, load(source, info(client), operations, true), "");
@@ -110,15 +109,6 @@ public final class LoadMeter {
             }
         }
         return calls;
-    }
-
-    private static void pause(long millis) throws InterruptedIOException {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        }
     }
 
     private static long number(Map<String, String> info, String field) {
@@ -162,7 +152,7 @@ public final class LoadMeter {
             for (NodeClient client : clients) {
                 addOperations(client, -1, bySlot);
             }
-            TimeUnit.SECONDS.sleep(seconds);
+            Work.pause(seconds, TimeUnit.SECONDS);
             List<ShardLoad> loads = new ArrayList<>();
             for (NodeClient client : clients) {
                 addOperations(client, 1, bySlot);
@@ -176,9 +166,6 @@ public final class LoadMeter {
                 loads.add(load(shards.get(i), info, number(info, "instantaneous_ops_per_sec"), false));
             }
             return new Measured(loads, bySlot);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
         } finally {
             for (NodeClient client : clients) {
                 client.close();

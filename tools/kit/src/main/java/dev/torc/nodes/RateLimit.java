@@ -44,16 +44,7 @@ public final class RateLimit {
         long nowNs = System.nanoTime();
         long dueNs = nowNs + charge(amount, nowNs);
         for (long leftNs = dueNs - nowNs; leftNs > 0 && !isLifted.getAsBoolean(); leftNs = dueNs - System.nanoTime()) {
-            sleep(Math.min(leftNs, BURST_NS));
-        }
-    }
-
-    static void sleep(long nanos) throws InterruptedIOException {
-        try {
-            TimeUnit.NANOSECONDS.sleep(nanos);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            Work.pause(Math.min(leftNs, BURST_NS), TimeUnit.NANOSECONDS);
         }
     }
 }

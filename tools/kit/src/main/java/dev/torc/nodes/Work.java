@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /** Runs the same step for several shards at once, and reports the progress. */
 public final class Work {
@@ -14,12 +15,6 @@ public final class Work {
     private static final long LOOK_MS = 100;
 
     private Work() {}
-
-    /** Gets the progress. */
-    @FunctionalInterface
-    public interface Watcher {
-        void reached(long bytes, long ofBytes);
-    }
 
     @FunctionalInterface
     public interface Step<S, R> {
@@ -56,15 +51,22 @@ public final class Work {
                     break;
                 }
                 look.run();
-                Thread.sleep(LOOK_MS);
+                pause(LOOK_MS, TimeUnit.MILLISECONDS);
             }
             look.run();
             return results(futures);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** Sleeps between two steps. An interrupt ends the work like a broken connection. */
+    public static void pause(long time, TimeUnit unit) throws InterruptedIOException {
+        try {
+            unit.sleep(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
-        } finally {
-            threads.shutdownNow();
         }
     }
 
