@@ -72,10 +72,6 @@ final class ChangedNames {
         }
     }
 
-    long knownFrom() {
-        return knownFrom;
-    }
-
     /** Returns whether tags were invalidated at or after a position. The names of the concerned keys are unknown. */
     boolean tagsSince(long position) {
         return tagsAt >= position;

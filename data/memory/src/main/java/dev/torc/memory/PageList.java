@@ -13,11 +13,6 @@ final class PageList {
         return head == Page.NONE;
     }
 
-    void addFirst(long page) {
-        addLast(page);
-        head = page;
-    }
-
     void addLast(long page) {
         if (head == Page.NONE) {
             head = page;

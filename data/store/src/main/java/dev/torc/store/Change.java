@@ -177,26 +177,6 @@ public final class Change {
     }
 
     /**
-     * Describes a record as if a command had just stored it.
-     *
-     * @param value this record's value
-     */
-    public Change ofRecord(int db, long hash, long record, PackedValue value) {
-        long layout = Record.layout(record);
-        effect = Effect.SET;
-        cause = Cause.COMMAND;
-        isLoad = false;
-        sizeBefore = UNKNOWN;
-        this.db = db;
-        this.hash = hash;
-        return key(Record.keyAddress(record, layout), Record.keyLength(layout))
-                .value(Record.type(record), Record.encoding(record), value.address(), value.length())
-                .expireAtMs(Record.expireAtMs(record, layout))
-                .offset(0)
-                .extension(Record.extension(record, layout));
-    }
-
-    /**
      * Describes a note.
      *
      * @param text a copy of the note's text

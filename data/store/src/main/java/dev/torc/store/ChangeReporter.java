@@ -54,10 +54,6 @@ final class ChangeReporter {
         listener = to;
     }
 
-    @Nullable KeyListener observer() {
-        return observer;
-    }
-
     void observer(@Nullable KeyListener to) {
         observer = to;
     }

@@ -113,15 +113,6 @@ public final class SlotSet {
         return new SlotSet(rest);
     }
 
-    public boolean intersects(SlotSet other) {
-        for (int i = 0; i < words.length; i++) {
-            if ((words[i] & other.words[i]) != 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Visits the ranges of adjacent slots in ascending order. */
     public void forEachRange(RangeVisitor visitor) {
         BitSet slots = BitSet.valueOf(words);

@@ -100,10 +100,6 @@ public final class Arguments {
         return has(index) ? string(index) : otherwise;
     }
 
-    public double number(int index, double otherwise) {
-        return has(index) ? number(index) : otherwise;
-    }
-
     public long integer(int index, long otherwise) {
         return has(index) ? integer(index) : otherwise;
     }

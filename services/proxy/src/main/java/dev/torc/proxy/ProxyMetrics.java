@@ -7,12 +7,12 @@ import dev.torc.proxy.client.Tenant;
 import dev.torc.proxy.link.NodeStats;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.server.admin.Exposition;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /** Writes the page {@code /metrics} of a proxy. */
 final class ProxyMetrics {
@@ -87,7 +87,8 @@ final class ProxyMetrics {
         Map<String, List<NodeStats>> byNode = new TreeMap<>();
         for (ClientLoop loop : loops) {
             for (Map.Entry<NodeAddress, NodeStats> entry : loop.nodes().entrySet()) {
-                byNode.merge(entry.getKey().toString(), List.of(entry.getValue()), ProxyMetrics::joined);
+                byNode.computeIfAbsent(entry.getKey().toString(), _ -> new ArrayList<>())
+                        .add(entry.getValue());
             }
         }
         byNode.forEach((node, all) -> {
@@ -110,10 +111,6 @@ final class ProxyMetrics {
                     "node",
                     node);
         });
-    }
-
-    private static List<NodeStats> joined(List<NodeStats> some, List<NodeStats> more) {
-        return Stream.concat(some.stream(), more.stream()).toList();
     }
 
     private static long sum(List<NodeStats> all, ToLongFunction<NodeStats> value) {

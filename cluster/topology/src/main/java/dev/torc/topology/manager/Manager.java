@@ -15,9 +15,7 @@ import dev.torc.topology.TopologyFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -128,13 +126,6 @@ public final class Manager {
 
     public boolean isActive() {
         return election.isActive();
-    }
-
-    /** Returns the state of each shard's primary if this manager is active, otherwise an empty map. */
-    public Map<String, String> shardStates() {
-        Map<String, String> states = new TreeMap<>();
-        guards.forEach((shard, guard) -> states.put(shard, guard.state().name().toLowerCase(Locale.ROOT)));
-        return states;
     }
 
     /**

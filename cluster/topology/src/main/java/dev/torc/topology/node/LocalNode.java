@@ -223,11 +223,6 @@ public final class LocalNode {
         return registration.problem();
     }
 
-    /** Returns the role of this process, as text for logs. */
-    public String role() {
-        return role.toString();
-    }
-
     /** Returns the name under which this process is registered, or "unregistered". */
     public String process() {
         Node written = registration.written();

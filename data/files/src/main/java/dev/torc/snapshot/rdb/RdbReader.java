@@ -37,9 +37,7 @@ public final class RdbReader {
         FUNCTION,
         /** The entries that follow belong to {@link RdbReader#db}. */
         SELECT_DB,
-        /**
-         * The database's number of entries, {@link RdbReader#size} and {@link RdbReader#expiring}. It is only a hint.
-         */
+        /** The database's number of entries, {@link RdbReader#size}. It is only a hint. */
         RESIZE_DB,
         /** A key with its value. */
         ENTRY,
@@ -70,7 +68,6 @@ public final class RdbReader {
 
     private int db;
     private long size;
-    private long expiring;
     private int type;
     private int code;
     private long collection;
@@ -233,7 +230,7 @@ public final class RdbReader {
             }
             case Rdb.RESIZE_DB -> {
                 size = length();
-                expiring = length();
+                length(); // how many of them expire
                 yield Item.RESIZE_DB;
             }
             case Rdb.SLOT_INFO -> {
@@ -718,11 +715,6 @@ public final class RdbReader {
     /** Returns the database's number of entries, after {@link Item#RESIZE_DB}. */
     public long size() {
         return size;
-    }
-
-    /** Returns the number of the database's entries that expire, after {@link Item#RESIZE_DB}. */
-    public long expiring() {
-        return expiring;
     }
 
     /** Returns whether the entry belongs to the hidden database ({@link dev.torc.store.Keyspace#hidden}). */

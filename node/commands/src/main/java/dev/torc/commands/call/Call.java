@@ -21,7 +21,6 @@ import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Stream;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -305,11 +304,6 @@ public final class Call implements Arguments {
             length++;
         }
         return length;
-    }
-
-    /** Returns argument {@code i} as UTF-8 text. For rare commands. */
-    public String utf8(int i) {
-        return new String(bytes(i), StandardCharsets.UTF_8);
     }
 
     /**

@@ -32,11 +32,6 @@ public final class Bytes {
         return address + start;
     }
 
-    /** Returns the size in bytes of the memory that the queue owns. */
-    public int owned() {
-        return capacity;
-    }
-
     /** Appends bytes from memory. Returns false if there is no memory for them; nothing was appended then. */
     public boolean append(long from, int length) {
         if (!reserve(length)) {

@@ -64,11 +64,6 @@ public abstract class Request {
         return length;
     }
 
-    final boolean isSentInPart() {
-        Chunk in = chunk;
-        return in != null && in.sent > offset;
-    }
-
     /** Whether a node has the whole request. */
     final boolean isSent() {
         Chunk in = chunk;

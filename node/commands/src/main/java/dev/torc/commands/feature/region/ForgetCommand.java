@@ -6,7 +6,6 @@ import dev.torc.store.Change;
 import dev.torc.store.Invalidations;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
 import dev.torc.store.SlotSet;
@@ -100,10 +99,5 @@ final class ForgetCommand {
             done = walk.slice(next, end, SLICE_BYTES, (int) SLICE_BYTES, visitor);
             next = done + 1;
         } while (done != end);
-    }
-
-    /** Returns the partition of a slot. */
-    static Partition partition(Keyspace keyspace, int slot) {
-        return keyspace.partitionOf(SlotSet.firstHash(slot));
     }
 }
