@@ -32,11 +32,15 @@ public final class Audit implements AutoCloseable {
     /** The names of the source's libraries at the last run. */
     private final Set<String> known = new HashSet<>();
 
+    /** The lines of ACL LIST that this audit has written to the target, by the users' names. */
+    private final Map<String, String> created = new TreeMap<>();
+
     private final Evictions evictions = new Evictions();
 
     /**
      * @param replaces whether the source's library replaces one of the target with the same name
-     * @param addsUsers whether to create the users that the target lacks; its own users never change
+     * @param addsUsers whether to create the users that the target lacks, and to follow their changes. The
+     *     target's own users never change
      */
     public Audit(Cluster source, Cluster target, boolean replaces, boolean addsUsers, Losses losses) {
         this.from = new ClusterClient(source, PATIENCE);
@@ -93,10 +97,7 @@ public final class Audit implements AutoCloseable {
             return;
         }
         List<Map<String, String>> present = Definitions.libraries(to);
-        // A source that has lost everything by a restart must not empty the target.
-        boolean deletes = replaces
-                && (!wanted.isEmpty()
-                        || from.atAll(NodeClient::databases).stream().anyMatch(keys -> !keys.isEmpty()));
+        boolean deletes = followsDeletions(wanted);
         for (String name : known) {
             if (deletes && !wanted.containsKey(name)) {
                 // A primary that lacks the library answers with an error, which does no harm.
@@ -117,16 +118,33 @@ public final class Audit implements AutoCloseable {
         }
     }
 
+    /** A source that has lost everything by a restart must not empty the target. */
+    private boolean followsDeletions(Map<String, String> wanted) throws IOException {
+        return replaces
+                && (!wanted.isEmpty() || from.atAll(NodeClient::databases).stream().anyMatch(keys -> !keys.isEmpty()));
+    }
+
     private void carryUsers(List<String> behind) throws IOException {
         Map<String, String> wanted = new TreeMap<>();
         Definitions.users(from).forEach(wanted::putAll);
         wanted.remove("default"); // every server has it
+        for (String name : List.copyOf(created.keySet())) {
+            String line = wanted.get(name);
+            if (line == null ? followsDeletions(wanted) : !line.equals(created.get(name))) {
+                to.atAll(node -> node.ask("ACL", "DELUSER", name)); // a changed user is created anew below
+                created.remove(name);
+            }
+        }
         List<Map<String, String>> present = wanted.isEmpty() ? List.of() : Definitions.users(to);
         for (Map.Entry<String, String> user : wanted.entrySet()) {
             String name = user.getKey();
             long nodes = present.stream().filter(at -> at.containsKey(name)).count();
             if (nodes == 0) {
-                note(name, addsUsers ? Definitions.addUser(to, user.getValue()) : "--users copies it", behind);
+                String problem = addsUsers ? Definitions.addUser(to, user.getValue()) : "--users copies it";
+                note(name, problem, behind);
+                if (problem.isEmpty()) {
+                    created.put(name, user.getValue());
+                }
             } else if (nodes < present.size()) {
                 note(name, "only some of the target's primaries have it", behind);
             }
