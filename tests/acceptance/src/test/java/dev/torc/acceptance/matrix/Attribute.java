@@ -36,26 +36,26 @@ final class Attribute {
     private static final String CALL = "FCALL_RO f% 0; FUNCTION LIST LIBRARYNAME % WITHCODE";
     private static final String USER = "ACL SETUSER % on >secret '~a:*' &news +@read -keys '(+set ~b:*)'";
 
-    static final Attribute NONE = ofKeys("none");
+    static final Attribute NONE = ofKeys("none").twice();
 
     static final List<Attribute> ALL = List.of(
             NONE,
             ofKeys("TTL").then(TTL),
             ofKeys("fields' TTLs", HASH).then(FIELDS),
             ofKeys("groups", STREAM).then(GROUPS),
-            ofKeys("tags").then(TAG).proof(INVALIDATE),
+            ofKeys("tags").twice().then(TAG).proof(INVALIDATE),
             ofKeys("soft expiry", STRING).options("FRESH", "1"),
             ofKeys("flags", STRING).first(FLAGS).options("KEEPFLAGS"),
             ofKeys("cas", STRING).then("MEMCACHED $ 'ms $ 0 MA E4711' ''"),
             ofKeys("spared").prefix(SPARED),
-            ofKeys("database").database(OTHER_DATABASE),
-            ofKeys("all of a string", STRING)
+            ofKeys("database").twice().database(OTHER_DATABASE),
+            ofKeys("all of a string", STRING).twice()
                     .first(FLAGS)
                     .options("KEEPFLAGS")
                     .then(TTL, TAG, STALE_WITH_CAS)
                     .proof(INVALIDATE),
-            ofKeys("all of a hash", HASH).then(FIELDS, TTL, TAG).proof(INVALIDATE),
-            ofKeys("all of a stream", STREAM).then(GROUPS, TTL, TAG).proof(INVALIDATE),
+            ofKeys("all of a hash", HASH).twice().then(FIELDS, TTL, TAG).proof(INVALIDATE),
+            ofKeys("all of a stream", STREAM).twice().then(GROUPS, TTL, TAG).proof(INVALIDATE),
             ofKeys("tag that was invalidated earlier")
                     .first(INVALIDATE)
                     .then(TAG)
@@ -93,6 +93,7 @@ final class Attribute {
     String prefix = "";
     int database;
     boolean isCreatedMeanwhile;
+    boolean isTwice;
 
     private Attribute(String name, Set<Family> families, String reads) {
         this.name = name;
@@ -154,6 +155,12 @@ final class Attribute {
 
     private Attribute database(int number) {
         database = number;
+        return this;
+    }
+
+    /** Gives each type two keys: one stays untouched while the path runs, and the other one is edited. */
+    private Attribute twice() {
+        isTwice = true;
         return this;
     }
 

@@ -6,10 +6,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The life of one key, function or user. Most pairs of a type and an attribute have two rows: one key stays untouched
- * while the path runs, and the other one is edited.
- */
+/** The life of one key, function or user: its steps before, during and after a path. */
 final class Row {
     /** The type, or null for an attribute of servers. */
     final @Nullable Type type;
@@ -63,10 +60,11 @@ final class Row {
             Step build = Step.of(type.build(), seed);
             for (Attribute attribute : Attribute.ALL) {
                 if (attribute.families.contains(type.family())) {
-                    if (attribute.meanwhile.isEmpty() && !attribute.isCreatedMeanwhile) {
-                        rows.add(new Row(type, attribute, false, build, seed));
+                    boolean isEdited = !attribute.meanwhile.isEmpty() || attribute.isCreatedMeanwhile;
+                    rows.add(new Row(type, attribute, isEdited, build, seed));
+                    if (attribute.isTwice) {
+                        rows.add(new Row(type, attribute, true, build, seed));
                     }
-                    rows.add(new Row(type, attribute, true, build, seed));
                 }
             }
         }
