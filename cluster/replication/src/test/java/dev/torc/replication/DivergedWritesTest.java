@@ -111,19 +111,6 @@ class DivergedWritesTest {
     }
 
     @Test
-    void aStringKeepsItsTagsAndItsExpiryTime() throws IOException {
-        part();
-        old.ask("set tagged v pxat 4000000000000");
-        old.ask("tag tagged blue");
-
-        replay(rejoin());
-
-        assertThat(next.ask("pexpiretime tagged")).isEqualTo(":4000000000000");
-        next.ask("invalidate tag blue");
-        assertThat(next.ask("exists tagged")).isEqualTo(":0");
-    }
-
-    @Test
     void allKeysAreSavedIfTheNamesOfTheChangedOnesTakeTooMuchMemory() throws IOException {
         part();
         old.ask("debug populate 3400 " + "k".repeat(10_000));

@@ -39,8 +39,8 @@ public final class Audit implements AutoCloseable {
 
     /**
      * @param replaces whether the source's library replaces one of the target with the same name
-     * @param addsUsers whether to create the users that the target lacks, and to follow their changes. The
-     *     target's own users never change
+     * @param addsUsers whether to create the users that the target lacks, and to follow their changes. The target's own
+     *     users never change
      */
     public Audit(Cluster source, Cluster target, boolean replaces, boolean addsUsers, Losses losses) {
         this.from = new ClusterClient(source, PATIENCE);
@@ -121,7 +121,8 @@ public final class Audit implements AutoCloseable {
     /** A source that has lost everything by a restart must not empty the target. */
     private boolean followsDeletions(Map<String, String> wanted) throws IOException {
         return replaces
-                && (!wanted.isEmpty() || from.atAll(NodeClient::databases).stream().anyMatch(keys -> !keys.isEmpty()));
+                && (!wanted.isEmpty()
+                        || from.atAll(NodeClient::databases).stream().anyMatch(keys -> !keys.isEmpty()));
     }
 
     private void carryUsers(List<String> behind) throws IOException {

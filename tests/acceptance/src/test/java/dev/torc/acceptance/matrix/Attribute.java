@@ -49,7 +49,8 @@ final class Attribute {
             ofKeys("cas", STRING).then("MEMCACHED $ 'ms $ 0 MA E4711' ''"),
             ofKeys("spared").prefix(SPARED),
             ofKeys("database").twice().database(OTHER_DATABASE),
-            ofKeys("all of a string", STRING).twice()
+            ofKeys("all of a string", STRING)
+                    .twice()
                     .first(FLAGS)
                     .options("KEEPFLAGS")
                     .then(TTL, TAG, STALE_WITH_CAS)

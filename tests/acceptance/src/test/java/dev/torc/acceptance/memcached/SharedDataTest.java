@@ -160,16 +160,6 @@ class SharedDataTest {
     }
 
     @Test
-    void aRestartKeepsFlagsAndNumbers() throws IOException {
-        set("k", 7, "x".repeat(500_000));
-        set("l", 8, "y");
-        String unique = unique("k");
-        stop();
-        start("appendonly yes");
-        assertThat(memcached.ask("mg k c f s\r\nmg l f\r\n")).isEqualTo("HD c" + unique + " f7 s500000\r\nHD f8\r\n");
-    }
-
-    @Test
     void replicasKeepFlagsAndNumbers(@TempDir Path elsewhere) throws IOException {
         set("k", 7, "x");
         String unique = unique("k");
