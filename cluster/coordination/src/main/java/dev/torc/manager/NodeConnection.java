@@ -213,12 +213,8 @@ final class NodeConnection implements AutoCloseable {
     }
 
     private static void close(@Nullable NodeLink link) {
-        try {
-            if (link != null) {
-                link.close();
-            }
-        } catch (IOException e) {
-            LOG.debug("Cannot close a connection", e);
+        if (link != null) {
+            link.close();
         }
     }
 

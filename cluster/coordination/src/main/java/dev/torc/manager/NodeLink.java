@@ -113,7 +113,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         client.close();
     }
 }

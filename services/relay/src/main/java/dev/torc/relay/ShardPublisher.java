@@ -212,11 +212,7 @@ final class ShardPublisher extends Worker {
         NodeClient old = client;
         client = null;
         if (old != null) {
-            try {
-                old.close();
-            } catch (IOException e) {
-                LOG.debug("Closing a connection failed", e);
-            }
+            old.close();
         }
     }
 

@@ -150,10 +150,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Runs a command at one node, once. This is a {@link KeyScan.Caller}. */
     public RespValue callAt(Node node, byte[]... words) throws IOException {
-        return at(node, client -> {
-            client.send(words);
-            return client.answer();
-        });
+        return at(node, client -> client.ask((Object[]) words));
     }
 
     /**
@@ -241,26 +238,19 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Closes the connection to a node after a failure. */
     void drop(Node node, Exception why) {
-        close(connections.remove(node));
+        NodeClient client = connections.remove(node);
+        if (client != null) {
+            client.close();
+        }
         if (why instanceof IOException && !(why instanceof RefusedException)) {
             doubt.run();
-        }
-    }
-
-    private static void close(@Nullable NodeClient client) {
-        try {
-            if (client != null) {
-                client.close();
-            }
-        } catch (IOException _) {
-            // The connection is of no further use.
         }
     }
 
     /** Closes all connections. A later command opens new ones. */
     @Override
     public void close() {
-        connections.values().forEach(ClusterClient::close);
+        connections.values().forEach(NodeClient::close);
         connections.clear();
     }
 }

@@ -91,10 +91,6 @@ final class ShardGuard {
         this.log = log;
     }
 
-    State state() {
-        return state;
-    }
-
     boolean watches(Mirror<Lease> lease) {
         return mirror == lease;
     }

@@ -139,11 +139,7 @@ final class NodeWatch implements AutoCloseable {
         NodeClient open = client;
         client = null;
         if (open != null) {
-            try {
-                open.close();
-            } catch (IOException e) {
-                // it is of no further use
-            }
+            open.close();
         }
     }
 

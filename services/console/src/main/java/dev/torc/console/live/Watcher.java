@@ -124,7 +124,7 @@ public final class Watcher implements AutoCloseable {
         }
         Members now;
         try {
-            now = members(access);
+            now = askAny(access, (node, client) -> Members.ask(access, node, client));
         } catch (IOException e) {
             if (e instanceof RefusedException
                     && LOGIN.matcher(String.valueOf(e.getMessage())).find()) {
@@ -186,12 +186,16 @@ public final class Watcher implements AutoCloseable {
         }
     }
 
-    /** Asks nodes for the others until one answers: first those that answered before. */
-    private Members members(NodeAccess access) throws IOException {
+    private interface Question<T> {
+        T ask(Node node, NodeClient client) throws IOException;
+    }
+
+    /** Asks nodes until one answers: first those that answered before. */
+    private <T> T askAny(NodeAccess access, Question<T> question) throws IOException {
         IOException problem = new IOException("no node is known");
         for (Node node : candidates()) {
             try (NodeClient client = access.connect(node, 2_000)) {
-                return Members.ask(access, node, client);
+                return question.ask(node, client);
             } catch (IOException e) {
                 problem = e;
             }
@@ -217,16 +221,10 @@ public final class Watcher implements AutoCloseable {
         if (access == null) {
             throw new Problem(Problem.UNAUTHORIZED, "nobody has logged in who may see how the nodes are");
         }
-        IOException problem = new IOException("no node is known");
-        for (Node node : candidates()) {
-            try (NodeClient client = access.connect(node, 2_000)) {
-                client.send(command);
-                return client.receive();
-            } catch (IOException e) {
-                problem = e;
-            }
-        }
-        throw problem;
+        return askAny(access, (_, client) -> {
+            client.send(command);
+            return client.receive();
+        });
     }
 
     /** Whether nobody looks. */

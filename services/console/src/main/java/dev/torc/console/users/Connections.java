@@ -64,7 +64,7 @@ final class Connections implements AutoCloseable {
             client.receive();
             return true;
         } catch (IOException e) {
-            close(client);
+            client.close();
             return false;
         }
     }
@@ -83,12 +83,12 @@ final class Connections implements AutoCloseable {
     /** Keeps a connection on which no reply is missing. */
     synchronized void giveBack(NodeAccess access, Node node, NodeClient client) {
         if (closed || idle.stream().filter(other -> other.isFor(access, node)).count() >= ALIKE_MAX) {
-            close(client);
+            client.close();
             return;
         }
         idle.addFirst(new Idle(access, node, client, System.nanoTime()));
         if (idle.size() > IDLE_MAX) {
-            close(idle.removeLast().client);
+            idle.removeLast().client.close();
         }
     }
 
@@ -109,16 +109,8 @@ final class Connections implements AutoCloseable {
     }
 
     private synchronized void closeAll(Predicate<Idle> which) {
-        idle.stream().filter(which).forEach(other -> close(other.client));
+        idle.stream().filter(which).forEach(other -> other.client.close());
         idle.removeIf(which);
-    }
-
-    private static void close(NodeClient client) {
-        try {
-            client.close();
-        } catch (IOException e) {
-            // it is of no further use
-        }
     }
 
     @Override

@@ -100,14 +100,6 @@ public final class Bytes {
         }
     }
 
-    /** Removes bytes from the end. */
-    public void truncate(int length) {
-        end = start + length;
-        if (length == 0) {
-            release();
-        }
-    }
-
     /** Removes all bytes and frees the memory. */
     public void release() {
         if (address != 0) {

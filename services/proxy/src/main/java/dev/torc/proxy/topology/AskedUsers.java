@@ -156,11 +156,7 @@ public final class AskedUsers implements AutoCloseable {
 
     private void disconnect() {
         if (open != null) {
-            try {
-                open.client.close();
-            } catch (IOException e) {
-                LOG.debug("Closing a connection", e);
-            }
+            open.client.close();
             open = null;
         }
     }

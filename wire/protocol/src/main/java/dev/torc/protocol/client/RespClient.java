@@ -226,7 +226,11 @@ public final class RespClient implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        connection.close();
+    public void close() {
+        try {
+            connection.close();
+        } catch (IOException _) {
+            // Nothing is lost: the connection is of no further use.
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.memory.Memory;
+import dev.torc.protocol.text.QuotedWords;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -90,36 +91,12 @@ public final class Monitors {
             if (call.isRedacted(i)) {
                 out.append("\"(redacted)\"");
             } else {
-                appendQuoted(out, call.address(i), shown);
+                out.append(QuotedWords.quote(Memory.toLatin1(call.address(i), shown)));
                 if (shown < length) {
                     out.insert(out.length() - 1, "... (" + (length - shown) + " more bytes)");
                 }
             }
         }
         return out.append("\r\n").toString();
-    }
-
-    /** Appends a text with Redis's quotes and escapes. */
-    static void appendQuoted(StringBuilder out, long address, int length) {
-        out.append('"');
-        for (int i = 0; i < length; i++) {
-            int c = Memory.getUnsignedByte(address + i);
-            switch (c) {
-                case '\\', '"' -> out.append('\\').append((char) c);
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                case 7 -> out.append("\\a");
-                case '\b' -> out.append("\\b");
-                default -> {
-                    if (c >= ' ' && c < 127) {
-                        out.append((char) c);
-                    } else {
-                        out.append("\\x").append(Character.forDigit(c >> 4, 16)).append(Character.forDigit(c & 15, 16));
-                    }
-                }
-            }
-        }
-        out.append('"');
     }
 }
