@@ -6,7 +6,7 @@ import java.util.List;
  * {@code bind}: addresses to listen on. {@code *} and {@code ::*} stand for all; a minus before one makes it optional.
  */
 public final class BindSetting extends WordsSetting<List<String>> {
-    private static final int MOST_ADDRESSES = 16;
+    static final int MOST_ADDRESSES = 16;
 
     BindSetting(Spec spec, String... defaultValue) {
         super(spec, List.of(defaultValue));

@@ -92,7 +92,7 @@ final class SettingsPage {
     /** Returns the kind of value in a few words. */
     static String typeName(Setting<?> setting) {
         return switch (setting) {
-            case BindSetting _ -> "up to 16 addresses";
+            case BindSetting _ -> "up to " + BindSetting.MOST_ADDRESSES + " addresses";
             case BooleanSetting _ -> "yes or no";
             case BufferLimitsSetting _ -> "class, hard limit, soft limit, seconds";
             case ChoiceSetting choice ->

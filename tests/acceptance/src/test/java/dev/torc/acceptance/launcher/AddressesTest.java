@@ -142,5 +142,6 @@ class AddressesTest {
 
         await().atMost(PATIENCE).until(() -> !atProxy("GET", "pooled").equals("value"));
         await().atMost(PATIENCE).until(() -> atProxy("GET", "key").equals("value"));
+        assertThat(atProxy("GET", "pooled")).isNotEqualTo("value");
     }
 }
