@@ -4,8 +4,6 @@ import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Downgrade;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
-import dev.torc.store.Partition;
-import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +13,6 @@ import java.util.List;
  * slice at a time. Thread-safe.
  */
 public final class ObstacleSearch {
-    /** Bytes of records under one lock. */
-    private static final int SLICE = 64 << 10;
-
     private final Keyspace keyspace;
 
     /** Hash of the last key that was found. A refused server asks again and again, so a search begins there. */
@@ -40,36 +35,22 @@ public final class ObstacleSearch {
         }
         long known = found;
         if (ranges.stream().anyMatch(range -> range.contains(known))) {
-            slice(to, known, known);
+            search(to, List.of(new HashRange(known, known)));
         }
-        for (HashRange range : ranges) {
-            long done = slice(to, range.first(), range.last());
-            while (done != range.last()) {
-                done = slice(to, done + 1, range.last());
-            }
-        }
+        search(to, ranges);
     }
 
-    /** Returns the highest hash that is done. */
-    private long slice(Downgrade to, long from, long last) throws BeyondLevelException {
+    private void search(Downgrade to, List<HashRange> ranges) throws BeyondLevelException {
         List<String> obstacles = new ArrayList<>();
-        Partition partition = keyspace.partitionOf(from);
-        long done;
-        partition.lock();
-        try {
-            done = new RangeWalk(keyspace).slice(from, last, SLICE, SLICE, (db, hash, record) -> {
-                String obstacle = to.obstacle(db, Record.type(record));
-                if (obstacle != null) {
-                    found = hash;
-                    obstacles.add(obstacle);
-                }
-            });
-        } finally {
-            partition.unlock();
-        }
+        HashRange.visit(keyspace, ranges, obstacles::isEmpty, (db, hash, record) -> {
+            String obstacle = to.obstacle(db, Record.type(record));
+            if (obstacle != null) {
+                found = hash;
+                obstacles.add(obstacle);
+            }
+        });
         if (!obstacles.isEmpty()) {
             throw new BeyondLevelException(obstacles.getFirst());
         }
-        return done;
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.links;
 
 import java.io.IOException;
 import java.net.Socket;
+import org.jspecify.annotations.Nullable;
 
 /** Opens connections to primaries, with or without TLS. */
 @FunctionalInterface
@@ -11,4 +12,15 @@ public interface Connector {
 
     /** @throws IOException if there is no connection; the message has the reason */
     Socket connect(String host, int port) throws IOException;
+
+    /** Closes a socket if there is one. This ends the wait of a thread that reads it. */
+    static void close(@Nullable Socket socket) {
+        try {
+            if (socket != null) {
+                socket.close();
+            }
+        } catch (IOException e) {
+            // The socket is closed in any case.
+        }
+    }
 }

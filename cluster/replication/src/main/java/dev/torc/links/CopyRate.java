@@ -1,7 +1,6 @@
 package dev.torc.links;
 
 import java.io.IOException;
-import java.util.concurrent.locks.LockSupport;
 
 /** Limits the bytes a second of a copy. Not thread-safe. */
 public final class CopyRate {
@@ -22,9 +21,9 @@ public final class CopyRate {
             return;
         }
         paidUntilNs = Math.max(paidUntilNs, System.nanoTime() - BURST_NS) + (long) (1e9 * bytes / bytesPerSecond);
-        while (paidUntilNs > System.nanoTime() && !out.isCut()) {
+        if (paidUntilNs > System.nanoTime()) {
             out.flush();
-            LockSupport.parkNanos(this, paidUntilNs - System.nanoTime());
+            out.pause(paidUntilNs - System.nanoTime());
         }
     }
 }

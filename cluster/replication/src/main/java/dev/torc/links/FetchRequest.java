@@ -1,8 +1,9 @@
 package dev.torc.links;
 
+import static dev.torc.links.FollowRequest.number;
+
 import dev.torc.store.SlotSet;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -63,16 +64,8 @@ public record FetchRequest(
 
     /** @throws LinkException if something is missing or wrong, or comes from another version */
     public static FetchRequest parse(List<String> arguments) throws LinkException {
-        Map<String, String> named = new HashMap<>();
-        for (int i = 0; i + 1 < arguments.size(); i += 2) {
-            named.put(arguments.get(i), arguments.get(i + 1));
-        }
+        Map<String, String> named = FollowRequest.named(arguments);
         try {
-            long version = Long.parseLong(named.getOrDefault("version", ""));
-            if (version != FollowRequest.VERSION) {
-                throw new LinkException(
-                        "replication protocol " + version + " (expected: " + FollowRequest.VERSION + ")");
-            }
             SlotSet slots = SlotSet.parse(named.getOrDefault("slots", ""));
             String move = named.getOrDefault("move", "");
             if (slots.isEmpty() || move.isEmpty()) {
@@ -81,20 +74,13 @@ public record FetchRequest(
             return new FetchRequest(
                     move,
                     slots,
-                    Long.parseLong(named.getOrDefault("epoch", "")),
-                    Long.parseLong(named.getOrDefault("target-epoch", "")),
-                    Math.max(0, Long.parseLong(named.getOrDefault("max-rate", ""))),
-                    rest(named),
+                    number(named, "epoch"),
+                    number(named, "target-epoch"),
+                    Math.max(0, number(named, "max-rate")),
+                    named.containsKey("place") ? new Rest(number(named, "place"), number(named, "position")) : null,
                     FollowRequest.formats(named));
-        } catch (NumberFormatException e) {
-            throw new LinkException("version, epoch, target-epoch, max-rate, place, position (expected: numbers)");
         } catch (IllegalArgumentException e) {
             throw new LinkException(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static @Nullable Rest rest(Map<String, String> named) {
-        String hash = named.get("place");
-        return hash == null ? null : new Rest(Long.parseLong(hash), Long.parseLong(named.getOrDefault("position", "")));
     }
 }

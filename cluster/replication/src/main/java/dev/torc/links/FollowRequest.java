@@ -82,14 +82,7 @@ public record FollowRequest(
 
     /** @throws LinkException if something is missing or wrong, or comes from another version */
     public static FollowRequest parse(List<String> arguments) throws LinkException {
-        Map<String, String> named = new HashMap<>();
-        for (int i = 0; i + 1 < arguments.size(); i += 2) {
-            named.put(arguments.get(i), arguments.get(i + 1));
-        }
-        long version = number(named, "version");
-        if (version != VERSION) {
-            throw new LinkException("replication protocol " + version + " (expected: " + VERSION + ")");
-        }
+        Map<String, String> named = named(arguments);
         long position = number(named, "position");
         long port = number(named, "port");
         if (position < 0 || port < 0 || port > 65535) {
@@ -105,6 +98,19 @@ public record FollowRequest(
                 copy(named.getOrDefault("copy", "0:0")),
                 named.getOrDefault("take-over", "no").equals("yes"),
                 formats(named));
+    }
+
+    /** Returns the arguments of a request by their names, if it has this {@link #VERSION}. */
+    static Map<String, String> named(List<String> arguments) throws LinkException {
+        Map<String, String> named = new HashMap<>();
+        for (int i = 0; i + 1 < arguments.size(); i += 2) {
+            named.put(arguments.get(i), arguments.get(i + 1));
+        }
+        long version = number(named, "version");
+        if (version != VERSION) {
+            throw new LinkException("replication protocol " + version + " (expected: " + VERSION + ")");
+        }
+        return named;
     }
 
     static int formats(Map<String, String> named) throws LinkException {
@@ -141,7 +147,7 @@ public record FollowRequest(
         return parts;
     }
 
-    private static long number(Map<String, String> named, String name) throws LinkException {
+    static long number(Map<String, String> named, String name) throws LinkException {
         return number(name, named.getOrDefault(name, ""));
     }
 

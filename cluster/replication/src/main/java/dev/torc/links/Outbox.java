@@ -1,5 +1,7 @@
 package dev.torc.links;
 
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryRange;
@@ -9,16 +11,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a primary's messages to a replica. It collects messages in a few buffers, which the connection's event loop
- * copies as fast as the replica reads. So a slow replica costs {@value #WAITING_MAX} bytes, the buffers and its
- * sender's time, and delays nobody else.
+ * The sending end of a link to a replica, a slot move's target or a tool. It collects messages in a few buffers, which
+ * the connection's event loop copies as fast as the other side reads. So a slow reader costs {@value #WAITING_MAX}
+ * bytes, the buffers and its sender's time, and delays nobody else.
  *
  * <p>After {@link #drain}, the event loop itself may send in place of the thread. It never waits, so it asks
  * {@link #isFull} first.
  *
- * <p>Not thread-safe, except for {@link #cut} and the figures.
+ * <p>Not thread-safe, except where a method says so.
  */
 public final class Outbox implements AutoCloseable {
     /** Maximum number of bytes that wait in the connection. */
@@ -38,33 +41,39 @@ public final class Outbox implements AutoCloseable {
     private final PageHeap pages;
     private final long timeoutNs;
     private final long chunks;
-    private volatile Thread sender = Thread.currentThread();
+    private volatile @Nullable Thread sender;
     private int current;
     private int filled;
     private volatile boolean cut;
     private final AtomicLong sent = new AtomicLong();
 
-    /**
-     * Creates an outbox for the calling thread.
-     *
-     * @param timeoutNs how long the replica may read nothing
-     */
-    public Outbox(ClientConnection connection, PageHeap pages, long timeoutNs) {
-        this.connection = connection;
-        this.pages = pages;
-        this.timeoutNs = timeoutNs;
+    /** Makes a client's connection a link. The reader may take nothing for {@code repl-timeout}. */
+    public Outbox(Client client, ServerState server) {
+        this.connection = client.connection();
+        this.pages = server.keyspace().pages();
+        this.timeoutNs = TimeUnit.SECONDS.toNanos(server.settings().replication.timeout.longValue());
         this.chunks = pages.allocateBytes((long) CHUNK * CHUNKS);
+        client.replica(true); // a link has a replica's limits
     }
 
-    /** Hands a new outbox to a thread that has not started yet. */
-    public void handTo(Thread thread) {
+    /** Starts the thread that sends. Its work must {@link #close} this outbox. */
+    public Thread start(String name, Runnable work) {
+        Thread thread = Thread.ofPlatform().name(name).daemon().unstarted(work);
         sender = thread;
+        thread.start();
+        return thread;
     }
 
-    /** Ends the outbox when the connection is closed. Any thread may call this. */
+    /** Ends a wait of the sending thread. Any thread may call this. */
+    public void wake() {
+        LockSupport.unpark(sender);
+    }
+
+    /** Closes the connection, so that the sender ends soon. Any thread may call this. */
     public void cut() {
         cut = true;
-        LockSupport.unpark(sender);
+        wake();
+        connection.kill();
     }
 
     public boolean isCut() {
@@ -132,7 +141,12 @@ public final class Outbox implements AutoCloseable {
     public void refuse(String error) throws IOException {
         write("-" + error + "\r\n");
         flush();
-        long deadline = System.nanoTime() + REFUSAL_NS;
+        pause(REFUSAL_NS);
+    }
+
+    /** Sleeps until the time is over or the link is {@link #cut}. */
+    public void pause(long ns) {
+        long deadline = System.nanoTime() + ns;
         while (!cut && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(this, deadline - System.nanoTime());
         }
@@ -159,7 +173,7 @@ public final class Outbox implements AutoCloseable {
             synchronized (given) {
                 given[chunk] = false;
             }
-            LockSupport.unpark(sender);
+            wake();
         });
         sent.addAndGet(filled);
         filled = 0;
@@ -212,10 +226,11 @@ public final class Outbox implements AutoCloseable {
         }
     }
 
-    /** Waits until the event loop no longer needs the buffers. This takes one of its turns. */
+    /** Ends the link. Waits until the event loop no longer needs the buffers, which takes one of its turns. */
     @Override
     public void close() {
         awaitCopies();
         pages.free(chunks, PageHeap.pages((long) CHUNK * CHUNKS));
+        connection.kill();
     }
 }

@@ -8,15 +8,12 @@ import dev.torc.feed.Bookmark;
 import dev.torc.feed.Feed;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
+import dev.torc.server.TaskThread;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -49,17 +46,11 @@ public final class MissedChanges implements AutoCloseable {
     private final ConcurrentLinkedQueue<Question> questions = new ConcurrentLinkedQueue<>();
     private final LateAnswers<ChangesSince.Missed> answers = new LateAnswers<>();
     private final AtomicBoolean called = new AtomicBoolean();
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1,
-            1,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            task -> Thread.ofPlatform().name("torc-changes").daemon().unstarted(task));
+    private final TaskThread thread;
 
     public MissedChanges(ServerState server) {
         this.server = server;
-        thread.allowCoreThreadTimeOut(true);
+        this.thread = new TaskThread("torc-changes", server.log());
     }
 
     /** Returns a journal's end as text. Only event loops may call this. */
@@ -85,18 +76,10 @@ public final class MissedChanges implements AutoCloseable {
         }
         return answers.ask(client, since, asked -> {
             questions.add(new Question(asked, since, journal, bookmark(journal)));
-            callThread();
-        });
-    }
-
-    private void callThread() {
-        if (called.compareAndSet(false, true)) {
-            try {
-                thread.execute(this::answer);
-            } catch (RejectedExecutionException e) {
-                server.log().debug("the server ends: nobody hears what has changed");
+            if (called.compareAndSet(false, true)) {
+                thread.submit(this::answer);
             }
-        }
+        });
     }
 
     /** Called when a client has disconnected. */
@@ -106,14 +89,7 @@ public final class MissedChanges implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdown();
-        try {
-            if (!thread.awaitTermination(10, TimeUnit.SECONDS)) {
-                server.log().warn("The journal was being read for clients when the server ended");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        thread.end();
     }
 
     // ---- on the thread

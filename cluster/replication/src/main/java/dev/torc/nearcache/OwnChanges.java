@@ -9,12 +9,9 @@ import dev.torc.feed.Feed;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
+import dev.torc.server.TaskThread;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,17 +31,11 @@ public final class OwnChanges implements AutoCloseable {
 
     private final ServerState server;
     private final LateAnswers<ChangesSince.Own> answers = new LateAnswers<>();
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1,
-            1,
-            10,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_MAX),
-            task -> Thread.ofPlatform().name("torc-own-changes").daemon().unstarted(task));
+    private final TaskThread thread;
 
     public OwnChanges(ServerState server) {
         this.server = server;
-        thread.allowCoreThreadTimeOut(true);
+        this.thread = new TaskThread("torc-own-changes", server.log());
     }
 
     /**
@@ -64,9 +55,9 @@ public final class OwnChanges implements AutoCloseable {
             return new ChangesSince.Own(position, nowMs, List.of(), List.of(), false);
         }
         return answers.ask(client, new Question(position, keysMax), asked -> {
-            try {
-                thread.execute(() -> asked.answer(read(journal, since, end, nowMs, keysMax)));
-            } catch (RejectedExecutionException e) {
+            if (thread.waiting() < WAITING_MAX) {
+                thread.submit(() -> asked.answer(read(journal, since, end, nowMs, keysMax)));
+            } else {
                 asked.answer(
                         new ChangesSince.Own(position, 0, List.of(), List.of(), false)); // the relay will ask again
             }
@@ -80,14 +71,7 @@ public final class OwnChanges implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdown();
-        try {
-            if (!thread.awaitTermination(10, TimeUnit.SECONDS)) {
-                server.log().warn("The journal was being read for a relay when the server ended");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        thread.end();
     }
 
     private static ChangesSince.Own unknown(Bookmark end) {

@@ -11,6 +11,7 @@ import dev.torc.replication.primary.Follower;
 import dev.torc.replication.primary.Followers;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
+import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.server.session.HeldReplies;
 import dev.torc.store.Keyspace;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The role of a server in a cluster. The cluster's decisions set it, and tell until when a primary may acknowledge
  * writes and answer reads.
  *
- * <p><b>Threads.</b> Any thread may call this object. Changes happen on the {@link RoleThread}.
+ * <p><b>Threads.</b> Any thread may call this object. Changes happen on the thread {@code torc-replication}.
  */
 public final class ClusterRole {
     /**
@@ -46,7 +47,7 @@ public final class ClusterRole {
     private final TorcServer torc;
     private final ServerState server;
     private final ReplicationJournal log;
-    private final RoleThread thread;
+    private final TaskThread thread;
     private final ServerRole role;
     private final Followers followers;
     private final Acknowledgements gate;
@@ -85,7 +86,7 @@ public final class ClusterRole {
      */
     ClusterRole(
             TorcServer torc,
-            RoleThread thread,
+            TaskThread thread,
             ServerRole role,
             Followers followers,
             Acknowledgements gate,

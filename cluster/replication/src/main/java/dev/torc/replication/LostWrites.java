@@ -5,10 +5,13 @@ import dev.torc.journal.Epoch;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
+import dev.torc.links.Login;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.replication.KnownReplicas.Address;
-import dev.torc.replication.replica.Inquiry;
 import dev.torc.settings.ReplicationSettings;
 import java.io.IOException;
+import java.net.Socket;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * back before clients are served. A replica that does not answer is skipped, so this takes at most some seconds.
  */
 final class LostWrites {
+    private static final int ANSWER_MS = 2_000;
+    private static final int ANSWER_MAX = 1 << 20;
+    private static final String OFFSET = "master_repl_offset:";
+
     /** A replica with more data, and its offset. */
     record Source(Address address, long offset) {}
 
@@ -40,15 +47,11 @@ final class LostWrites {
         Source best = null;
         for (Address address : known.addresses()) {
             try {
-                Inquiry.Answer answer = Inquiry.ask(
-                        connector, address.host(), address.port(), settings.user.value(), settings.password.value());
-                boolean follows = answer.replica()
-                        && !answer.copying()
-                        && answer.history().equals(ReplicationFigures.id(known.epoch()));
-                if (follows && answer.offset() > Math.max(mine, best == null ? -1 : best.offset())) {
-                    best = new Source(address, answer.offset());
+                long offset = offsetOf(address, known.epoch());
+                if (offset > Math.max(mine, best == null ? -1 : best.offset())) {
+                    best = new Source(address, offset);
                 }
-            } catch (IOException e) {
+            } catch (IOException | NumberFormatException e) {
                 server.log()
                         .info(
                                 "Replica {}:{} is not there to be asked what it has: {}",
@@ -58,6 +61,25 @@ final class LostWrites {
             }
         }
         return best;
+    }
+
+    /** Asks a server up to which position it has an epoch. Returns -1 unless it is a replica with a complete copy. */
+    private long offsetOf(Address address, Epoch epoch) throws IOException {
+        try (Socket socket = connector.connect(address.host(), address.port())) {
+            socket.setSoTimeout(ANSWER_MS);
+            RespClient client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, ANSWER_MAX);
+            Login.authenticate(client.input(), socket.getOutputStream(), settings.user.value(), settings.password.value());
+            List<String> info = client.call("INFO", "replication").text().lines().toList();
+            boolean follows = info.contains("role:slave")
+                    && !info.contains("master_sync_in_progress:1")
+                    && info.contains("master_replid:" + ReplicationFigures.id(epoch));
+            for (String line : info) {
+                if (follows && line.startsWith(OFFSET)) {
+                    return Long.parseLong(line.substring(OFFSET.length())) - 1;
+                }
+            }
+            return -1;
+        }
     }
 
     /** Returns the position at which an epoch ends in the journal, or -1 if the journal has nothing of it. */

@@ -7,6 +7,7 @@ import dev.torc.journal.Journal;
 import dev.torc.nearcache.MissedChanges;
 import dev.torc.nearcache.OwnChanges;
 import dev.torc.persistence.ReplicationJournal;
+import dev.torc.server.TaskThread;
 import java.io.IOException;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ final class NearCaches implements ChangesSince, AutoCloseable {
 
     private final ServerState server;
     private final ReplicationJournal log;
-    private final RoleThread thread;
+    private final TaskThread thread;
     private final PostponedClients postponed;
     private final LongPredicate leads;
     private final MissedChanges changes;
@@ -32,7 +33,7 @@ final class NearCaches implements ChangesSince, AutoCloseable {
     NearCaches(
             ServerState server,
             ReplicationJournal log,
-            RoleThread thread,
+            TaskThread thread,
             PostponedClients postponed,
             LongPredicate leads) {
         this.server = server;

@@ -22,6 +22,7 @@ import dev.torc.replication.primary.Followers;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
 import dev.torc.server.ServerReplication;
+import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.ReplicaOfSetting;
 import dev.torc.settings.ReplicationSettings;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link Followers}: the replicas' links; {@link Acknowledgements}: which writes they have
  * </ul>
  *
- * <p><b>Threads.</b> The {@link RoleThread} makes all changes, and looks ten times a second at what waits. Commands
+ * <p><b>Threads.</b> The thread {@code torc-replication} makes all changes, and looks ten times a second at what waits. Commands
  * read what is volatile and hand it their wishes.
  */
 public final class ReplicationNode implements ServerReplication {
@@ -57,7 +58,7 @@ public final class ReplicationNode implements ServerReplication {
     private final ServerState server;
     private final ReplicationSettings settings;
     private final ReplicationJournal log;
-    private final RoleThread thread;
+    private final TaskThread thread;
     private final Followers followers;
     private final Acknowledgements gate;
     private final PostponedClients postponed;
@@ -82,7 +83,7 @@ public final class ReplicationNode implements ServerReplication {
         this.server = torc.state();
         this.settings = server.settings().replication;
         this.log = torc.persistence().replicationJournal();
-        this.thread = new RoleThread(server.log());
+        this.thread = new TaskThread("torc-replication", server.log());
         this.gate = new Acknowledgements(server::nanoTime, server::bootTimeMs);
         this.postponed = new PostponedClients(server::nanoTime);
         this.levels = new ReplicaLevels(connector, postponed, server.log());

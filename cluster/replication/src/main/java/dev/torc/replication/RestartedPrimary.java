@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A restarted primary may have lost writes that a replica still has. It has stored its replicas' addresses, asks them,
  * and copies lost writes back before it serves clients.
  *
- * <p>Used by the {@link RoleThread}, except for methods that say otherwise.
+ * <p>Used by the thread {@code torc-replication}, except for methods that say otherwise.
  */
 final class RestartedPrimary {
     /** How long a replica with more data may take to answer. */

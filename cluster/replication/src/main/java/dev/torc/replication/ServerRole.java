@@ -10,6 +10,7 @@ import dev.torc.persistence.ReplicationJournal;
 import dev.torc.replication.primary.Followers;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
+import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *   REPLICA ──follow──▶ REPLICA     of another primary
  * </pre>
  *
- * <p>Changes belong to the {@link RoleThread}, except that {@link #follow} may be called from any thread. Any thread
+ * <p>Changes belong to the thread {@code torc-replication}, except that {@link #follow} may be called from any thread. Any thread
  * may read.
  */
 final class ServerRole {
@@ -34,7 +35,7 @@ final class ServerRole {
     private final ServerState server;
     private final ReplicationJournal log;
     private final Connector connector;
-    private final RoleThread thread;
+    private final TaskThread thread;
     private final Acknowledgements gate;
     private final Followers followers;
     private final Runnable progress;
@@ -61,7 +62,7 @@ final class ServerRole {
     ServerRole(
             TorcServer torc,
             Connector connector,
-            RoleThread thread,
+            TaskThread thread,
             Acknowledgements gate,
             Followers followers,
             String processName,

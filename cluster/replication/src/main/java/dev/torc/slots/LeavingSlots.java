@@ -11,6 +11,7 @@ import dev.torc.journal.PositionGoneException;
 import dev.torc.links.FetchRequest;
 import dev.torc.links.FollowRequest;
 import dev.torc.links.LinkException;
+import dev.torc.links.Outbox;
 import dev.torc.replication.ClusterRole;
 import dev.torc.server.TorcServer;
 import dev.torc.store.FormatLevel;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +113,7 @@ public final class LeavingSlots implements SlotLinks {
         held.values().forEach(frozen::thaw);
         held.clear();
         sealed.clear();
-        outgoing.values().forEach(OutgoingMove::cut);
+        outgoing.values().forEach(move -> move.out.cut());
         outgoing.clear();
     }
 
@@ -128,7 +128,6 @@ public final class LeavingSlots implements SlotLinks {
         if (client.replica()) {
             return "ERR this connection is a link already";
         }
-        OutgoingMove move = new OutgoingMove(client, request);
         synchronized (this) {
             if (!leads || !role.leads(request.epoch())) {
                 return "ERR this node does not lead in epoch " + request.epoch();
@@ -142,25 +141,20 @@ public final class LeavingSlots implements SlotLinks {
             if (outgoing.size() >= OUTGOING_MAX && !outgoing.containsKey(request.move())) {
                 return "ERR too many moves (expected: at most " + OUTGOING_MAX + ")";
             }
+            OutgoingMove move = new OutgoingMove(client, request, new Outbox(client, server));
             OutgoingMove before = outgoing.put(request.move(), move);
             if (before != null) {
-                before.cut();
+                before.out.cut();
             }
-            client.replica(true);
+            move.out.start("torc-slots-send-" + request.move(), () -> send(move));
         }
-        Thread.ofPlatform().name("torc-slots-send-" + request.move()).daemon().start(() -> send(move));
         return null;
     }
 
     private void send(OutgoingMove move) {
-        SlotSet slots = move.request().slots();
-        try {
-            Journal journal = torc.replicationJournal().want();
-            long timeoutNs = TimeUnit.SECONDS.toNanos(
-                    server.settings().replication.timeout.longValue());
-            SlotSender sender =
-                    new SlotSender(move, journal, server.keyspace(), levelOf(move.request()), timeoutNs, steps);
-            move.sender(sender);
+        SlotSet slots = move.request.slots();
+        try (move.out;
+                SlotSender sender = new SlotSender(move, torc.replicationJournal().want(), server.keyspace(), levelOf(move.request), steps)) {
             server.log().info("Slots {} are copied to another shard", slots);
             sender.run(obstacles);
         } catch (BeyondLevelException e) {
@@ -177,7 +171,6 @@ public final class LeavingSlots implements SlotLinks {
             server.log().error("Copying slots {} to another shard failed", slots, e);
         } finally {
             forget(move);
-            move.client().connection().kill();
         }
     }
 
@@ -195,7 +188,7 @@ public final class LeavingSlots implements SlotLinks {
 
     private void forget(OutgoingMove move) {
         synchronized (this) {
-            outgoing.remove(move.request().move(), move);
+            outgoing.remove(move.request.move(), move);
         }
         onStage.run();
     }
@@ -208,8 +201,8 @@ public final class LeavingSlots implements SlotLinks {
                 return;
             }
             boolean wasReady = move.isReady();
-            move.reached(asOfNs);
-            String name = move.request().move();
+            move.asOfNs = asOfNs;
+            String name = move.request.move();
             FrozenSlots.Hold frozenNow = held.get(name);
             if (frozenNow != null && hold == frozenNow.number()) {
                 steps.accept("source-sealed");
@@ -228,13 +221,13 @@ public final class LeavingSlots implements SlotLinks {
             move = of(client);
         }
         if (move != null) {
-            move.cut();
+            move.out.cut();
         }
     }
 
     private @Nullable OutgoingMove of(Client client) {
         for (OutgoingMove move : outgoing.values()) {
-            if (move.client() == client) {
+            if (move.client == client) {
                 return move;
             }
         }
@@ -254,10 +247,10 @@ public final class LeavingSlots implements SlotLinks {
     private static Progress progress(OutgoingMove move, Stage stage) {
         return new Progress(
                 stage,
-                move.request().targetEpoch(),
-                move.keys(),
-                move.bytes(),
-                Math.max(move.bytes(), move.totalBytes()));
+                move.request.targetEpoch(),
+                move.sentKeys,
+                move.sentBytes,
+                Math.max(move.sentBytes, move.totalBytes));
     }
 
     /** Lets commands on the slots of a move wait, so that the target gets their last changes. */
@@ -274,7 +267,8 @@ public final class LeavingSlots implements SlotLinks {
             synchronized (this) {
                 OutgoingMove link = outgoing.get(move);
                 if (journal != null && link != null && held.get(move) == hold) {
-                    link.hold(journal.endPosition(), hold.number());
+                    link.hold = new OutgoingMove.Hold(journal.endPosition(), hold.number());
+                    link.out.wake();
                 }
             }
         });
@@ -292,7 +286,7 @@ public final class LeavingSlots implements SlotLinks {
             sealed.remove(move);
             OutgoingMove left = outgoing.remove(move);
             if (left != null) {
-                left.cut();
+                left.out.cut();
             }
             frozen.publish();
         }

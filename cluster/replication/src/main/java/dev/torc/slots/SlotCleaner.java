@@ -68,16 +68,6 @@ final class SlotCleaner implements AutoCloseable {
     public void close() {
         rest();
         thread.shutdownNow();
-        boolean interrupted = false;
-        while (!thread.isTerminated()) {
-            try {
-                thread.awaitTermination(1, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                interrupted = true; // the thread may still write
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        thread.close(); // waits, because the thread may still write
     }
 }

@@ -19,34 +19,25 @@ import dev.torc.links.Outbox;
 import dev.torc.links.Start;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Partition;
-import dev.torc.store.RangeWalk;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the data of moving slots to their next primary: a copy, or the rest of an interrupted one, and then the
  * journal's effects on these slots. After the slots are frozen it sends the last changes and nothing more, because this
  * server's later deletions do not concern the target.
  *
- * <p>Not thread-safe, except for {@link #hold} and {@link #cut}.
+ * <p>Not thread-safe.
  */
-final class SlotSender {
-    /** Number of bytes of records that are counted under one lock. */
-    private static final long COUNTED = 64 << 10;
-
+final class SlotSender implements AutoCloseable {
     /** How long changes gather. Each message costs both sides some system calls. */
     private static final long GATHER_NS = 1_000_000;
 
     /** Time between two reports of the journal's end to the target. */
     private static final long REPORT_NS = 20_000_000;
-
-    /** A freeze of the slots. When the target has everything up to the position, it confirms the number. */
-    private record Hold(long position, long number) {}
 
     private final OutgoingMove move;
     private final Keyspace keyspace;
@@ -57,9 +48,7 @@ final class SlotSender {
     private final Outbox out;
     private final Buffer changes;
     private final Buffer body;
-    private final Thread thread = Thread.currentThread();
     private final Consumer<String> steps;
-    private volatile @Nullable Hold hold;
 
     private long position;
 
@@ -69,13 +58,11 @@ final class SlotSender {
     private long asOfNs;
     private long reportedNs;
 
-    /** Creates a sender that must be run by the calling thread. */
     SlotSender(
             OutgoingMove move,
             Journal journal,
             Keyspace keyspace,
             int formatLevel,
-            long timeoutNs,
             Consumer<String> steps) {
         this.downgrade = new Downgrade(formatLevel);
         this.move = move;
@@ -83,51 +70,42 @@ final class SlotSender {
         this.keyspace = keyspace;
         this.journal = journal;
         this.epochs = journal.epochs();
-        this.slots = move.request().slots();
-        this.out = new Outbox(move.client().connection(), keyspace.pages(), timeoutNs);
+        this.slots = move.request.slots();
+        this.out = move.out;
         this.changes = new Buffer(keyspace.pages());
         this.body = new Buffer(keyspace.pages());
     }
 
-    /** Ends the link soon. Any thread may call this. */
-    void cut() {
-        out.cut();
-    }
-
-    /** Notes that the slots do not change after a position. Any thread may call this. */
-    void hold(long upTo, long number) {
-        hold = new Hold(upTo, number);
-        LockSupport.unpark(thread);
-    }
-
     void run(ObstacleSearch obstacles) throws IOException, PositionGoneException {
-        Rest rest = move.request().rest();
+        Rest rest = move.request.rest();
         // An older target copies anew, because the journal may have changes that it cannot hold, of keys that are gone.
         boolean resumes = rest != null && !downgrade.isNeeded() && Feed.canBeginAt(journal, rest.position());
         List<HashRange> ranges = rest != null && resumes ? HashRange.after(rest.hash(), slots) : HashRange.of(slots);
-        count(ranges);
+        long keys = count(ranges);
         try (Feed feed = new Feed(journal, rest != null && resumes ? rest.position() : journal.endIfOpen())) {
             refuseWhatDoesNotFit(obstacles, ranges);
             position = feed.position();
             toldPosition = position;
             changes.extend(Changes.HEADER);
             Start.Mode mode = resumes ? Start.Mode.RESUME : Start.Mode.COPY;
-            new Start(mode, 1, keyspace.hasher().seed(), position, move.totalKeys(), epochs).write(body);
+            new Start(mode, 1, keyspace.hasher().seed(), position, keys, epochs).write(body);
             send(MessageType.START, body);
             out.flush();
             copy(ranges, feed);
             send(MessageType.COPIED, body);
             steps.accept("source-copied");
-            move.copied();
+            move.isCopied = true;
             follow(feed);
             while (!out.isCut()) { // until the outcome of the move is known
                 LockSupport.park(this);
             }
-        } finally {
-            out.close();
-            changes.close();
-            body.close();
         }
+    }
+
+    @Override
+    public void close() {
+        changes.close();
+        body.close();
     }
 
     private void refuseWhatDoesNotFit(ObstacleSearch obstacles, List<HashRange> ranges) throws IOException {
@@ -146,35 +124,21 @@ final class SlotSender {
         what.clear();
     }
 
-    /** Counts the data to copy, to show progress. */
-    private void count(List<HashRange> ranges) {
-        RangeWalk walk = new RangeWalk(keyspace);
+    /** Measures the data to copy, to show progress. Returns the number of keys. */
+    private long count(List<HashRange> ranges) {
         long[] found = new long[2];
-        for (HashRange range : ranges) {
-            long end = range.last();
-            long next = range.first();
-            long done;
-            do {
-                Partition partition = keyspace.partitionOf(next);
-                partition.lock();
-                try {
-                    done = walk.slice(next, end, COUNTED, (int) COUNTED, (db, hash, record) -> {
-                        found[0]++;
-                        found[1] += partition.memory().chunkBytes(record);
-                    });
-                } finally {
-                    partition.unlock();
-                }
-                next = done + 1;
-            } while (done != end);
-        }
-        move.total(found[0], found[1]);
+        HashRange.visit(keyspace, ranges, () -> true, (_, hash, record) -> {
+            found[0]++;
+            found[1] += keyspace.partitionOf(hash).memory().chunkBytes(record);
+        });
+        move.totalBytes = found[1];
+        return found[0];
     }
 
     // ---- the copy
 
     private void copy(List<HashRange> ranges, Feed feed) throws IOException, PositionGoneException {
-        CopyRate rate = new CopyRate(move.request().maxRate());
+        CopyRate rate = new CopyRate(move.request.maxRate());
         feed.copy(keyspace, ranges, changesOf(feed), (slice, keys) -> {
             if (changes.length() > Changes.HEADER || position != toldPosition) {
                 sendChanges(); // this also sends the slice's position, from which the copy may have to continue
@@ -183,7 +147,9 @@ final class SlotSender {
             downgrade.effects(slice.address() + RangeSource.HEADER, bytes - RangeSource.HEADER);
             send(MessageType.SLICE, slice);
             steps.accept("source-slice");
-            move.sent(keys, move.bytes() + bytes);
+            move.sentKeys = keys;
+            long before = move.sentBytes;
+            move.sentBytes = before + bytes;
             rate.sent(bytes, out);
         });
     }
@@ -212,7 +178,8 @@ final class SlotSender {
     /** Sends changes until the target knows that the slots are frozen. */
     private void follow(Feed feed) throws IOException, PositionGoneException {
         Feed.Frames frames = changesOf(feed);
-        while (!out.isCut()) {
+        while (true) {
+            out.requireOpen();
             long nowNs = System.nanoTime();
             long end = journal.endPosition();
             int read = feed.read(frames);
@@ -222,9 +189,9 @@ final class SlotSender {
             if (changes.length() > Changes.HEADER || nowNs - reportedNs >= REPORT_NS) {
                 sendChanges();
             }
-            Hold wanted = hold;
-            if (wanted != null && feed.position() >= wanted.position) {
-                body.appendLong(wanted.number);
+            OutgoingMove.Hold wanted = move.hold;
+            if (wanted != null && feed.position() >= wanted.position()) {
+                body.appendLong(wanted.number());
                 send(MessageType.HOLD, body);
                 out.flush();
                 steps.accept("source-told");
@@ -239,6 +206,5 @@ final class SlotSender {
                 feed.await(REPORT_NS);
             }
         }
-        throw new IOException("the connection was closed");
     }
 }

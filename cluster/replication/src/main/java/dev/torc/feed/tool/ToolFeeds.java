@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -62,15 +61,9 @@ public final class ToolFeeds implements AutoCloseable {
         if (links.size() >= MAX) {
             return "TRYAGAIN too many feeds (expected: at most " + MAX + ")";
         }
-        client.replica(true); // only for the limits of its connection
-        long timeoutNs =
-                TimeUnit.SECONDS.toNanos(server.settings().replication.timeout.longValue());
-        Outbox out = new Outbox(client.connection(), server.keyspace().pages(), timeoutNs);
-        Thread thread =
-                Thread.ofPlatform().name("torc-feed").daemon().unstarted(() -> run(client, request, scope, out));
-        out.handTo(thread);
+        Outbox out = new Outbox(client, server);
+        Thread thread = out.start("torc-feed", () -> run(client, request, scope, out));
         links.put(client, new Link(thread, out, request.deadKeys()));
-        thread.start();
         return null;
     }
 
@@ -86,7 +79,6 @@ public final class ToolFeeds implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             server.log().error("The feed to {} failed", tool, e);
         } finally {
-            client.connection().kill();
             remove(client, request);
         }
     }

@@ -5,11 +5,12 @@ import dev.torc.commands.feature.pubsub.Message;
 import dev.torc.commands.feature.pubsub.PubSub;
 import dev.torc.links.Connector;
 import dev.torc.links.Login;
+import dev.torc.protocol.client.RespClient;
+import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ final class MessageLink implements AutoCloseable {
 
     /** After this silence a PING is sent. Its answer must come within the same time. */
     private static final int SILENCE_MS = 5_000;
+
+    /** Memory for one message. PUBLISH accepts 64 MB each for a channel's name and a text. */
+    private static final long MESSAGE_MAX = 129 << 20;
 
     private final ServerState server;
     private final Connector connector;
@@ -58,25 +62,21 @@ final class MessageLink implements AutoCloseable {
 
     private void follow(Socket open) throws IOException {
         open.setSoTimeout(SILENCE_MS);
-        MessageReader in = new MessageReader(open.getInputStream());
-        OutputStream out = open.getOutputStream();
-        Login.authenticate(in.stream(), out, server);
-        out.write(Login.command(List.of("TORC", "MESSAGES", "SHARDS", peer.sameShard() ? "yes" : "no")));
-        String answer = Login.line(in.stream());
-        if (!answer.equals("+OK")) {
-            throw new IOException(answer);
-        }
+        RespClient client = new RespClient(open.getInputStream(), open.getOutputStream(), open, MESSAGE_MAX);
+        Login.authenticate(client.input(), open.getOutputStream(), server);
+        client.call("TORC", "MESSAGES", "SHARDS", peer.sameShard() ? "yes" : "no");
         while (!closed) {
+            RespValue received;
             try {
-                in.await();
+                received = client.next();
             } catch (SocketTimeoutException e) {
-                out.write(Login.command(List.of("PING")));
-                in.await();
+                client.send("PING");
+                received = client.next();
             }
-            MessageReader.Received received = in.read();
-            Message message = received.message();
-            if (message != null) {
-                publish(message, received.toShard());
+            if (received.items().size() == 3) { // the answer to PING has two
+                byte[] channel = Objects.requireNonNull(received.item(1).bytes());
+                byte[] text = Objects.requireNonNull(received.item(2).bytes());
+                publish(Message.of(channel, text), received.item(0).text().equals("smessage"));
             }
         }
     }
@@ -107,13 +107,6 @@ final class MessageLink implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
-        Socket open = socket;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (IOException e) {
-                server.log().debug("Closing a link for messages", e);
-            }
-        }
+        Connector.close(socket);
     }
 }

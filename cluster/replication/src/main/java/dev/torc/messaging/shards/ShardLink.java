@@ -124,15 +124,8 @@ final class ShardLink implements AutoCloseable {
     }
 
     private void disconnect() {
-        Socket open = socket;
+        Connector.close(socket);
         socket = null;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (IOException e) {
-                in = null; // the connection is closed in any case
-            }
-        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.torc.replication.primary;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.links.FollowRequest;
+import dev.torc.links.Outbox;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ public final class Follower {
     private final FollowRequest request;
     private final String host;
     private final int formatLevel;
+    final Outbox out;
     volatile boolean copying = true;
     volatile long applied = -1;
     volatile long synced = -1;
@@ -21,7 +23,8 @@ public final class Follower {
     volatile long caughtUpNs;
     volatile @Nullable ReplicaSender sender;
 
-    Follower(Client client, FollowRequest request, int formatLevel, long nowNs) {
+    Follower(Client client, FollowRequest request, int formatLevel, Outbox out, long nowNs) {
+        this.out = out;
         this.formatLevel = formatLevel;
         this.client = client;
         this.request = request;

@@ -7,6 +7,7 @@ import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.FollowRequest;
+import dev.torc.links.Outbox;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.settings.ReplicationSettings;
 import dev.torc.transport.thread.Joining;
@@ -76,7 +77,7 @@ public final class Followers {
 
     /** Counts the format level of a primary that becomes this server's replica, before this server takes writes. */
     public void expect(Client client, FollowRequest request, int formatLevel) {
-        admit(new Follower(client, request, formatLevel, server.nanoTime()));
+        older.admit(Follower.hostOf(client, request) + ":" + request.port(), formatLevel);
     }
 
     /**
@@ -95,13 +96,10 @@ public final class Followers {
         if (all.size() >= MAX) {
             return "ERR too many replicas (expected: at most " + MAX + ")";
         }
-        Follower follower = new Follower(client, request, formatLevel, server.nanoTime());
-        client.replica(true);
+        Follower follower = new Follower(client, request, formatLevel, new Outbox(client, server), server.nanoTime());
         all.add(follower);
-        Thread thread =
-                Thread.ofPlatform().name("torc-replica-" + follower).daemon().unstarted(() -> run(follower));
-        senders.add(thread);
-        thread.start();
+        senders.removeIf(sender -> !sender.isAlive());
+        senders.add(follower.out.start("torc-replica-" + follower, () -> run(follower)));
         return null;
     }
 
@@ -119,13 +117,14 @@ public final class Followers {
 
     private void end(Follower follower) {
         remove(follower);
-        cut(follower);
-        follower.client().connection().kill();
+        follower.out.cut();
     }
 
     private void run(Follower follower) {
-        try {
-            serve(follower);
+        try (follower.out;
+                ReplicaSender sender = new ReplicaSender(follower, this, log.want(), server.keyspace())) {
+            follower.sender = sender;
+            sender.run();
         } catch (PositionGoneException e) {
             log().warn("Replica {} needs changes that are gone ({}); it has to begin again", follower, e.getMessage());
         } catch (BeyondLevelException e) {
@@ -141,22 +140,7 @@ public final class Followers {
             log().error("Sending to replica {} failed", follower, e);
         } finally {
             remove(follower);
-            follower.client().connection().kill();
-            senders.remove(Thread.currentThread());
-        }
-    }
-
-    private void serve(Follower follower) throws IOException, PositionGoneException {
-        long timeoutNs = TimeUnit.SECONDS.toNanos(settings.timeout.longValue());
-        ReplicaSender sender = new ReplicaSender(follower, this, log.want(), server.keyspace(), timeoutNs);
-        follower.sender = sender;
-        try {
-            if (!all.contains(follower)) {
-                sender.cut(); // the client has already disconnected
-            }
-            sender.run();
-        } finally {
-            sentBefore.addAndGet(sender.sentBytes());
+            sentBefore.addAndGet(follower.out.sent());
         }
     }
 
@@ -172,16 +156,8 @@ public final class Followers {
         if (client.replica()) {
             Follower follower = of(client);
             if (follower != null) {
-                remove(follower);
-                cut(follower);
+                end(follower);
             }
-        }
-    }
-
-    private static void cut(Follower follower) {
-        ReplicaSender sender = follower.sender;
-        if (sender != null) {
-            sender.cut();
         }
     }
 
@@ -189,10 +165,7 @@ public final class Followers {
     public void cutAll() {
         List<Follower> leaving = List.copyOf(all);
         all.removeAll(leaving);
-        for (Follower follower : leaving) {
-            cut(follower);
-            follower.client().connection().kill();
-        }
+        leaving.forEach(follower -> follower.out.cut());
         lastLeftNs = server.nanoTime();
     }
 
@@ -331,8 +304,7 @@ public final class Followers {
     public long sentBytes() {
         long bytes = sentBefore.get();
         for (Follower follower : all) {
-            ReplicaSender sender = follower.sender;
-            bytes += sender == null ? 0 : sender.sentBytes();
+            bytes += follower.out.sent();
         }
         return bytes;
     }

@@ -31,7 +31,7 @@ import java.util.concurrent.locks.LockSupport;
  * a replica that reads slowly. When the ring in memory has gone on without it, it reads the files. When they have gone
  * too, the link ends and the replica copies anew.
  */
-final class ReplicaSender {
+final class ReplicaSender implements AutoCloseable {
     /** Time between two heartbeats while there are changes. */
     private static final long BUSY_HEARTBEAT_NS = 100_000_000;
 
@@ -60,7 +60,7 @@ final class ReplicaSender {
     private volatile long nextHeartbeatNs;
 
     /** Creates a sender that must be run by the calling thread. */
-    ReplicaSender(Follower follower, Followers followers, Journal journal, Keyspace keyspace, long timeoutNs) {
+    ReplicaSender(Follower follower, Followers followers, Journal journal, Keyspace keyspace) {
         this.follower = follower;
         this.followers = followers;
         this.keyspace = keyspace;
@@ -69,16 +69,11 @@ final class ReplicaSender {
         this.epochs = journal.epochs();
         this.epoch = epochs.newest().number();
         this.copyOf = followers.process() ^ epochs.newest().id();
-        this.out = new Outbox(follower.client().connection(), keyspace.pages(), timeoutNs);
+        this.out = follower.out;
         this.shift = new LoopShift(follower.client().connection());
         this.wakeLoop = shift::wake;
         this.frames = new Buffer(keyspace.pages());
         this.body = new Buffer(keyspace.pages());
-    }
-
-    /** Ends the link soon. Any thread may call this. */
-    void cut() {
-        out.cut();
     }
 
     /** Asks the replica to report its position at once. Any thread may call this. */
@@ -87,13 +82,8 @@ final class ReplicaSender {
         shift.wake();
     }
 
-    long sentBytes() {
-        return out.sent();
-    }
-
     /** Serves the replica until the link breaks. */
     void run() throws IOException, PositionGoneException {
-        try {
             Start start = chooseOrRefuse();
             followers.admit(follower);
             try (Feed feed = new Feed(journal, start.position())) {
@@ -108,11 +98,12 @@ final class ReplicaSender {
                 }
                 follow(feed);
             }
-        } finally {
-            out.close();
-            frames.close();
-            body.close();
-        }
+    }
+
+    @Override
+    public void close() {
+        frames.close();
+        body.close();
     }
 
     private void send(MessageType type, Buffer what) throws IOException {
@@ -157,10 +148,7 @@ final class ReplicaSender {
                             "Replica {} wants one full copy after the other: it waits {} ms",
                             follower,
                             delayNs / 1_000_000);
-            long until = System.nanoTime() + delayNs;
-            while (System.nanoTime() - until < 0 && !out.isCut()) {
-                LockSupport.parkNanos(this, until - System.nanoTime());
-            }
+            out.pause(delayNs);
         }
         followers.log().info("Replica {} copies everything, {} keys", follower, keys);
         return start(Mode.COPY, journal.endIfOpen(), keys);
@@ -224,7 +212,8 @@ final class ReplicaSender {
     }
 
     private void follow(Feed feed) throws IOException, PositionGoneException {
-        while (!out.isCut()) {
+        while (true) {
+            out.requireOpen();
             int read = feed.read(onFrame);
             sendWhatIsDue(feed, read > 0, System.nanoTime());
             if (feed.bytesBehind() < Feed.MESSAGE) {
@@ -233,7 +222,6 @@ final class ReplicaSender {
                 LockSupport.parkNanos(this, Feed.COMMIT_WAIT_NS);
             }
         }
-        throw new IOException("the connection was closed");
     }
 
     /** Lets the event loop send for as long as it can. This thread only reminds it of heartbeats. */

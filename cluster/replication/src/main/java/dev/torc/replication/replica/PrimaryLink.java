@@ -15,6 +15,7 @@ import dev.torc.links.Start;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.settings.ReplicationSettings;
 import dev.torc.store.FormatLevel;
+import dev.torc.transport.thread.Joining;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
@@ -141,19 +142,9 @@ public final class PrimaryLink {
             data.endBulk();
             return;
         }
-        closeSocket();
+        Connector.close(socket);
         LockSupport.unpark(thread);
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Joining.await(thread);
     }
 
     /** Changes the state. Returns false if the link was stopped. */
@@ -167,17 +158,6 @@ public final class PrimaryLink {
 
     private boolean isStopped() {
         return state == State.STOPPED;
-    }
-
-    private void closeSocket() {
-        Socket open = socket;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (IOException e) {
-                server.log().debug("closing the link to the primary failed: {}", e.getMessage());
-            }
-        }
     }
 
     // ---- figures, for any thread
@@ -424,7 +404,7 @@ public final class PrimaryLink {
                     "ECHO",
                     Long.toString(lag.echoNs()))));
         } catch (IOException e) {
-            closeSocket(); // the link's thread then logs the reason
+            Connector.close(socket); // the link's thread then logs the reason
         }
     }
 }

@@ -1,0 +1,61 @@
+package dev.torc.server;
+
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+
+/** Runs tasks one after the other on a thread that exists while it has work. It logs failures and continues. */
+public final class TaskThread {
+    private static final int IDLE_SECONDS = 10;
+
+    private final String name;
+    private final Logger log;
+    private final ScheduledThreadPoolExecutor executor;
+
+    public TaskThread(String name, Logger log) {
+        this.name = name;
+        this.log = log;
+        this.executor = new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name(name).daemon().factory());
+        executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        executor.allowCoreThreadTimeOut(true);
+    }
+
+    /** Runs a task soon. After {@link #end} it is dropped, because the server ends. */
+    public void submit(Runnable task) {
+        try {
+            executor.execute(() -> carryOut(task));
+        } catch (RejectedExecutionException e) {
+            log.debug("the server ends: {} takes no more tasks", name);
+        }
+    }
+
+    public void every(long periodMs, Runnable task) {
+        executor.scheduleWithFixedDelay(() -> carryOut(task), 0, periodMs, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns the number of tasks that wait for their turn. */
+    public int waiting() {
+        return executor.getQueue().size();
+    }
+
+    private void carryOut(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error e) {
+            log.error("A task of {} failed, and the thread goes on", name, e);
+        }
+    }
+
+    /** Ends the thread after the tasks that wait. */
+    public void end() {
+        executor.shutdown();
+        try {
+            if (!executor.awaitTermination(10, TimeUnit.SECONDS)) {
+                log.warn("A task of {} was under way when the server ended", name);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
