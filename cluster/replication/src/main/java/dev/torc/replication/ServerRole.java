@@ -4,7 +4,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.journal.Epoch;
-import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.replication.primary.Followers;
@@ -149,9 +148,8 @@ final class ServerRole {
         }
         try {
             torc.awaitLoops(); // all commands that were not refused have ended then
-            Journal journal = log.journal();
-            if (journal != null) {
-                log.followFrom(journal.endPosition()); // this server adds no changes of its own from here on
+            if (log.journal() != null) {
+                log.follow(); // this server adds no changes of its own from here on
             }
         } catch (IOException e) {
             server.log().info("Following {}:{} has to wait: {}", wanted.host(), wanted.port(), e.getMessage());

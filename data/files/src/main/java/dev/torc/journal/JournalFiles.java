@@ -1,9 +1,6 @@
 package dev.torc.journal;
 
-import dev.torc.memory.Memory;
-import dev.torc.memory.PageHeap;
 import dev.torc.storage.Storage;
-import dev.torc.storage.StorageFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -65,40 +62,6 @@ public final class JournalFiles {
                 storage.delete(file.name());
             }
         }
-    }
-
-    /**
-     * Cuts off all frames from a position on.
-     *
-     * @param position position of a frame, or the end
-     * @throws JournalDamagedException if the files have no frame there, or lack an earlier one
-     */
-    public static void cut(Storage storage, long position) throws IOException {
-        deleteFrom(storage, position);
-        List<LogSegment> files = Segments.list(storage);
-        if (files.isEmpty()) {
-            return;
-        }
-        LogSegment last = files.getLast();
-        long bytes;
-        try (PageHeap pages = new PageHeap(PageHeap.RANGE);
-                SegmentCursor cursor = new SegmentCursor(storage, last, pages, StorageFile::size)) {
-            String wrong = cursor.problemOfHeader();
-            if (!wrong.isEmpty()) {
-                throw new JournalDamagedException(last.name(), 0, wrong);
-            }
-            long at = last.firstPosition();
-            while (at < position && cursor.next(at) == SegmentCursor.Step.FRAME) {
-                at += Frame.span(Memory.getLong(cursor.frame()));
-            }
-            if (at != position) {
-                throw new JournalDamagedException(
-                        last.name(), cursor.offset(), "no frame at position " + position + ", but at " + at);
-            }
-            bytes = cursor.nextOffset();
-        }
-        storage.truncate(last.name(), bytes);
-        storage.syncDirectory();
     }
 
     /** Renames all files, so that no journal uses them. */

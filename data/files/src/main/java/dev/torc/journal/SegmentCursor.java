@@ -165,11 +165,6 @@ final class SegmentCursor implements Closeable {
         return offset;
     }
 
-    /** Returns the offset of the next step in the file. */
-    long nextOffset() {
-        return next;
-    }
-
     String problem() {
         return problem;
     }

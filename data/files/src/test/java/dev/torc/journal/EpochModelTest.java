@@ -25,7 +25,7 @@ class EpochModelTest {
 
     private int follows;
     private int copies;
-    private int cuts;
+    private int diverged;
 
     /** A log, its disk, and what it should have. */
     private static final class Node implements AutoCloseable {
@@ -85,17 +85,6 @@ class EpochModelTest {
             assertThat(found).isEqualTo(List.copyOf(frames.tailMap(oldest, true).values()));
         }
 
-        void cut(long position) throws IOException {
-            storage.failAfter(0, 0); // who cuts has a disk that works
-            f.journal.flush();
-            EpochTable epochs = f.journal.epochs().before(position);
-            f.close();
-            JournalFiles.cut(storage, position);
-            JournalCheck check = JournalScan.run(storage, position, (frame, length, at, next) -> {});
-            f = open(check.segments() == 0 ? JournalCheck.none(position, epochs) : check);
-            frames.tailMap(position, true).clear();
-        }
-
         void copyOf(Node primary) throws IOException {
             f.close();
             disk = new MemoryStorage();
@@ -120,7 +109,7 @@ class EpochModelTest {
             }
         }
         assertThat(follows).isGreaterThan(50);
-        assertThat(cuts).isGreaterThan(10);
+        assertThat(diverged).isGreaterThan(10);
         assertThat(copies).isGreaterThan(2);
     }
 
@@ -155,7 +144,7 @@ class EpochModelTest {
                 try (JournalReader reader = other.f.journal.reader(node.end())) {
                     take(reader, node, other);
                 } catch (PositionGoneException e) {
-                    node.following = null; // it was cut off, or another epoch began before
+                    node.following = null; // its frames are gone, or another epoch began before
                 }
             }
         } else if (node.leads) {
@@ -180,9 +169,9 @@ class EpochModelTest {
                             "%s up to %d, %s up to %d",
                             node.f.journal.epochs(), node.end(), primary.f.journal.epochs(), primary.end())
                     .isEqualTo(common(node, primary));
-            cuts += common < node.end() ? 1 : 0;
+            diverged += common < node.end() ? 1 : 0;
             if (common < node.end()) {
-                node.cut(common);
+                node.copyOf(primary);
             }
             follows++;
         }

@@ -42,13 +42,8 @@ final class JournalBase {
 
     /** Called when a start has loaded the newest base and the journal behind it, and has opened the journal. */
     void loaded(JournalDirectory directory, JournalCheck check) throws IOException {
-        loaded(directory, check.startPosition(), check.endPosition());
-    }
-
-    /** Called when the journal was opened at a position behind a valid base. */
-    void loaded(JournalDirectory directory, long basePosition, long position) throws IOException {
-        bytes = directory.storage().size(JournalDirectory.baseName(basePosition));
-        writtenBefore = basePosition - position;
+        bytes = directory.storage().size(JournalDirectory.baseName(check.startPosition()));
+        writtenBefore = check.startPosition() - check.endPosition();
         bytesAfterRewrite = journalBytes();
     }
 

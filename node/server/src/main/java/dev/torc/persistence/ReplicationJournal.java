@@ -5,8 +5,6 @@ import dev.torc.journal.Epoch;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.journal.JournalCheck;
-import dev.torc.journal.JournalFiles;
-import dev.torc.journal.JournalScan;
 import dev.torc.journal.ReplicaAppender;
 import dev.torc.persistence.JournalSwitch.State;
 import dev.torc.storage.Storage;
@@ -126,79 +124,20 @@ public final class ReplicationJournal {
     }
 
     /**
-     * Whether the journal can continue from a position, mostly {@link EpochTable#commonPosition}: everything behind it
-     * can be cut off, and would not come back after a crash.
-     */
-    public boolean canFollowFrom(long position) throws IOException {
-        synchronized (journalSwitch) {
-            Journal current = live.journal();
-            if (current == null || position < 0 || position > current.endPosition()) {
-                return false;
-            }
-            JournalDirectory directory = live.directory();
-            return position == current.endPosition()
-                    || directory == null
-                    || directory.newestBase().orElse(Long.MAX_VALUE) <= position
-                            && directory.unsettledBegin().isEmpty();
-        }
-    }
-
-    /**
-     * Follows a primary from a position on. Changes of the keyspace go to no journal, so the keyspace must make none by
-     * itself.
+     * Follows a primary from the journal's end on. Changes of the keyspace go to no journal, so the keyspace must make
+     * none by itself.
      *
-     * <p>The journal is cut off at the position, but the keyspace keeps the changes behind it. The caller repairs the
-     * keys concerned and then calls {@link #repaired}. Until then nothing is saved.
-     *
-     * @throws IOException while data is loaded or copied, and unless {@link #canFollowFrom}
+     * @throws IOException while data is loaded or copied, and if there is no journal
      */
-    public ReplicaAppender followFrom(long position) throws IOException {
+    public ReplicaAppender follow() throws IOException {
         synchronized (journalSwitch) {
             requireReady();
+            if (live.journal() == null) {
+                throw new IOException("the journal has ended");
+            }
             journalSwitch.enter(State.FOLLOWING);
             live.silence();
-            Journal current = live.journal();
-            if (current == null || position != current.endPosition()) {
-                cut(position);
-            }
             return appender();
-        }
-    }
-
-    private void cut(long position) throws IOException {
-        saves.hold(); // a rewrite that is under way would have a base with what is cut off
-        Journal current = live.journal();
-        if (current == null || !canFollowFrom(position)) {
-            saves.resume();
-            throw new IOException("the journal cannot go on from position " + position);
-        }
-        EpochTable epochs = current.epochs().before(position);
-        boolean hadFiles = live.directory() != null;
-        journalSwitch.end(true);
-        if (hadFiles) {
-            openCut(position, epochs);
-        } else {
-            journalSwitch.openInMemory(position, epochs);
-        }
-    }
-
-    private void openCut(long position, EpochTable epochs) throws IOException {
-        try (Opening opening = new Opening(data)) {
-            Storage files = opening.directory.storage();
-            JournalFiles.cut(files, position);
-            JournalCheck check = JournalScan.run(files, position, (frame, length, at, next) -> {});
-            journalSwitch.open(opening.directory, check.segments() == 0 ? JournalCheck.none(position, epochs) : check);
-            base.loaded(opening.directory, opening.directory.newestBase().orElseThrow(), position);
-            opening.done = true;
-        }
-    }
-
-    /** Called when the keyspace agrees with the journal again, so that it may be saved. */
-    public void repaired() {
-        synchronized (journalSwitch) {
-            if (journalSwitch.state() != State.COPYING) {
-                saves.resume();
-            }
         }
     }
 
@@ -246,34 +185,23 @@ public final class ReplicationJournal {
     }
 
     private void openCopied(long position, EpochTable epochs) throws IOException {
-        try (Opening opening = new Opening(data)) {
-            opening.directory.settle();
-            opening.directory.clear(); // the old files have another history
-            opening.directory.begin(position);
+        JournalDirectory directory = new JournalDirectory(data.openJournal());
+        boolean good = false;
+        try {
+            directory.settle();
+            directory.clear(); // the old files have another history
+            directory.begin(position);
             base.none();
-            journalSwitch.open(opening.directory, JournalCheck.none(position, epochs));
-            opening.done = true;
-        }
-    }
-
-    // ----
-
-    /** A directory that is closed again unless a journal takes it over. */
-    private static final class Opening implements AutoCloseable {
-        final JournalDirectory directory;
-        boolean done;
-
-        Opening(DataDirectory data) throws IOException {
-            directory = new JournalDirectory(data.openJournal());
-        }
-
-        @Override
-        public void close() throws IOException {
-            if (!done) {
+            journalSwitch.open(directory, JournalCheck.none(position, epochs));
+            good = true;
+        } finally {
+            if (!good) {
                 directory.storage().close();
             }
         }
     }
+
+    // ----
 
     private ReplicaAppender appender() {
         return Objects.requireNonNull(live.journal())

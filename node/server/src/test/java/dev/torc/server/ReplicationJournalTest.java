@@ -251,26 +251,20 @@ class ReplicationJournalTest {
         two.restart(true, FILES);
         one.write(random, 200);
         assertThat(two.log().epochs()).isEqualTo(one.log().epochs());
-        follow(one, two, two.journal().followFrom(two.commonWith(one)));
+        assertThat(two.commonWith(one)).isEqualTo(two.log().endPosition());
+        follow(one, two, two.journal().follow());
 
         one.restart(false, FILES);
         one.write(random, 200);
         assertThat(one.log().epochs().entries()).hasSize(2);
-        follow(one, two, two.journal().followFrom(two.commonWith(one)));
+        assertThat(two.commonWith(one)).isEqualTo(two.log().endPosition());
+        follow(one, two, two.journal().follow());
 
-        // The old primary has writes that the new one never got.
         long agreed = one.log().endPosition();
-        one.client.ask("set lost 1");
         two.journal().lead(two.journal().nextEpoch());
         two.write(random, 200);
         assertThat(one.commonWith(two)).isEqualTo(agreed);
-        assertThat(one.journal().canFollowFrom(agreed)).isTrue();
-        appender = one.journal().followFrom(agreed);
-        assertThat(one.client.ask("save")).startsWith("-ERR");
-        one.client.ask("del lost"); // the repair
-        one.journal().repaired();
-        assertThat(one.client.ask("save")).isEqualTo("+OK");
-        follow(two, one, appender);
+        follow(two, one, one.journal().follow());
 
         String digest = two.digest();
         one.restart(true, FILES);

@@ -178,8 +178,9 @@ final class ReplicaData {
     }
 
     private void goOn(Start start, String primary) throws IOException {
-        Journal journal = required(journal(), "a journal's rest for a server without one");
-        long mine = journal.endPosition();
+        required(journal(), "a journal's rest for a server without one");
+        ReplicaAppender next = log.follow();
+        long mine = next.end();
         if (start.position() > mine) {
             throw new LinkException("position " + start.position() + " (expected: at most " + mine + ")");
         }
@@ -187,7 +188,6 @@ final class ReplicaData {
             enter(State.FOREIGN); // the copy first saves the changes that only this server has
             throw new IOException("it does not have all that was written here: everything is copied");
         }
-        ReplicaAppender next = log.followFrom(start.position());
         next.epochs(start.epochs());
         follow(next);
         server.log().info("Following primary {} from position {}", primary, start.position());
