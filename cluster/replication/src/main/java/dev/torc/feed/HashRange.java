@@ -30,7 +30,8 @@ public record HashRange(long first, long last) {
     }
 
     /** Visits the records of some ranges, for as long as {@code goesOn} says so. Locks one short slice at a time. */
-    public static void visit(Keyspace keyspace, List<HashRange> ranges, BooleanSupplier goesOn, RangeWalk.Visitor visitor) {
+    public static void visit(
+            Keyspace keyspace, List<HashRange> ranges, BooleanSupplier goesOn, RangeWalk.Visitor visitor) {
         RangeWalk walk = new RangeWalk(keyspace);
         for (HashRange range : ranges) {
             long done = range.first - 1;

@@ -51,7 +51,8 @@ public final class Outbox implements AutoCloseable {
     public Outbox(Client client, ServerState server) {
         this.connection = client.connection();
         this.pages = server.keyspace().pages();
-        this.timeoutNs = TimeUnit.SECONDS.toNanos(server.settings().replication.timeout.longValue());
+        this.timeoutNs =
+                TimeUnit.SECONDS.toNanos(server.settings().replication.timeout.longValue());
         this.chunks = pages.allocateBytes((long) CHUNK * CHUNKS);
         client.replica(true); // a link has a replica's limits
     }

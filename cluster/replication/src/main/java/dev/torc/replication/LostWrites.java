@@ -68,8 +68,10 @@ final class LostWrites {
         try (Socket socket = connector.connect(address.host(), address.port())) {
             socket.setSoTimeout(ANSWER_MS);
             RespClient client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, ANSWER_MAX);
-            Login.authenticate(client.input(), socket.getOutputStream(), settings.user.value(), settings.password.value());
-            List<String> info = client.call("INFO", "replication").text().lines().toList();
+            Login.authenticate(
+                    client.input(), socket.getOutputStream(), settings.user.value(), settings.password.value());
+            List<String> info =
+                    client.call("INFO", "replication").text().lines().toList();
             boolean follows = info.contains("role:slave")
                     && !info.contains("master_sync_in_progress:1")
                     && info.contains("master_replid:" + ReplicationFigures.id(epoch));

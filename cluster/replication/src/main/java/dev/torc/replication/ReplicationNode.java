@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link Followers}: the replicas' links; {@link Acknowledgements}: which writes they have
  * </ul>
  *
- * <p><b>Threads.</b> The thread {@code torc-replication} makes all changes, and looks ten times a second at what waits. Commands
- * read what is volatile and hand it their wishes.
+ * <p><b>Threads.</b> The thread {@code torc-replication} makes all changes, and looks ten times a second at what waits.
+ * Commands read what is volatile and hand it their wishes.
  */
 public final class ReplicationNode implements ServerReplication {
     private static final long TICK_MS = 100;

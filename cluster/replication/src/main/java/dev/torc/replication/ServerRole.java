@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   REPLICA ──follow──▶ REPLICA     of another primary
  * </pre>
  *
- * <p>Changes belong to the thread {@code torc-replication}, except that {@link #follow} may be called from any thread. Any thread
- * may read.
+ * <p>Changes belong to the thread {@code torc-replication}, except that {@link #follow} may be called from any thread.
+ * Any thread may read.
  */
 final class ServerRole {
     private final TorcServer torc;

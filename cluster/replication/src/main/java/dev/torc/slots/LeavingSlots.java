@@ -154,7 +154,8 @@ public final class LeavingSlots implements SlotLinks {
     private void send(OutgoingMove move) {
         SlotSet slots = move.request.slots();
         try (move.out;
-                SlotSender sender = new SlotSender(move, torc.replicationJournal().want(), server.keyspace(), levelOf(move.request), steps)) {
+                SlotSender sender = new SlotSender(
+                        move, torc.replicationJournal().want(), server.keyspace(), levelOf(move.request), steps)) {
             server.log().info("Slots {} are copied to another shard", slots);
             sender.run(obstacles);
         } catch (BeyondLevelException e) {

@@ -58,12 +58,7 @@ final class SlotSender implements AutoCloseable {
     private long asOfNs;
     private long reportedNs;
 
-    SlotSender(
-            OutgoingMove move,
-            Journal journal,
-            Keyspace keyspace,
-            int formatLevel,
-            Consumer<String> steps) {
+    SlotSender(OutgoingMove move, Journal journal, Keyspace keyspace, int formatLevel, Consumer<String> steps) {
         this.downgrade = new Downgrade(formatLevel);
         this.move = move;
         this.steps = steps;

@@ -181,7 +181,7 @@ class ApiTest {
     void commandsThatNeedAConnectionAreRefused() throws Exception {
         Map<?, ?> reply = map(console.json("POST", "/v1/command", "{\"command\": [\"incr\", \"n\"]}"));
         assertThat(reply.get("reply")).isEqualTo(1L);
-        for (String name : List.of("MULTI", "subscribe", "monitor", "select", "client\", \"reply")) {
+        for (String name : List.of("MULTI", "subscribe", "monitor", "select", "client\", \"reply", "torc\", \"feed")) {
             HttpResponse<String> response =
                     console.json("POST", "/v1/command", "{\"command\": [\"" + name + "\", \"1\"]}");
             assertThat(response.statusCode()).as(name).isEqualTo(400);

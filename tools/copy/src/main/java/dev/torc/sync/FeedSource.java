@@ -178,7 +178,8 @@ final class FeedSource implements FeedListener {
             end = offsetNow();
         }
         long behind = bytesBehind + matches.size();
-        boolean isLast = progress.isStopped() || offset >= end && behind == 0;
+        boolean isWhole = FeedReader.wholeOffset(position) >= end && matches.isEmpty();
+        boolean isLast = progress.isStopped() || isWhole && bytesBehind <= Progress.OWED_BYTES;
         if (isLast || System.nanoTime() - settledNanos >= SETTLE_NANOS) {
             settle();
             ahead.values().removeIf(read -> read <= offset);

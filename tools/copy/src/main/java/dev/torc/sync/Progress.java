@@ -6,6 +6,7 @@ import dev.torc.terminal.Quantity;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /** The progress of a copy. Several threads report to it, one for each primary of the source. */
 final class Progress {
@@ -35,9 +36,15 @@ final class Progress {
     private final AtomicLong ended = new AtomicLong();
     private final Losses losses = new Losses();
     private final ChangedKeys changed = new ChangedKeys();
+    /** The lag of a target that has all changes, but waits for keys that are read again or for deletes of dead keys. */
+    static final long OWED_BYTES = 1;
+
+    private static final long CAUGHT_UP_NANOS = 100_000_000;
+
     private final Phase[] phases;
     private final long[] behindBytes;
     private final long[] currentAtNanos;
+    private final long[] caughtUpAtNanos;
     private volatile boolean isStopped;
     private volatile boolean isEnding;
 
@@ -53,9 +60,11 @@ final class Progress {
         phases = new Phase[sources];
         behindBytes = new long[sources];
         currentAtNanos = new long[sources];
+        caughtUpAtNanos = new long[sources];
         for (int i = 0; i < sources; i++) {
             phases[i] = Phase.COPIES;
             currentAtNanos[i] = System.nanoTime();
+            caughtUpAtNanos[i] = currentAtNanos[i];
         }
     }
 
@@ -84,6 +93,20 @@ final class Progress {
         if (behind == 0) {
             currentAtNanos[source] = System.nanoTime();
         }
+        if (behind <= OWED_BYTES) {
+            caughtUpAtNanos[source] = System.nanoTime();
+        }
+    }
+
+    /**
+     * Returns whether the target keeps up with all sources. Some deletes are always owed if invalidations never pause.
+     */
+    synchronized boolean isCaughtUp() {
+        long nowNanos = System.nanoTime();
+        return phase() == Phase.FOLLOWS
+                && IntStream.range(0, phases.length)
+                        .allMatch(
+                                i -> behindBytes[i] <= OWED_BYTES || nowNanos - caughtUpAtNanos[i] <= CAUGHT_UP_NANOS);
     }
 
     /** Returns the phase of the source with the least progress. */

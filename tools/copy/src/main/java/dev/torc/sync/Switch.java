@@ -6,7 +6,6 @@ import dev.torc.copy.Info;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
 import dev.torc.nodes.NodeClient;
-import dev.torc.sync.Progress.Phase;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.List;
@@ -79,7 +78,7 @@ final class Switch {
     }
 
     static void awaitCaughtUp(Progress progress) throws FatalException {
-        while (progress.phase() != Phase.FOLLOWS || progress.behindSeconds() > 0.1) {
+        while (!progress.isCaughtUp()) {
             progress.checkStopped();
             Progress.pause(LOOK_MS);
         }

@@ -4,8 +4,11 @@ import static dev.torc.sync.SyncLab.ask;
 import static dev.torc.sync.SyncLab.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.RespConnection;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,5 +67,36 @@ class TorcSourceTest {
         ask(source, "INVALIDATE", "MATCH", "bl*");
         soon().until(() -> ask(target, "DBSIZE").equals("0"));
         assertThat(lab.messages).noneMatch(message -> message.contains("copied again"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--once", "--switch=60"})
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void invalidationsThatNeverPauseLetASyncEnd(String option) throws Exception {
+        int source = lab.port("torc");
+        int target = lab.port("redis7");
+        ask(source, "SET", "kept", "1", "TAGS", "1", "other");
+        AtomicInteger ended = new AtomicInteger();
+        try (RespConnection writer = new RespConnection("127.0.0.1", source)) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    for (int i = 1; i < 1_000_000; i++) {
+                        writer.expect("SET", "key" + i, "1", "TAGS", "1", "tag");
+                        writer.expect("INVALIDATE", "TAG", "tag");
+                        ended.set(i);
+                    }
+                } catch (UncheckedIOException e) {
+                    // The test has closed the connection.
+                }
+            });
+            soon().until(() -> ended.get() > 10);
+
+            assertThat(SyncLab.run(source, target, option, "--accept-loss=attributes"))
+                    .startsWith("0 ");
+        }
+        assertThat(ask(target, "EXISTS", "kept")).isEqualTo("1");
+        if (!option.equals("--once")) { // the writer is paused, perhaps between its two commands
+            assertThat(ask(target, "DBSIZE")).isEqualTo(ask(target, "EXISTS", "kept", "key" + (ended.get() + 1)));
+        }
     }
 }

@@ -81,6 +81,14 @@ public final class FeedReader implements AutoCloseable {
         return Long.parseLong(position.split("-", -1)[1]);
     }
 
+    /**
+     * Returns the offset before which a position has everything, also the deletes of {@link FeedRequest#withDeadKeys}.
+     */
+    public static long wholeOffset(String position) {
+        String[] parts = position.split("-owed-", -1);
+        return parts.length == 2 ? Long.parseLong(parts[1]) : offset(position);
+    }
+
     /** Returns whether the feed begins with a copy. */
     public boolean copies() {
         return copies;

@@ -31,7 +31,8 @@ public record FeedRequest(@Nullable SlotSet slots, @Nullable String position, lo
 
     /**
      * Asks for a DELETE of each key that an INVALIDATE ends, so that the tool can ignore the INVALIDATE. They follow
-     * soon after it, and until then the feed counts as behind. A replica cannot tell these keys: its feed ends with
+     * soon after it, perhaps after the end of a copy. Until then the feed is at least one byte behind, and
+     * {@link FeedReader#wholeOffset} stays before the INVALIDATE. A replica cannot tell these keys: its feed ends with
      * READONLY at the first invalidation.
      */
     public FeedRequest withDeadKeys() {

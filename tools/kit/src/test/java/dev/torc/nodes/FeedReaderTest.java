@@ -254,7 +254,7 @@ class FeedReaderTest {
     }
 
     @Test
-    void aCopyEndsWithoutTheKeysThatDiedMeanwhile() throws IOException {
+    void keysThatDiedDuringACopyAreOwedUntilTheyAreDeleted() throws IOException {
         Server source = new Server();
         fill(source);
         source.fill(100, "set ballast# " + "b".repeat(200_000)); // more than the connection holds
@@ -262,7 +262,12 @@ class FeedReaderTest {
         mirror.readUntil(feed, () -> mirror.entries > 100);
 
         source.ask("invalidate tag t");
-        mirror.readUntil(feed, () -> mirror.isCopied);
+        long end = FeedReader.offset(source.ask("client position"));
+        for (int i = 0; mirror.position == null || FeedReader.wholeOffset(mirror.position) < end; i++) {
+            assertThat(i).as("messages").isLessThan(100_000);
+            source.ask("invalidate tag never-pausing");
+            feed.next(mirror);
+        }
 
         assertThat(target.ask("dbsize")).isEqualTo("100");
     }

@@ -185,6 +185,30 @@ class ClusterDefinitionsTest {
     }
 
     @Test
+    void aFeedShowsWhatWasDefinedAtAnotherShard() throws IOException {
+        FollowingNode a = start("a");
+        FollowingNode b = start("b", start -> start.hasFeed = true);
+        assertThat(a.ask("FUNCTION", "LOAD", library("shop", "f", 1))).isEqualTo("shop");
+        assertThat(a.ask("ACL SETUSER ann on")).isEqualTo("OK");
+        try (RespClient tool = b.connect()) {
+            tool.send("TORC", "FEED");
+            assertThat(readUntil(tool, "AT ")).contains("function " + library("shop", "f", 1), "user ann on");
+
+            assertThat(a.ask("ACL SETUSER bob on")).isEqualTo("OK");
+            assertThat(readUntil(tool, "user bob on")).doesNotContain("user ann");
+        }
+    }
+
+    private static String readUntil(RespClient feed, String wanted) throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (int replies = 0; all.indexOf(wanted) < 0; replies++) {
+            assertThat(replies).as("replies without " + wanted).isLessThan(1_200); // a quiet feed sends 20 a second
+            all.append(feed.next().text());
+        }
+        return all.toString();
+    }
+
+    @Test
     void aUserThatTakesItsOwnRightsGetsItsReply() throws IOException {
         FollowingNode a = startAlone();
         for (String command : List.of("ACL SETUSER bob -@all", "ACL DELUSER bob")) {

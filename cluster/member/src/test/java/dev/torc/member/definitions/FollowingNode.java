@@ -7,9 +7,12 @@ import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.links.SocketConnector;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.replication.ReplicationNode;
 import dev.torc.server.ServerCluster;
+import dev.torc.server.ServerReplication;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.store.FormatLevel;
@@ -48,6 +51,7 @@ final class FollowingNode implements Membership, ServerCluster {
         List<String> notes = List.of();
         int lowestLevel = FormatLevel.ANNOUNCED;
         boolean isCut;
+        boolean hasFeed;
     }
 
     FollowingNode(String id, Topology topology, Set<String> failed, MemoryTree tree, Path folder, Start start)
@@ -68,6 +72,13 @@ final class FollowingNode implements Membership, ServerCluster {
             public ServerCluster cluster(TorcServer created) {
                 definitions = new ClusterDefinitions(created.state(), FollowingNode.this, start.patience);
                 return FollowingNode.this;
+            }
+
+            @Override
+            public ServerReplication replication(TorcServer created) {
+                return start.hasFeed
+                        ? new ReplicationNode(created, new SocketConnector(created))
+                        : TorcServer.Surroundings.super.replication(created);
             }
         });
         server.start();

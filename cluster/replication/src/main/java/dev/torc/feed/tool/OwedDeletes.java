@@ -9,6 +9,9 @@ import dev.torc.store.Invalidations;
  * behind the invalidation. Not thread-safe.
  */
 final class OwedDeletes {
+    /** Stands for the position of an invalidation if there is none. */
+    static final long NONE = Long.MAX_VALUE;
+
     /** A sweep visits all keys and takes time from clients. So a pause follows that is this many times as long. */
     private static final int PAUSE_FACTOR = 3;
 
@@ -16,14 +19,18 @@ final class OwedDeletes {
 
     private final Invalidations invalidations;
     private final Journal journal;
-    private boolean needsSweep;
+
+    /** The position of the first invalidation that waits for a sweep. */
+    private long waiting = NONE;
+
+    /** The position of the first invalidation whose sweep has begun, until the feed has passed that sweep's deletes. */
+    private long covered = NONE;
 
     /** The sweep that has yet to end, or 0. */
     private long sweep;
 
     private long sweepBeganNs;
     private long pauseEndsNs = System.nanoTime();
-    private long sweepsEnded;
 
     /** The position before which the deletes of the last sweep lie. */
     private long end;
@@ -33,29 +40,32 @@ final class OwedDeletes {
         this.journal = journal;
     }
 
-    /** Called when the feed has passed an invalidation. */
-    void add() {
-        needsSweep = true;
+    /** Called when the feed has passed an invalidation at a position. */
+    void add(long position) {
+        waiting = Math.min(waiting, position);
     }
 
-    long sweepsEnded() {
-        return sweepsEnded;
-    }
-
-    /** Returns whether deletes are still to come behind a position. Asks for the sweeps that they need. */
-    boolean areAnyBehind(long position) {
+    /**
+     * Returns the position of the first invalidation whose deletes are still to come behind a position, or
+     * {@link #NONE}. It moves on with each sweep, also if invalidations never pause. Asks for the sweeps that they
+     * need.
+     */
+    long firstAt(long position) {
         long nowNs = System.nanoTime();
         if (sweep != 0 && invalidations.isSwept(sweep)) {
             sweep = 0;
-            sweepsEnded++;
             end = journal.endPosition();
             pauseEndsNs = nowNs + Math.min(PAUSE_FACTOR * (nowNs - sweepBeganNs), PAUSE_MAX_NS);
         }
-        if (needsSweep && sweep == 0 && nowNs - pauseEndsNs >= 0) {
-            needsSweep = false;
+        if (sweep == 0 && position >= end) {
+            covered = NONE;
+        }
+        if (waiting != NONE && covered == NONE && nowNs - pauseEndsNs >= 0) {
+            covered = waiting;
+            waiting = NONE;
             sweep = invalidations.sweepSoon();
             sweepBeganNs = nowNs;
         }
-        return needsSweep || sweep != 0 || position < end;
+        return Math.min(covered, waiting);
     }
 }

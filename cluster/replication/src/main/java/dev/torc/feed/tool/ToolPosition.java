@@ -9,13 +9,15 @@ import java.util.zip.CRC32C;
 
 /**
  * How far a tool has come: a bookmark, a checksum of the feed's slots, and {@code owed} while deletes of dead keys are
- * still to come, as in {@code 3-4096-9f1c-77aa01f2-owed}. A bookmark alone, from CLIENT POSITION, is good for any
+ * still to come, as in {@code 3-4096-9f1c-77aa01f2-owed-2048}. A bookmark alone, from CLIENT POSITION, is good for any
  * slots.
  *
  * @param slots result of {@link #checksum}, or an empty string
+ * @param owedFrom result of {@link OwedDeletes#firstAt}
  */
-record ToolPosition(Bookmark bookmark, String slots, boolean isOwedDeletes) {
-    private static final Pattern TEXT = Pattern.compile("([0-9]+-[0-9]+-[0-9a-f]+)(?:-([0-9a-f]{1,8})(-owed)?)?");
+record ToolPosition(Bookmark bookmark, String slots, long owedFrom) {
+    private static final Pattern TEXT =
+            Pattern.compile("([0-9]+-[0-9]+-[0-9a-f]+)(?:-([0-9a-f]{1,8})(?:-owed-([0-9]+))?)?");
 
     static String checksum(SlotSet slots) {
         CRC32C sum = new CRC32C();
@@ -32,10 +34,18 @@ record ToolPosition(Bookmark bookmark, String slots, boolean isOwedDeletes) {
         }
         try {
             String slots = parts.group(2);
-            return new ToolPosition(Bookmark.parse(parts.group(1)), slots == null ? "" : slots, parts.group(3) != null);
+            String owed = parts.group(3);
+            return new ToolPosition(
+                    Bookmark.parse(parts.group(1)),
+                    slots == null ? "" : slots,
+                    owed == null ? OwedDeletes.NONE : Long.parseLong(owed));
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(refusal, e);
         }
+    }
+
+    boolean isOwedDeletes() {
+        return owedFrom != OwedDeletes.NONE;
     }
 
     boolean isFor(SlotSet wanted) {
@@ -44,6 +54,6 @@ record ToolPosition(Bookmark bookmark, String slots, boolean isOwedDeletes) {
 
     @Override
     public String toString() {
-        return bookmark + "-" + slots + (isOwedDeletes ? "-owed" : "");
+        return bookmark + "-" + slots + (isOwedDeletes() ? "-owed-" + owedFrom : "");
     }
 }

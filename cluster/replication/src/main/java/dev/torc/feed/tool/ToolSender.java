@@ -29,9 +29,6 @@ final class ToolSender implements AutoCloseable {
     /** Time between two looks at a sweep. */
     private static final long SWEEP_WAIT_NS = 5_000_000;
 
-    /** How many sweeps the end of a copy waits for. Invalidations that never pause must not hold it up for ever. */
-    private static final int SWEEPS_MAX = 3;
-
     /** Ends a feed. The message is the error that the tool gets. */
     static final class Refusal extends IOException {
         private static final long serialVersionUID = 1;
@@ -71,8 +68,8 @@ final class ToolSender implements AutoCloseable {
         long start =
                 from != null && canGoOn(from, deletesFrom) ? from.bookmark().position() : -1;
         this.copies = start < 0;
-        if (!copies && request.deadKeys() && from != null && from.isOwedDeletes()) {
-            owed.add();
+        if (!copies && request.deadKeys() && from != null) {
+            owed.add(from.owedFrom());
         }
         this.feed = new Feed(journal, copies ? journal.endIfOpen() : start);
         this.body = new Buffer(keyspace.pages());
@@ -126,9 +123,8 @@ final class ToolSender implements AutoCloseable {
     // ---- the copy
 
     private void copy() throws IOException, PositionGoneException {
-        Feed.Frames frames = (frame, _, _, _) -> addToCopy(frame);
         CopyRate rate = new CopyRate(request.maxRate());
-        feed.copy(keyspace, HashRange.of(scope.slots()), frames, (slice, _) -> {
+        feed.copy(keyspace, HashRange.of(scope.slots()), (frame, _, at, _) -> addToCopy(frame, at), (slice, _) -> {
             sendChanges();
             addEntries(slice);
             long bytes = body.length();
@@ -137,12 +133,6 @@ final class ToolSender implements AutoCloseable {
                 rate.sent(bytes, out);
             }
         });
-        while (owed.sweepsEnded() < SWEEPS_MAX && owed.areAnyBehind(feed.position())) {
-            LockSupport.parkNanos(this, SWEEP_WAIT_NS);
-            feed.readUpTo(journal.endPosition(), frames);
-            sendChanges();
-            out.requireOpen();
-        }
         definitions.addChanges(body);
         send("COPIED");
     }
@@ -157,8 +147,8 @@ final class ToolSender implements AutoCloseable {
         }
     }
 
-    private void addToCopy(long frame) throws IOException {
-        add(frame);
+    private void addToCopy(long frame, long position) throws IOException {
+        add(frame, position);
         if (body.length() >= Feed.MESSAGE) {
             sendChanges();
         }
@@ -172,20 +162,16 @@ final class ToolSender implements AutoCloseable {
 
     // ---- changes
 
-    private void add(long frame) throws Refusal {
-        feed.select(frame, scope.slots(), this::wants, body);
-        if (scope.isOnReplica() && owed.areAnyBehind(feed.position())) {
-            throw new Refusal(
-                    "READONLY a replica cannot tell which keys an invalidation has ended (expected: a feed from"
-                            + " its primary)");
+    private void add(long frame, long position) throws Refusal {
+        feed.select(frame, scope.slots(), keyless -> !FedDefinitions.isDefinition(keyless), body);
+        if (request.deadKeys() && !invalidatesNothing(frame)) {
+            if (scope.isOnReplica()) {
+                throw new Refusal(
+                        "READONLY a replica cannot tell which keys an invalidation has ended (expected: a feed"
+                                + " from its primary)");
+            }
+            owed.add(position);
         }
-    }
-
-    private boolean wants(Change keyless) {
-        if (keyless.effect() == Change.Effect.INVALIDATE && request.deadKeys()) {
-            owed.add();
-        }
-        return !FedDefinitions.isDefinition(keyless);
     }
 
     private void follow() throws IOException, PositionGoneException {
@@ -193,13 +179,14 @@ final class ToolSender implements AutoCloseable {
         boolean wasBehind = false;
         while (true) {
             out.requireOpen();
-            int read = feed.read((frame, _, _, _) -> add(frame));
-            boolean owes = owed.areAnyBehind(feed.position());
+            int read = feed.read((frame, _, at, _) -> add(frame, at));
+            long owedFrom = owed.firstAt(feed.position());
+            boolean owes = owedFrom != OwedDeletes.NONE;
             long behind = Math.max(feed.bytesBehind(), owes ? 1 : 0);
             long nowNs = System.nanoTime();
             if (read > 0 || wasBehind && behind == 0 || nowNs - nextReportNs >= 0) {
                 definitions.addChanges(body);
-                send("AT " + new ToolPosition(Bookmark.of(epochs, feed.position()), slotsChecksum, owes) + " "
+                send("AT " + new ToolPosition(Bookmark.of(epochs, feed.position()), slotsChecksum, owedFrom) + " "
                         + behind);
                 out.flush();
                 wasBehind = behind > 0;

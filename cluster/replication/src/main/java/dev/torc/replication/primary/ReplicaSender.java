@@ -84,20 +84,20 @@ final class ReplicaSender implements AutoCloseable {
 
     /** Serves the replica until the link breaks. */
     void run() throws IOException, PositionGoneException {
-            Start start = chooseOrRefuse();
-            followers.admit(follower);
-            try (Feed feed = new Feed(journal, start.position())) {
-                if (start.mode() == Mode.CONTINUE) {
-                    followers.hasAll(follower);
-                }
-                start.write(body);
-                send(MessageType.START, body);
-                out.flush();
-                if (start.mode() != Mode.CONTINUE) {
-                    copy(feed, start.mode());
-                }
-                follow(feed);
+        Start start = chooseOrRefuse();
+        followers.admit(follower);
+        try (Feed feed = new Feed(journal, start.position())) {
+            if (start.mode() == Mode.CONTINUE) {
+                followers.hasAll(follower);
             }
+            start.write(body);
+            send(MessageType.START, body);
+            out.flush();
+            if (start.mode() != Mode.CONTINUE) {
+                copy(feed, start.mode());
+            }
+            follow(feed);
+        }
     }
 
     @Override
