@@ -24,16 +24,18 @@ public final class Login {
     /**
      * Turns a connection into a link for messages: logs in, and sends a command whose only possible reply is an error.
      *
-     * @param words words of the command
-     * @return stream of the messages
+     * @param subcommand of TORC
      */
-    public static PushbackInputStream link(Socket open, ServerState server, List<String> words) throws IOException {
+    public static Inbox link(Socket open, ServerState server, String subcommand, List<String> arguments)
+            throws IOException {
         long timeoutSeconds = server.settings().replication.timeout.longValue();
         open.setTcpNoDelay(true);
         open.setSoTimeout((int) Math.min(Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(timeoutSeconds)));
         PushbackInputStream in = new PushbackInputStream(open.getInputStream(), 1);
         OutputStream out = open.getOutputStream();
         authenticate(in, out, server);
+        List<String> words = new ArrayList<>(List.of("TORC", subcommand));
+        words.addAll(arguments);
         out.write(command(words));
         int first = in.read();
         if (first < 0) {
@@ -43,7 +45,7 @@ public final class Login {
         if (first == '-') {
             throw new IOException(refusal(line(in).substring(1)));
         }
-        return in;
+        return new Inbox(in, server.keyspace().pages());
     }
 
     /**

@@ -318,18 +318,7 @@ public final class MovingSlots implements AutoCloseable {
             closed = true;
         }
         control.shutdownNow();
-        fetchers.shutdown();
         cleaner.close();
-        boolean interrupted = false;
-        while (!fetchers.isTerminated()) {
-            try {
-                fetchers.awaitTermination(1, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                interrupted = true; // go on waiting, because the threads may still write
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        fetchers.close(); // waits, because the threads may still write
     }
 }

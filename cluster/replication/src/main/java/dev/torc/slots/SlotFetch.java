@@ -22,9 +22,7 @@ import dev.torc.store.SlotSet;
 import dev.torc.store.SsdTier;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PushbackInputStream;
 import java.net.Socket;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -126,14 +124,7 @@ final class SlotFetch implements Runnable {
     /** Ends the fetch. Partitions that are locked afterwards are not changed any more. */
     void stop() {
         stopped = true;
-        Socket open = socket;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (IOException e) {
-                server.log().debug("closing the link of move {} failed: {}", what.move(), e.getMessage());
-            }
-        }
+        Connector.close(socket);
     }
 
     private SlotSet writable() {
@@ -184,14 +175,11 @@ final class SlotFetch implements Runnable {
             if (stopped) {
                 return;
             }
-            List<String> words = new ArrayList<>(List.of("TORC", "FETCH"));
             int level = OlderServers.of(server).limitOfReplicas().level();
-            words.addAll(new FetchRequest(
-                            what.move(), what.slots(), what.sourceEpoch(), targetEpoch, what.maxRate(), rest(), level)
-                    .arguments());
-            PushbackInputStream in = Login.link(open, server, words);
+            FetchRequest request = new FetchRequest(
+                    what.move(), what.slots(), what.sourceEpoch(), targetEpoch, what.maxRate(), rest(), level);
             OutputStream out = open.getOutputStream();
-            try (Inbox messages = new Inbox(in, keyspace.pages())) {
+            try (Inbox messages = Login.link(open, server, "FETCH", request.arguments())) {
                 while (!stopped) {
                     receive(messages, out);
                 }

@@ -40,6 +40,23 @@ final class JournalDirectory {
         this.storage = storage;
     }
 
+    /** Opens a journal in a directory. The journal closes the directory when it ends. */
+    @FunctionalInterface
+    interface Opener {
+        void open(JournalDirectory directory) throws IOException;
+    }
+
+    /** Opens the server's directory for a journal. Closes it again if the opener fails. */
+    static void handTo(DataDirectory data, Opener opener) throws IOException {
+        Storage files = data.openJournal();
+        try {
+            opener.open(new JournalDirectory(files));
+        } catch (IOException | RuntimeException | Error e) {
+            files.close();
+            throw e;
+        }
+    }
+
     Storage storage() {
         return storage;
     }

@@ -200,9 +200,7 @@ final class JournalSwitch {
     /** Begins a journal beside data that is in no base. It counts once the base exists. */
     private void begin() throws IOException {
         saves.giveUpRewrite(); // without a journal it has the directory for itself
-        JournalDirectory directory = new JournalDirectory(data.openJournal());
-        boolean good = false;
-        try {
+        JournalDirectory.handTo(data, directory -> {
             directory.settle();
             Journal inMemory = live.journal();
             if (inMemory != null && state == State.PRIMARY && !directory.isBefore(inMemory.writtenPosition())) {
@@ -219,12 +217,7 @@ final class JournalSwitch {
             } else {
                 attach(inMemory, directory);
             }
-            good = true;
-        } finally {
-            if (!good) {
-                directory.storage().close();
-            }
-        }
+        });
     }
 
     /** Gives files to a journal that was in memory only. */

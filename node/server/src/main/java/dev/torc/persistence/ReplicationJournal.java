@@ -185,20 +185,13 @@ public final class ReplicationJournal {
     }
 
     private void openCopied(long position, EpochTable epochs) throws IOException {
-        JournalDirectory directory = new JournalDirectory(data.openJournal());
-        boolean good = false;
-        try {
+        JournalDirectory.handTo(data, directory -> {
             directory.settle();
             directory.clear(); // the old files have another history
             directory.begin(position);
             base.none();
             journalSwitch.open(directory, JournalCheck.none(position, epochs));
-            good = true;
-        } finally {
-            if (!good) {
-                directory.storage().close();
-            }
-        }
+        });
     }
 
     // ----

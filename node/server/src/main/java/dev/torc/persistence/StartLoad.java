@@ -72,9 +72,7 @@ final class StartLoad {
     }
 
     private void loadJournal(Recovery recovery) throws IOException {
-        JournalDirectory directory = new JournalDirectory(data.openJournal());
-        boolean good = false;
-        try {
+        JournalDirectory.handTo(data, directory -> {
             JournalCheck check;
             try (Storage snapshots = data.openSnapshots()) {
                 check = recovery.loadJournal(directory, snapshots, server.wallMs());
@@ -85,11 +83,6 @@ final class StartLoad {
                 journalSwitch.open(directory, check);
                 base.loaded(directory, check);
             }
-            good = true;
-        } finally {
-            if (!good) {
-                directory.storage().close();
-            }
-        }
+        });
     }
 }

@@ -35,6 +35,9 @@ final class ReplicaSender implements AutoCloseable {
     /** Time between two heartbeats while there are changes. */
     private static final long BUSY_HEARTBEAT_NS = 100_000_000;
 
+    /** Time between two log lines about a copy. */
+    private static final long PROGRESS_NS = 5_000_000_000L;
+
     private final Follower follower;
     private final Followers followers;
     private final Keyspace keyspace;
@@ -58,6 +61,8 @@ final class ReplicaSender implements AutoCloseable {
     private final long copyOf;
 
     private volatile long nextHeartbeatNs;
+    private long nextProgressNs;
+    private long copiedKeys;
 
     /** Creates a sender that must be run by the calling thread. */
     ReplicaSender(Follower follower, Followers followers, Journal journal, Keyspace keyspace) {
@@ -170,17 +175,23 @@ final class ReplicaSender implements AutoCloseable {
         List<HashRange> ranges = mode == Mode.RESUME
                 ? HashRange.after(follower.request().copy().lastHash(), SlotSet.ALL)
                 : HashRange.of(SlotSet.ALL);
-        CopyProgress progress = new CopyProgress(followers.log(), follower.toString());
+        long startNs = System.nanoTime();
+        nextProgressNs = startNs + PROGRESS_NS;
         feed.copy(keyspace, ranges, onFrame, (slice, keys) -> {
             sendFrames();
             downgrade.effects(slice.address() + RangeSource.HEADER, slice.length() - RangeSource.HEADER);
             send(MessageType.SLICE, slice);
-            progress.reached(keys);
+            copiedKeys = keys;
+            if (System.nanoTime() - nextProgressNs >= 0) {
+                nextProgressNs = System.nanoTime() + PROGRESS_NS;
+                followers.log().info("Replica {} copies: {} keys so far", follower, keys);
+            }
         });
         followers.hasAll(follower);
         send(MessageType.COPIED, body);
         out.flush();
-        progress.end();
+        long tookMs = (System.nanoTime() - startNs) / 1_000_000;
+        followers.log().info("Replica {} has everything: {} keys in {} ms", follower, copiedKeys, tookMs);
     }
 
     // ---- frames

@@ -18,12 +18,10 @@ import dev.torc.store.FormatLevel;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PushbackInputStream;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -162,14 +160,6 @@ public final class PrimaryLink {
 
     // ---- figures, for any thread
 
-    public String host() {
-        return primary.host();
-    }
-
-    public int port() {
-        return primary.port();
-    }
-
     public Link state() {
         return state.shown;
     }
@@ -294,10 +284,7 @@ public final class PrimaryLink {
                 return;
             }
             primarysProcess.connected();
-            List<String> words = new ArrayList<>(List.of("TORC", "FOLLOW"));
-            words.addAll(request().arguments());
-            PushbackInputStream in = Login.link(open, server, words);
-            try (Inbox messages = new Inbox(in, server.keyspace().pages())) {
+            try (Inbox messages = Login.link(open, server, "FOLLOW", request().arguments())) {
                 inbox = messages;
                 acknowledgeTo(open.getOutputStream());
                 while (!isStopped()) {
