@@ -65,11 +65,8 @@ public final class Backup {
         boolean done = false;
         try {
             List<Source> first = sources.now();
-            List<Manifest.Entry> files = Work.together(first, this::save, () -> {
-                if (progress.due()) {
-                    progress.show("saving  " + Quantity.written(saved.get()));
-                }
-            });
+            List<Manifest.Entry> files = Work.together(
+                    first, this::save, () -> progress.showIfDue(() -> "saving  " + Quantity.written(saved.get())));
             if (!slots(sources.now()).equals(slots(first))) {
                 throw new IOException("slots have moved to other shards meanwhile: try again");
             }

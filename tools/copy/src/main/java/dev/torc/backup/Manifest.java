@@ -65,12 +65,11 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
         long bytes = files.stream().mapToLong(Entry::bytes).sum();
         AtomicLong done = new AtomicLong();
         try {
-            return Work.together(files, file -> reading.read(new ShardFile(folder, file), done::addAndGet), () -> {
-                if (progress.due()) {
-                    progress.show(doing + " " + ProgressLine.bar((double) done.get() / bytes) + "  "
-                            + Quantity.written(done.get()) + " of " + Quantity.written(bytes));
-                }
-            });
+            return Work.together(
+                    files,
+                    file -> reading.read(new ShardFile(folder, file), done::addAndGet),
+                    () -> progress.showIfDue(() -> doing + " " + ProgressLine.bar((double) done.get() / bytes) + "  "
+                            + Quantity.written(done.get()) + " of " + Quantity.written(bytes)));
         } finally {
             progress.end();
         }

@@ -21,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
@@ -29,7 +30,7 @@ public final class Restore {
     /**
      * @param expired number of keys that were left out because they had expired since the backup
      * @param remarks sentences about users, and about everything that the target lacks
-     * @param isWhole false if the target has not taken something
+     * @param isWhole false if the target lacks keys, their fields' expiry times, or functions
      */
     public record Result(long keys, long expired, List<String> remarks, boolean isWhole) {}
 
@@ -79,7 +80,12 @@ public final class Restore {
             List<String> remarks = new ArrayList<>(definitions.addUsers(!options.leavesUsers));
             losses.set(Loss.EVICTED, evictions.count(client));
             remarks.addAll(losses.lines());
-            return new Result(written.get(), expired.get(), remarks, losses.count() == 0);
+            Set<Loss> failures = losses.reasons();
+            failures.removeAll(Set.of(Loss.USERS, Loss.ATTRIBUTES));
+            if (options.replaces) {
+                failures.remove(Loss.EVICTED); // a cache in use evicts all the time
+            }
+            return new Result(written.get(), expired.get(), remarks, failures.isEmpty());
         }
     }
 

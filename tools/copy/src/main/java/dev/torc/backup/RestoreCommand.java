@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Nothing is written before all files have proved whole. Keys whose time has passed are left out. The",
-            "target's own users never change. The exit code is 1 if the target has not taken something. Examples:",
+            "target's own users never change. The exit code is 1 if keys or functions are missing. Examples:",
             "  torc restore --from s3://backups/shop --list",
             "  torc restore --from s3://backups/shop --server node1:6379",
             "  torc restore --from /backups/shop/20261217T110900Z"

@@ -11,7 +11,9 @@ import dev.torc.store.MisfitException;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,16 +34,21 @@ public final class Copier implements AutoCloseable {
     /** For how long a target may be without a primary. */
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    private static final int RECENT_MAX = 100_000;
+
     private final Losses losses;
     private final @Nullable Set<DatabaseKey> stale;
     private final ClusterClient client;
     private final CommandWriter commands;
     private final ValueWriter values;
-    private final RecentKeys recent = new RecentKeys();
+
+    /** The keys that were written last. */
+    private final Deque<DatabaseKey> recent = new ArrayDeque<>();
+
     private Consumer<DatabaseKey> listener = _ -> {};
 
     /**
-     * Creates a copier for a source that cannot read keys again. Keys that would be stale count as refused.
+     * Creates a copier for a source that cannot read keys again. It takes only whole values.
      *
      * @param replaces whether {@link #restore} overwrites keys that the target has
      */
@@ -114,15 +121,11 @@ public final class Copier implements AutoCloseable {
                 values.restore(key, 0, null);
             } else if (effect.effect() == Change.Effect.SET || values.isOpen(key)) {
                 values.apply(key, effect);
-            } else if (values.takesEntries() && !losses.has(key)) {
+            } else if (stale != null && values.takesEntries() && !losses.has(key)) {
                 byte[][] words = NodeClient.words("ENTRY", "APPLY", key.bytes(), Effects.toArray(effect));
                 run(new Command(key.database(), List.of(words), List.of(key)));
-            } else if (stale != null) {
-                stale.add(key);
-            } else if (values.reopen(key)) {
-                values.apply(key, effect);
-            } else if (!losses.has(key)) {
-                fail(key, "it changes after it has ended");
+            } else {
+                fail(key, "it changes after it was written");
             }
         } catch (MisfitException e) {
             fail(key, String.valueOf(e.getMessage()));
@@ -205,8 +208,8 @@ public final class Copier implements AutoCloseable {
 
     private void note(DatabaseKey key) {
         listener.accept(key);
-        if (stale != null) {
-            recent.add(key);
+        if (stale != null && recent.add(key) && recent.size() > RECENT_MAX) {
+            recent.removeFirst();
         }
     }
 
@@ -214,25 +217,24 @@ public final class Copier implements AutoCloseable {
         if (command.keys().isEmpty()) {
             losses.add(Loss.COMMANDS, command.name() + " (" + why + ")");
         }
-        for (DatabaseKey key : command.keys()) {
-            if (stale != null || !values.isWaiting(key)) { // a waiting value is newer than the command
-                fail(key, why);
-            }
+        if (stale != null) {
+            stale.addAll(command.keys());
         }
     }
 
-    private void fail(DatabaseKey key, String why) {
+    private void fail(DatabaseKey key, String why) throws IOException {
         if (stale != null) {
             stale.add(key);
-        } else {
-            values.discard(key, why);
+        } else if (!losses.has(Loss.REFUSED, key)) {
+            values.leaveOut(key, Loss.REFUSED, why);
         }
     }
 
     /** Makes the latest keys stale, because a failed primary may have acknowledged writes that its replica lacks. */
     private void doubt() {
         if (stale != null) {
-            stale.addAll(recent.take());
+            stale.addAll(recent);
+            recent.clear();
         }
     }
 

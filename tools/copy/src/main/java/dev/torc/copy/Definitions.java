@@ -69,7 +69,7 @@ public final class Definitions {
             target.atAll(node -> node.ask(words));
             return "";
         } catch (RefusedException e) {
-            return e.error();
+            return e.error().replaceAll("#\\p{XDigit}+", "#…"); // an error may repeat the hashes of passwords
         }
     }
 

@@ -25,6 +25,11 @@ public enum Loss {
         return description;
     }
 
+    @Override
+    public String toString() {
+        return label();
+    }
+
     /** Returns the name in options, JSON and metrics. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

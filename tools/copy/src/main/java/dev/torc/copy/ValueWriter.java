@@ -139,32 +139,6 @@ final class ValueWriter implements AutoCloseable {
         openBytes += effect.valueLength();
     }
 
-    /** Reads a key back from the target, so that it takes effects. Returns false if the target lacks it. */
-    boolean reopen(DatabaseKey key) throws IOException {
-        finish();
-        client.select(key.database());
-        byte[] name = key.bytes();
-        RespValue exact =
-                client.call(List.of(Request.on(name, "PEXPIRETIME", name))).getFirst();
-        long expireAtMs =
-                exact.isError() ? client.call(Request.on(name, "PTTL", name)).integer() : exact.integer();
-        if (exact.isError() && expireAtMs >= 0) {
-            expireAtMs += System.currentTimeMillis(); // Redis before 7 tells only the remaining time
-        }
-        byte[] payload = client.call(Request.on(name, "DUMP", name)).bytes();
-        if (payload == null) {
-            return false;
-        }
-        held.read(payload);
-        if (expireAtMs >= 0) {
-            Change expiry = new Change().begin(Change.Effect.EXPIRE_AT, Change.Cause.COMMAND, 0, 0);
-            held.apply(expiry.expireAtMs(expireAtMs));
-        }
-        openBytes = payload.length;
-        written--; // it is written again
-        return true;
-    }
-
     private void writeOpen() throws IOException {
         DatabaseKey key = open;
         boolean isLarge = openBytes >= LARGE_BYTES;
@@ -238,12 +212,6 @@ final class ValueWriter implements AutoCloseable {
         if (follows) {
             delete(key);
         }
-    }
-
-    /** Counts a key as refused and has it deleted. It sends nothing, so it may be called while replies are read. */
-    void discard(DatabaseKey key, String why) {
-        losses.add(Loss.REFUSED, key, why);
-        delete(key);
     }
 
     private void delete(DatabaseKey key) {

@@ -49,12 +49,13 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         Filter filter = keys.filter(terminal);
         ProgressLine line = terminal.progress();
-        try (Comparison comparison =
-                new Comparison(from.cluster(), to.cluster(), filter, Set.of(), new Losses(), count -> {
-                    if (line.due()) {
-                        line.show(String.format(Locale.ROOT, "%,d keys compared", count));
-                    }
-                })) {
+        try (Comparison comparison = new Comparison(
+                from.cluster(),
+                to.cluster(),
+                filter,
+                Set.of(),
+                new Losses(),
+                count -> line.showIfDue(() -> String.format(Locale.ROOT, "%,d keys compared", count)))) {
             comparison.compareAll(true);
             comparison.confirm();
             List<String> libraries = comparison.compareFunctions();

@@ -63,6 +63,11 @@ final class Copy implements AutoCloseable {
         return slots.get(slot);
     }
 
+    /** Returns whether a key is selected and in this copy's slots. A key that has moved away is its new primary's. */
+    boolean has(DatabaseKey key) {
+        return job.filter().has(key) && slots.get(key.slot());
+    }
+
     Job job() {
         return job;
     }
@@ -132,8 +137,12 @@ final class Copy implements AutoCloseable {
         report(Phase.COPIES, 1);
     }
 
-    /** Ends a copy of all keys. The target's keys that the source no longer has become stale. */
-    void end(NodeClient source) throws IOException {
+    /**
+     * Ends a copy of all keys, and deletes the target's keys that the source no longer has.
+     *
+     * @param deleted gets those keys; changes from before their end may still be on their way
+     */
+    void end(NodeClient source, Consumer<DatabaseKey> deleted) throws IOException {
         copier.finish();
         if (job.mayEmpty() && !isTargetEmpty) {
             scanTarget(keys -> {
@@ -143,12 +152,19 @@ final class Copy implements AutoCloseable {
                 }
                 for (DatabaseKey key : keys) {
                     if (source.answer().integer() == 0) {
-                        stale.add(key);
+                        copier.restore(key, 0, null);
+                        deleted.accept(key);
                     }
                 }
             });
+            copier.finish();
         }
         isTargetEmpty = false;
+    }
+
+    /** Ends a copy of a feed. A late effect does not fit a deleted key, which then becomes stale. */
+    void end(NodeClient source) throws IOException {
+        end(source, _ -> {});
     }
 
     private void scanTarget(Filter.Taker taker) throws IOException {
@@ -168,7 +184,7 @@ final class Copy implements AutoCloseable {
      */
     void settle(NodeClient source, KeyFetch fetch, KeyFetch.Taker fetched) throws IOException {
         copier.finish();
-        List<DatabaseKey> keys = stale.stream().filter(job.filter()::has).toList();
+        List<DatabaseKey> keys = stale.stream().filter(this::has).toList();
         stale.clear();
         try {
             stale.addAll(fetch.fetch(source, keys, value -> {
@@ -215,14 +231,27 @@ final class Copy implements AutoCloseable {
             job.messages()
                     .accept("the source was emptied. The target had keys before, so it keeps all (torc sync check"
                             + " names what the source has not)");
-        } else if (slots.cardinality() < Slots.COUNT) { // the target also has keys of other primaries
-            scanTarget(keys -> keys.stream()
-                    .filter(key -> database < 0 || key.database() == database)
-                    .forEach(stale::add));
-        } else if (everywhere(Math.max(0, database), true, database < 0 ? "FLUSHALL" : "FLUSHDB", "ASYNC")) {
+        } else if (deleteAll(database)) {
             forgetLosses(database);
             stale.addAll(ahead);
         }
+    }
+
+    /** Returns false if the target refuses to be emptied. */
+    private boolean deleteAll(int database) throws IOException {
+        if (slots.cardinality() == Slots.COUNT) {
+            return everywhere(Math.max(0, database), true, database < 0 ? "FLUSHALL" : "FLUSHDB", "ASYNC");
+        }
+        scanTarget(
+                keys -> { // the target also has keys of other primaries
+                    for (DatabaseKey key : keys) {
+                        if (database < 0 || key.database() == database) {
+                            copier.restore(key, 0, null);
+                        }
+                    }
+                });
+        copier.finish();
+        return true;
     }
 
     private void forgetLosses(int database) {

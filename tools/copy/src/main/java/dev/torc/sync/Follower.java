@@ -4,7 +4,6 @@ import dev.torc.copy.Audit;
 import dev.torc.copy.Command;
 import dev.torc.copy.Copier;
 import dev.torc.copy.DatabaseKey;
-import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.KeyFetch;
 import dev.torc.nodes.NodeClient;
 import java.io.IOException;
@@ -53,7 +52,6 @@ final class Follower {
     private final KeyFetch fetch;
     private final Copy copy;
     private final Copier target;
-    private final Filter filter;
     private final Set<DatabaseKey> stale;
     private final Map<DatabaseKey, Long> ahead = new LinkedHashMap<>();
     private int database;
@@ -76,7 +74,6 @@ final class Follower {
         this.copy = copy;
         this.target = copy.copier();
         this.stale = copy.stale();
-        this.filter = copy.job().filter();
         this.database = copy.position().database();
         this.read = copy.position().offset();
         this.applied = read;
@@ -221,7 +218,7 @@ final class Follower {
                 } else if (canReplay(command, end)) {
                     target.run(command);
                 } else if (!command.keys().stream().allMatch(key -> isAhead(key, end))) {
-                    command.keys().stream().filter(filter::has).forEach(stale::add);
+                    command.keys().stream().filter(copy::has).forEach(stale::add);
                 }
             }
         }
@@ -232,7 +229,7 @@ final class Follower {
             return false;
         }
         for (DatabaseKey key : command.keys()) {
-            if (!filter.has(key) || stale.contains(key) || isAhead(key, end)) {
+            if (!copy.has(key) || stale.contains(key) || isAhead(key, end)) {
                 return false;
             }
         }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
@@ -41,11 +42,11 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         List<Node> sources = from.now().primaries();
         List<Node> targets = to.now().primaries();
         Set<String> used = new TreeSet<>();
-        Set<Integer> databases = new TreeSet<>();
+        SortedMap<Integer, Long> databases = filter.databases(from);
         Set<String> modules = new TreeSet<>();
         Set<String> types = new TreeSet<>();
         long sourceBytes = 0;
-        long sourceKeys = 0;
+        long sourceKeys = sum(databases);
         String version = "";
         for (Node node : sources) {
             try (NodeClient client = from.access().connect(node)) {
@@ -56,15 +57,12 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
                         .filter(name -> name.startsWith(COMMAND_STATS))
                         .map(name -> name.substring(COMMAND_STATS.length()).replaceFirst("\\|.*", ""))
                         .forEach(name -> used.add(name.toUpperCase(Locale.ROOT)));
-                databases.addAll(client.databases().keySet());
                 modules.addAll(modules(client));
                 types.addAll(unusualTypes(client, filter));
-                sourceKeys += keys(client, filter);
             }
         }
-        databases.removeIf(number -> !filter.hasDatabase(number));
 
-        long targetKeys = 0;
+        long targetKeys = sum(Filter.ALL.databases(to));
         long room = 0;
         boolean isLimited = true;
         String targetVersion = "";
@@ -75,7 +73,6 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
                 long limit = info.number("maxmemory");
                 isLimited &= limit > 0;
                 room += limit - info.number("used_memory");
-                targetKeys += keys(client, Filter.ALL);
                 used.removeAll(new CommandTable(client).names());
                 modules.removeAll(modules(client));
             }
@@ -109,7 +106,7 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
             return new Preflight(
                     lines, sourceKeys, targetKeys, "the target is " + targetVersion + " (expected: 5.0 or later)");
         }
-        return new Preflight(lines, sourceKeys, targetKeys, Copier.missingDatabase(to, databases));
+        return new Preflight(lines, sourceKeys, targetKeys, Copier.missingDatabase(to, databases.keySet()));
     }
 
     /** Returns the findings for scripts. */
@@ -129,11 +126,8 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         return side.map().isCluster() ? "a cluster of " + side.map().primaries().size() : "a single server";
     }
 
-    private static long keys(NodeClient client, Filter filter) throws IOException {
-        return client.databases().entrySet().stream()
-                .filter(db -> filter.hasDatabase(db.getKey()))
-                .mapToLong(Map.Entry::getValue)
-                .sum();
+    private static long sum(Map<Integer, Long> keys) {
+        return keys.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private static Set<String> modules(NodeClient client) throws IOException {

@@ -57,7 +57,7 @@ final class ReplicaSource {
                 KeyFetch fetch = new KeyFetch(client, true)) {
             Position start = link.start();
             if (link.isFull()) {
-                start = new Position(start.history(), start.offset(), copySnapshot(link, client));
+                start = new Position(start.history(), start.offset(), copySnapshot(server, link, client));
             } else if (!since.isExact()) {
                 // The target may have writes of a primary that failed later. The new one's commands would not undo
                 // them.
@@ -78,7 +78,7 @@ final class ReplicaSource {
     }
 
     /** Returns the database of the commands after the snapshot. A replica passes them on without a first SELECT. */
-    private int copySnapshot(ReplicaLink link, NodeClient client) throws IOException {
+    private int copySnapshot(SourceServer server, ReplicaLink link, NodeClient client) throws IOException {
         copy.begin(client);
         unsureUntil = 0;
         unfinishedSnapshots++;
@@ -89,7 +89,10 @@ final class ReplicaSource {
             throw new IOException("the source's snapshot: " + e.getMessage(), e);
         }
         unfinishedSnapshots = 0;
-        copy.end(client);
+        copy.end(client, _ -> unsureUntil = Long.MAX_VALUE);
+        if (unsureUntil > 0) {
+            unsureUntil = server.primaryOffset(); // commands up to there may read keys that are deleted already
+        }
         return snapshot.streamDatabase;
     }
 

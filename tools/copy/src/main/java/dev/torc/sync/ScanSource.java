@@ -9,8 +9,10 @@ import dev.torc.sync.Progress.Phase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -71,17 +73,23 @@ final class ScanSource {
 
     private void round() throws IOException {
         Filter filter = copy.job().filter();
-        for (int database : source.databases().keySet()) {
+        Set<Integer> databases = source.databases().keySet();
+        // The target's own keys hide which ones the source has deleted. An emptied source deletes none of them.
+        Set<DatabaseKey> unseen =
+                new HashSet<>(copy.job().mayEmpty() || databases.isEmpty() ? Set.of() : known.keySet());
+        for (int database : databases) {
             if (filter.hasDatabase(database)) {
                 filter.scan(server.node(), source, database, KeyScan.START, (keys, _) -> {
                     if (copy.phase() == Phase.COPIES) {
                         progress.checkStopped();
                     }
+                    keys.forEach(unseen::remove);
                     copy.stale().addAll(progress.isStopped() ? List.of() : fetch.fetch(source, keys, this::take));
                 });
             }
         }
-        copy.end(source);
+        copy.stale().addAll(unseen);
+        copy.end(source, known::remove);
         settle();
     }
 

@@ -114,19 +114,17 @@ final class SourceSync {
     }
 
     /** Finds the primary again, because it may be another server after a failover. */
-    private void findPrimary() throws FatalException {
-        SlotMap map;
+    private void findPrimary() {
         try {
-            map = job.from().now();
+            primary = job.from().now().primary(slots.nextSetBit(0));
         } catch (IOException e) {
             tellOnce(e);
-            return;
         }
-        primary = map.primary(slots.nextSetBit(0));
-        if (!map.slotsOf(primary).equals(slots)) {
-            throw new FatalException("slots of the source have moved. Start again when they rest; with --state, the"
-                    + " same command goes on");
-        }
+    }
+
+    /** Returns whether one primary still has exactly the slots of this copy. Any thread may call this. */
+    boolean hasSameSlots(SlotMap map) {
+        return map.slotsOf(map.primary(slots.nextSetBit(0))).equals(slots);
     }
 
     /**

@@ -11,7 +11,6 @@ import dev.torc.nodes.ServerOptions;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Quantity;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.VisibleText;
 import java.io.IOException;
@@ -19,12 +18,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -109,8 +106,8 @@ public final class SyncCommand implements Callable<Integer> {
             paramLabel = "REASON",
             split = ",",
             description = "let --switch and --once succeed although something was not copied: types, refused, evicted,"
-                    + " field-ttls, attributes, functions, users, scripts, commands")
-    private List<String> acceptedLabels = new ArrayList<>();
+                    + " field-ttls, attributes, functions, commands")
+    private Set<Loss> accepted = EnumSet.noneOf(Loss.class);
 
     @Option(
             names = "--state",
@@ -150,9 +147,10 @@ public final class SyncCommand implements Callable<Integer> {
             throw terminal.wrongOption("--metrics-port " + metricsPort + " (expected: 1 to 65535)");
         }
         Filter filter = keys.filter(terminal);
-        Set<Loss> accepted = accepted();
-        long rate = size("--max-rate", maxRate);
-        long room = Math.max(1 << 20, size("--spool-max", spoolMax));
+        // Applications load their scripts again, and a target may have users of its own.
+        accepted.addAll(Set.of(Loss.USERS, Loss.SCRIPTS));
+        long rate = terminal.bytes("--max-rate", maxRate);
+        long room = Math.max(1 << 20, terminal.bytes("--spool-max", spoolMax));
         if (!Files.isDirectory(spool)) {
             throw terminal.wrongOption("--spool " + spool + " (expected: a directory)");
         }
@@ -177,8 +175,8 @@ public final class SyncCommand implements Callable<Integer> {
                 found = found.withProblem("the target is not empty. --into-data overwrites its keys that have the"
                         + " source's names, and keeps all others");
             }
-            if (found.problem().isEmpty() && (dryRun || switchSeconds > 0)) {
-                found = foresee(job, found, accepted);
+            if (dryRun && found.problem().isEmpty()) {
+                found.lines().addAll(foresee(job));
             }
             if (!json) {
                 found.lines().forEach(this::print);
@@ -189,7 +187,7 @@ public final class SyncCommand implements Callable<Integer> {
                 throw new IOException(found.problem());
             }
             if (!dryRun) {
-                follow(job, positions, found, accepted);
+                follow(job, positions, found);
             }
             return ExitCode.OK;
         } catch (IOException e) {
@@ -198,32 +196,16 @@ public final class SyncCommand implements Callable<Integer> {
         }
     }
 
-    /** Names what will stay behind, so that a switch does not fail for it after hours of copying. */
-    private Preflight foresee(Job job, Preflight found, Set<Loss> accepted) throws IOException {
+    /** Names what is certain to stay behind. */
+    private List<String> foresee(Job job) throws IOException {
         Losses losses = new Losses();
         try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, losses)) {
             audit.foresee();
         }
-        String problem = switchSeconds > 0 ? Switch.unaccepted(losses, accepted) : "";
-        if (dryRun || !problem.isEmpty()) {
-            found.lines().addAll(losses.lines());
-        }
-        return problem.isEmpty() ? found : found.withProblem("no switch: " + problem);
+        return losses.lines();
     }
 
-    private Set<Loss> accepted() {
-        List<String> labels = Stream.of(Loss.values()).map(Loss::label).toList();
-        Set<Loss> accepted = EnumSet.noneOf(Loss.class);
-        for (String label : acceptedLabels) {
-            if (!labels.contains(label)) {
-                throw terminal.wrongOption("--accept-loss " + label + " (expected: " + String.join(", ", labels) + ")");
-            }
-            accepted.add(Loss.values()[labels.indexOf(label)]);
-        }
-        return accepted;
-    }
-
-    private void follow(Job job, StateFile positions, Preflight found, Set<Loss> accepted) throws IOException {
+    private void follow(Job job, StateFile positions, Preflight found) throws IOException {
         Progress progress =
                 new Progress(job.from().map().primaries().size(), keys.pattern().isEmpty() ? found.sourceKeys() : 0);
         ProgressLine line = terminal.progress();
@@ -235,6 +217,7 @@ public final class SyncCommand implements Callable<Integer> {
             try {
                 run.run(() -> show(line, progress), switchSeconds > 0 ? change::run : () -> endOnce(progress));
                 if (once && progress.hasEnded()) {
+                    run.requireSameSlots();
                     audit.run();
                 }
             } finally {
@@ -250,6 +233,7 @@ public final class SyncCommand implements Callable<Integer> {
             print(json ? progress.json().toString() : "Stopped: " + progress.line());
             String problem = once ? Switch.unaccepted(progress.losses(), accepted) : "";
             if (!problem.isEmpty()) {
+                positions.save(List.of()); // a run that went on behind the lost keys would succeed without them
                 throw new IOException(problem);
             }
         }
@@ -280,13 +264,5 @@ public final class SyncCommand implements Callable<Integer> {
 
     private synchronized void tell(String message) {
         terminal.fail(message);
-    }
-
-    private long size(String option, String text) {
-        try {
-            return Quantity.bytes(text);
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(option + " " + text + " (expected: bytes, 50mb for example)");
-        }
     }
 }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class SyncRun {
     private static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long AUDIT_MS = 1_000;
+    private static final String MOVED = "slots of the source have moved. Start again when they rest";
 
     /**
      * A line of the state file: a primary's first slot, which stays the same after a failover, and its
@@ -48,6 +49,7 @@ final class SyncRun {
     private final Set<Loss> told = EnumSet.noneOf(Loss.class);
     private long savedNanos = System.nanoTime();
     private String saveProblem = "";
+    private volatile boolean haveSlotsMoved;
 
     /** @param goesOn whether the positions in the state file count */
     SyncRun(Job job, StateFile state, boolean goesOn, Progress progress, Audit audit) throws IOException {
@@ -104,9 +106,28 @@ final class SyncRun {
                             saveOrTell();
                         }
                     });
+        } catch (IOException e) {
+            throw haveSlotsMoved ? new FatalException(MOVED) : e;
         } finally {
             auditor.interrupt();
             save();
+        }
+        if (haveSlotsMoved) {
+            throw new FatalException(MOVED);
+        }
+    }
+
+    /**
+     * Stops the copy and drops its positions if slots have moved. One primary then deletes keys that another one
+     * writes, and the target gets the two in any order.
+     */
+    void requireSameSlots() throws IOException {
+        SlotMap map = job.from().now();
+        if (!syncs.values().stream().allMatch(sync -> sync.hasSameSlots(map))) {
+            haveSlotsMoved = true;
+            progress.stop();
+            save();
+            throw new FatalException(MOVED);
         }
     }
 
@@ -116,6 +137,7 @@ final class SyncRun {
             while (!Thread.currentThread().isInterrupted()) {
                 try {
                     Progress.pause(AUDIT_MS);
+                    requireSameSlots();
                     audit.run();
                 } catch (IOException e) {
                     // The copy reports a server that does not answer, and a switch needs a last run that succeeds.
@@ -147,11 +169,11 @@ final class SyncRun {
         }
     }
 
-    private void save() throws IOException {
+    private synchronized void save() throws IOException {
         List<String> lines = new ArrayList<>();
         syncs.forEach((slot, sync) -> {
             Position at = sync.reached();
-            if (!at.equals(Position.NONE)) {
+            if (!at.equals(Position.NONE) && !haveSlotsMoved) {
                 lines.add(slot + " " + at.history() + " " + at.offset() + " " + at.database()
                         + (at.isExact() ? "" : " or-later"));
             }

@@ -6,12 +6,10 @@ import dev.torc.copy.Losses;
 import dev.torc.copy.StateFile;
 import dev.torc.copy.scan.FilterOptions;
 import dev.torc.nodes.Cluster;
-import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Problem;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Quantity;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.VisibleText;
 import dev.torc.warm.Warming.Job;
@@ -89,7 +87,8 @@ public final class WarmCommand implements Callable<Integer> {
         if (mostUsed > 0 && state != null) {
             throw terminal.wrongOption("--state is for copies without --most-used");
         }
-        Job job = new Job(keys.filter(terminal), mostUsed, skipsUnsupported, new RateLimit((double) rate()));
+        RateLimit rate = new RateLimit((double) terminal.bytes("--max-rate", maxRate));
+        Job job = new Job(keys.filter(terminal), mostUsed, skipsUnsupported, rate);
         ProgressLine progress = terminal.progress();
         try {
             warm(job, from.cluster(), to.cluster(), progress);
@@ -105,10 +104,7 @@ public final class WarmCommand implements Callable<Integer> {
     private void warm(Job job, Cluster source, Cluster target, ProgressLine progress) throws IOException {
         StateFile cursors = Warming.state(
                 state, "torc-warm 2 " + source + " " + target + keys.databaseOption() + " " + keys.pattern());
-        SortedMap<Integer, Long> databases;
-        try (ClusterClient client = new ClusterClient(source, Copier.PATIENCE)) {
-            databases = job.filter().databases(client);
-        }
+        SortedMap<Integer, Long> databases = job.filter().databases(source);
         String problem = Copier.missingDatabase(target, databases.keySet());
         if (!problem.isEmpty()) {
             throw new IOException(problem);
@@ -116,11 +112,12 @@ public final class WarmCommand implements Callable<Integer> {
         Losses losses = new Losses();
         try (Copier copier = new Copier(target, replaces, losses);
                 Audit audit = new Audit(source, target, replaces, addsUsers, losses)) {
-            Warming warming = new Warming(job, copier, losses, cursors, part -> {
-                if (progress.due()) {
-                    progress.show(ProgressLine.bar(part) + " of the keys" + losses.note());
-                }
-            });
+            Warming warming = new Warming(
+                    job,
+                    copier,
+                    losses,
+                    cursors,
+                    part -> progress.showIfDue(() -> ProgressLine.bar(part) + " of the keys" + losses.note()));
             audit.run();
             warming.run(source, databases);
             audit.run();
@@ -136,14 +133,6 @@ public final class WarmCommand implements Callable<Integer> {
                             warming.bytes());
             losses.lines().forEach(line -> terminal.out().println(VisibleText.of(line)));
             terminal.out().flush();
-        }
-    }
-
-    private long rate() {
-        try {
-            return Quantity.bytes(maxRate);
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption("--max-rate " + maxRate + " (expected: bytes a second, 50mb for example)");
         }
     }
 }

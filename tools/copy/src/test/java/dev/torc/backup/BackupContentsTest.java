@@ -163,7 +163,7 @@ class BackupContentsTest {
         try (RedisServer redis = RedisServer.start(Files.createDirectory(directory.resolve("redis")))) {
             target = ACCESS.node("127.0.0.1", redis.port());
             CommandRunner restore = restore();
-            assertThat(restore.exitCode()).isOne();
+            assertThat(restore.exitCode()).isZero();
             assertThat(restore.out()).startsWith("2 keys written").contains("without their tags", "'page'");
             assertThat(ask(target, "EXISTS", "page", "list")).isEqualTo("2");
         }

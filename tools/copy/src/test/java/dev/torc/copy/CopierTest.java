@@ -3,14 +3,11 @@ package dev.torc.copy;
 import static dev.torc.nodes.LocalServers.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.memory.NativeBuffer;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
 import dev.torc.peers.RedisServer;
 import dev.torc.snapshot.HeldValue;
-import dev.torc.store.Change;
-import dev.torc.store.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -180,33 +177,6 @@ class CopierTest {
         }
         assertThat(redis.command("DBSIZE")).isEqualTo(0L);
         assertThat(stale).containsExactly(new DatabaseKey(5, "key"));
-    }
-
-    /** A backup has the changes that were made while it was taken. */
-    @ParameterizedTest
-    @ValueSource(strings = {"torc", "redis"})
-    void aFilesLaterChangesReachTheirKeys(String product) throws IOException {
-        Node target = target(product);
-        try (Copier copier = new Copier(cluster(target), true, losses);
-                NativeBuffer one = NativeBuffer.copyOf("1");
-                NativeBuffer other = NativeBuffer.copyOf("2")) {
-            for (Change.Effect effect : List.of(Change.Effect.SET, Change.Effect.SET_RANGE)) {
-                for (NativeBuffer key : List.of(one, other)) {
-                    boolean isSet = effect == Change.Effect.SET;
-                    copier.change(new Change()
-                            .begin(effect, Change.Cause.COMMAND, 0, Slots.of(key.toArray()))
-                            .key(key.address(), 1)
-                            .value(isSet ? dev.torc.store.Record.STRING : 0, 0, key.address(), 1)
-                            .expireAtMs(EXPIRE_AT_MS)
-                            .offset(isSet ? 0 : 1));
-                }
-            }
-            copier.finish();
-            assertThat(copier.written()).isEqualTo(2);
-        }
-        assertThat(ask(target, "GET", "1") + ask(target, "GET", "2")).isEqualTo("1122");
-        assertThat(ask(target, "PEXPIRETIME", "1")).isEqualTo(Long.toString(EXPIRE_AT_MS));
-        assertThat(losses.count()).isZero();
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What does not reach the target is counted and named, and prevents a switch. */
+/** What does not reach the target is counted and named, and all but users and scripts prevents a switch. */
 @Timeout(180)
 class LossesTest {
     private final SyncLab lab;
@@ -104,7 +104,13 @@ class LossesTest {
         source.command("SET", "plain", "v");
         int target = lab.port("redis7");
         String state = "--state=" + files.resolve("state");
-        assertThat(run(source.port(), target, "--once", state)).startsWith("1 ").contains("--accept-loss types");
+        for (int i = 0; i < 2; i++) { // the second run must not go on behind the lost key
+            assertThat(run(source.port(), target, "--once", state))
+                    .startsWith("1 ")
+                    .contains("--accept-loss types");
+        }
+        assertThat(run(source.port(), target, "--once", state, "--accept-loss=types"))
+                .startsWith("0 ");
         assertThat(run(source.port(), target, "--switch=600", state, "--accept-loss=types"))
                 .startsWith("0 ")
                 .contains("Not copied: 1 keys whose values the target cannot store: 'array'")
@@ -187,15 +193,26 @@ class LossesTest {
         source.command("SCRIPT", "LOAD", "return 1");
         int target = lab.port("torc");
         assertThat(run(source.port(), target, "--switch=60"))
-                .startsWith("1 ")
-                .contains("ann", "--users", "--accept-loss users,scripts");
+                .startsWith("0 ")
+                .contains("Now: ", "1 users: ann (--users copies it)", "1 cached scripts")
+                .doesNotContain("everything");
         assertThat(ask(target, "AUTH", "ann", "secret")).startsWith("WRONGPASS");
 
-        assertThat(run(source.port(), target, "--switch=60", "--users", "--accept-loss=scripts"))
-                .startsWith("0 ");
+        source.command("CLIENT", "UNPAUSE");
+        assertThat(run(source.port(), target, "--once", "--users")).startsWith("0 ");
         assertThat(ask(target, "AUTH", "ann", "secret")).isEqualTo("OK");
         assertThat(ask(target, "ACL", "DRYRUN", "ann", "SET", "b1", "v")).isEqualTo("OK");
         assertThat(ask(target, "ACL", "DRYRUN", "ann", "SET", "a1", "v")).contains("no permissions");
+    }
+
+    @Test
+    void aTargetsErrorDoesNotShowThePasswordOfAUser() throws IOException {
+        RedisServer source = lab.start("redis7");
+        source.command("ACL", "SETUSER", "ann", "on", "#" + "5e".repeat(32));
+        int target = lab.start("redis7", "--rename-command", "ACL", "").port();
+        assertThat(run(source.port(), target, "--once", "--users"))
+                .contains("ann (ERR unknown command")
+                .doesNotContain("5e5e5e");
     }
 
     @Test

@@ -93,7 +93,7 @@ class RestrictedSourceTest {
     @Test
     void bothSidesHaveTlsAndUsers(@TempDir Path files) throws IOException {
         TestCertificates certificates = TestCertificates.shared();
-        List<String> options = new ArrayList<>(List.of("--switch=60", "--accept-loss=users"));
+        List<String> options = new ArrayList<>(List.of("--switch=60"));
         List<RedisServer> sides = new ArrayList<>();
         for (String side : List.of("from", "to")) {
             String port = Integer.toString(FreePort.find());

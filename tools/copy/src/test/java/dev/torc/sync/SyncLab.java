@@ -124,7 +124,11 @@ final class SyncLab implements AutoCloseable {
     }
 
     Job job(int from, int to) {
-        return new Job(side(from), side(to), Filter.ALL, true, true, new RateLimit(0), directory, 1 << 30, this::hear);
+        return job(side(from), to, true);
+    }
+
+    Job job(Cluster from, int to, boolean mayEmpty) {
+        return new Job(from, side(to), Filter.ALL, mayEmpty, true, new RateLimit(0), directory, 1 << 30, this::hear);
     }
 
     private void hear(String message) {
@@ -145,7 +149,10 @@ final class SyncLab implements AutoCloseable {
 
     /** Starts a copy, and returns when it follows. */
     void follow(int from, int to) throws IOException {
-        Job job = job(from, to);
+        follow(job(from, to));
+    }
+
+    void follow(Job job) throws IOException {
         Progress progress = new Progress(job.from().map().primaries().size(), 0);
         Audit audit = new Audit(job.from(), job.to(), true, false, progress.losses());
         SyncRun run = new SyncRun(job, SyncRun.state(null, ""), false, progress, audit);

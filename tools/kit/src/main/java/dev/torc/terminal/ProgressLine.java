@@ -2,6 +2,7 @@ package dev.torc.terminal;
 
 import java.io.Console;
 import java.io.PrintWriter;
+import java.util.function.Supplier;
 
 /**
  * Prints a command's progress once a second, after the first two seconds. A terminal shows one line that is
@@ -39,6 +40,13 @@ public final class ProgressLine {
         }
         nextNanos = now + 1_000_000_000L;
         return true;
+    }
+
+    /** Builds and shows a line if one is {@linkplain #due due}. */
+    public void showIfDue(Supplier<String> line) {
+        if (due()) {
+            show(line.get());
+        }
     }
 
     public void show(String line) {

@@ -58,6 +58,15 @@ public final class Terminal {
         err.flush();
     }
 
+    /** Returns the size that an option names, or throws {@link #wrongOption}. */
+    public long bytes(String option, String text) {
+        try {
+            return Quantity.bytes(text);
+        } catch (IllegalArgumentException e) {
+            throw wrongOption(option + " " + text + " (expected: bytes, 50mb for example)");
+        }
+    }
+
     /** Creates the exception for a wrong option. If thrown, picocli shows its message and the usage. */
     public ParameterException wrongOption(String message) {
         return new ParameterException(command.commandLine(), message);

@@ -1,6 +1,7 @@
 package dev.torc.copy.scan;
 
 import dev.torc.copy.DatabaseKey;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.KeyScan;
 import dev.torc.nodes.NodeClient;
@@ -8,6 +9,7 @@ import dev.torc.protocol.text.Glob;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,6 +51,13 @@ public record Filter(@Nullable Integer database, String pattern) {
         side.atAll(NodeClient::databases).forEach(own -> own.forEach((db, count) -> keys.merge(db, count, Long::sum)));
         keys.keySet().removeIf(number -> !hasDatabase(number));
         return keys;
+    }
+
+    /** Returns the same by connections of its own, and fails at once if a server does not answer. */
+    public SortedMap<Integer, Long> databases(Cluster side) throws IOException {
+        try (ClusterClient client = new ClusterClient(side, Duration.ZERO)) {
+            return databases(client);
+        }
     }
 
     /** Passes on the selected keys of all primaries. */
