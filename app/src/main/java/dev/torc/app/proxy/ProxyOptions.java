@@ -402,15 +402,11 @@ final class ProxyOptions {
     }
 
     private static int limit(String value, String text) {
-        try {
-            int limit = Integer.parseInt(value);
-            if (limit > 0) {
-                return limit;
-            }
-        } catch (NumberFormatException e) {
-            // The exception below reports it.
+        int limit = Quantity.positive(value, Integer.MAX_VALUE);
+        if (limit == 0) {
+            throw wrongTenant(text);
         }
-        throw wrongTenant(text);
+        return limit;
     }
 
     private static IllegalArgumentException wrongTenant(String text) {

@@ -1,11 +1,11 @@
 package dev.torc.relay;
 
 import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RateLimit;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -196,8 +196,7 @@ final class Repair extends Worker {
         String[] digests = new String[count];
         List<ClusterClient.Request> requests = new ArrayList<>();
         for (int slot = firstSlot; slot < firstSlot + count; slot++) {
-            byte[] text = ascii(Integer.toString(slot));
-            requests.add(new ClusterClient.Request(slot, ascii("REGION"), ascii("DIGEST"), text, text));
+            requests.add(new ClusterClient.Request(slot, NodeClient.words("REGION", "DIGEST", slot, slot)));
         }
         calls.call(
                 requests,
@@ -280,8 +279,7 @@ final class Repair extends Worker {
     }
 
     private static ClusterClient.Request page(int slot, String cursor) {
-        return new ClusterClient.Request(
-                slot, ascii("REGION"), ascii("EVENTS"), ascii(Integer.toString(slot)), ascii(cursor));
+        return new ClusterClient.Request(slot, NodeClient.words("REGION", "EVENTS", slot, cursor));
     }
 
     /** Sends pairs of a key and its state. Returns their bytes. */
@@ -297,9 +295,5 @@ final class Repair extends Worker {
             }
         }
         return bytes;
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

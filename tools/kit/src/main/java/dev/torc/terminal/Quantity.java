@@ -51,6 +51,16 @@ public final class Quantity {
         return (long) parse(text, 1_024);
     }
 
+    /** Returns a whole number without a unit, or 0 if the text is none from 1 to {@code most}. */
+    public static int positive(String text, int most) {
+        try {
+            int number = Integer.parseInt(text);
+            return number >= 1 && number <= most ? number : 0;
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+
     private static double parse(String text, int base) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {

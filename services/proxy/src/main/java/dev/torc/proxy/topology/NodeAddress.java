@@ -1,5 +1,6 @@
 package dev.torc.proxy.topology;
 
+import dev.torc.terminal.Quantity;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,16 +48,12 @@ public final class NodeAddress {
      */
     public static NodeAddress parse(String text) {
         int colon = text.lastIndexOf(':');
-        try {
-            int port = Integer.parseInt(text.substring(colon + 1));
-            String host = text.substring(0, Math.max(colon, 0)).replace("[", "").replace("]", "");
-            if (!host.isEmpty() && port > 0 && port < 65536) {
-                return of(host, port);
-            }
-        } catch (NumberFormatException e) {
-            // The exception below reports it.
+        int port = Quantity.positive(text.substring(colon + 1), 65_535);
+        String host = text.substring(0, Math.max(colon, 0)).replace("[", "").replace("]", "");
+        if (host.isEmpty() || port == 0) {
+            throw new IllegalArgumentException("server, '" + text + "' (expected: host:port)");
         }
-        throw new IllegalArgumentException("server, '" + text + "' (expected: host:port)");
+        return of(host, port);
     }
 
     /** Returns the address's number, from 0 on. It is never given to another address. */

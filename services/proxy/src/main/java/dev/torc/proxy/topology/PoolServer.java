@@ -1,5 +1,7 @@
 package dev.torc.proxy.topology;
 
+import dev.torc.terminal.Quantity;
+
 /**
  * A server of a pool.
  *
@@ -27,14 +29,10 @@ public record PoolServer(NodeAddress address, int weight, String name) {
     }
 
     private static int weight(String digits, String text) {
-        try {
-            int weight = Integer.parseInt(digits);
-            if (weight > 0) {
-                return weight;
-            }
-        } catch (NumberFormatException e) {
-            // The exception below reports it.
+        int weight = Quantity.positive(digits, Integer.MAX_VALUE);
+        if (weight == 0) {
+            throw new IllegalArgumentException("server, '" + text + "' (expected: host:port or host:port:weight)");
         }
-        throw new IllegalArgumentException("server, '" + text + "' (expected: host:port or host:port:weight)");
+        return weight;
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.load.traffic;
 
 import dev.torc.load.wire.Protocol;
 import dev.torc.protocol.text.QuotedWords;
+import dev.torc.terminal.Quantity;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,16 +101,12 @@ public final class CommandMix {
     }
 
     private static int weight(String text, String part) {
-        try {
-            int weight = Integer.parseInt(part);
-            if (weight >= 1 && weight <= MAX_WEIGHT) {
-                return weight;
-            }
-        } catch (NumberFormatException e) {
-            // The check below also reports a weight that is no number.
+        int weight = Quantity.positive(part, MAX_WEIGHT);
+        if (weight == 0) {
+            throw new IllegalArgumentException(
+                    "'" + text + "': weight '" + part + "' (expected: a whole number from 1 to " + MAX_WEIGHT + ")");
         }
-        throw new IllegalArgumentException(
-                "'" + text + "': weight '" + part + "' (expected: a whole number from 1 to " + MAX_WEIGHT + ")");
+        return weight;
     }
 
     /** Returns a name for each request, in the order of {@link #template}'s indexes. */

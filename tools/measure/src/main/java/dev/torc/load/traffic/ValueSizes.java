@@ -82,16 +82,12 @@ public final class ValueSizes {
     }
 
     private static int weight(String text, String part) {
-        try {
-            int weight = Integer.parseInt(part);
-            if (weight >= 1 && weight <= 1_000_000) {
-                return weight;
-            }
-        } catch (NumberFormatException e) {
-            // The check below also reports a weight that is no number.
+        int weight = Quantity.positive(part, 1_000_000);
+        if (weight == 0) {
+            throw new IllegalArgumentException(
+                    "value sizes '" + text + "': weight '" + part + "' (expected: 1 to 1000000)");
         }
-        throw new IllegalArgumentException(
-                "value sizes '" + text + "': weight '" + part + "' (expected: 1 to 1000000)");
+        return weight;
     }
 
     private static IllegalArgumentException wrong(String text, String part) {
