@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.formats;
 
+import dev.torc.commands.call.CarriedTypes;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
@@ -8,15 +9,11 @@ import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
-import dev.torc.journal.Effects;
-import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.text.Glob;
 import dev.torc.settings.RegionSettings;
-import dev.torc.snapshot.rdb.PayloadTypes;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.StreamType;
-import dev.torc.store.types.StringType;
 import dev.torc.store.types.ValueType;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FormatCheck implements AdmissionCheck {
     private static final int LEVEL_OF_ALL_TYPES = ValueType.levelOfAll();
-    private static final int PAYLOAD = 3;
 
     private final ServerState server;
     private final OlderServers older;
@@ -53,8 +49,14 @@ public final class FormatCheck implements AdmissionCheck {
         if (what != null) {
             return limit.refusal(what, FormatLevel.STREAMS);
         }
-        ValueType type = latestType(spec, arguments);
-        return type.formatLevel() > limit.level() ? limit.refusal(type.description(), type.formatLevel()) : null;
+        ValueType type = spec.has(Trait.MAKES_STREAM)
+                ? StreamType.TYPE
+                : spec.has(Trait.MAKES_EXPIRING_HASH)
+                        ? ExpiringHashType.TYPE
+                        : CarriedTypes.find(spec, arguments, carried -> carried.formatLevel() > limit.level());
+        return type != null && type.formatLevel() > limit.level()
+                ? limit.refusal(type.description(), type.formatLevel())
+                : null;
     }
 
     /** Returns the words for what a command may create of level 2, beside values. Null stands for nothing. */
@@ -66,32 +68,6 @@ public final class FormatCheck implements AdmissionCheck {
             return "a library of functions";
         }
         return spec.has(Trait.CHANGES_USERS) && server.cluster() != null ? "a cluster's users" : null;
-    }
-
-    /** Returns the type with the highest level that a command may create. Strings stand for all of the first level. */
-    private static ValueType latestType(CommandSpec spec, Arguments arguments) {
-        ValueType latest = StringType.TYPE;
-        if (spec.has(Trait.HAS_EFFECTS)) {
-            Effects effects = new Effects().of(arguments.address(PAYLOAD), arguments.length(PAYLOAD));
-            while (effects.problem().isEmpty()) {
-                latest = later(latest, effects.next().type());
-            }
-        } else if (spec.has(Trait.HAS_PAYLOAD) && arguments.length(PAYLOAD) > 0) {
-            long payload = arguments.address(PAYLOAD);
-            latest = later(
-                    latest, PayloadTypes.of(new MemoryRange().set(payload, 1).getUnsignedByte(payload)));
-        } else if (spec.has(Trait.MAKES_STREAM)) {
-            latest = StreamType.TYPE;
-        } else if (spec.has(Trait.MAKES_EXPIRING_HASH)) {
-            latest = ExpiringHashType.TYPE;
-        }
-        return latest;
-    }
-
-    private static ValueType later(ValueType type, int other) {
-        return ValueType.exists(other) && ValueType.of(other).formatLevel() > type.formatLevel()
-                ? ValueType.of(other)
-                : type;
     }
 
     private boolean hasReplicatedKey(CommandSpec spec, Arguments arguments) {

@@ -118,6 +118,20 @@ class ReplicateModeTest {
         assertThat(us.run("exists eu:l")).isEqualTo(":0\r\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({"rpush eu:from a", "xadd eu:from 1-1 f v"})
+    void aPayloadBringsNoListOrStreamToAKeyWithoutAHome(String write) {
+        eu.run(write);
+        String entry = eu.run("entry get eu:from");
+        String effect = entry.substring(entry.indexOf('\n', entry.indexOf('$')) + 1, entry.length() - 2);
+        String dump = eu.run("dump eu:from");
+        String payload = dump.substring(dump.indexOf('\n') + 1, dump.length() - 2);
+        assertThat(eu.commands.run("entry", "apply", "k", effect)).startsWith("-HOME lists and streams");
+        assertThat(eu.commands.run("restore", "k", "0", payload)).startsWith("-HOME lists and streams");
+        assertThat(eu.commands.run("entry", "apply", "eu:a", effect)).isEqualTo("+OK\r\n");
+        assertThat(eu.commands.run("restore", "eu:b", "0", payload)).isEqualTo("+OK\r\n");
+    }
+
     @Test
     void theLastWriteWinsInAllRegions() {
         eu.run("set k eu");
