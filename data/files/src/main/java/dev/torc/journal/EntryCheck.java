@@ -1,5 +1,6 @@
 package dev.torc.journal;
 
+import dev.torc.store.Notes;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Change;
 import dev.torc.store.CollectionBuffer;
@@ -33,6 +34,23 @@ public final class EntryCheck implements AutoCloseable {
 
     /** @throws IllegalArgumentException if no server can have written the effect; the message says why */
     public void check(Change effect) {
+        checkPiece(effect);
+        if (effect.effect() == Change.Effect.SET && effect.type() != Record.STRING) {
+            String problem = CollectionType.of(Kind.of(effect.type())).problem(buffer.collection());
+            if (!problem.isEmpty()) {
+                throw new IllegalArgumentException(problem);
+            }
+        }
+    }
+
+    /** Checks an effect like {@link #check}, but allows a collection whose entries still contradict each other. */
+    public void checkPiece(Change effect) {
+        int valueMax = effect.effect() == Change.Effect.NOTE ? Notes.TEXT_MAX : Record.VALUE_MAX;
+        if (effect.keyLength() > Record.KEY_MAX || effect.valueLength() > valueMax) {
+            throw bad(
+                    "key of " + effect.keyLength() + " and value of " + effect.valueLength() + " bytes",
+                    "at most " + Record.KEY_MAX + " and " + valueMax);
+        }
         switch (effect.effect()) {
             case SET -> {
                 requireTime(effect.expireAtMs());
@@ -78,10 +96,6 @@ public final class EntryCheck implements AutoCloseable {
         Operations.apply(built, operations.address(), (int) operations.length());
         if (built.count() != packed.count()) {
             throw bad("an entry twice", "each name once");
-        }
-        String problem = CollectionType.of(kind).problem(built);
-        if (!problem.isEmpty()) {
-            throw new IllegalArgumentException(problem);
         }
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryEncoder implements Encoder {
     private final Keyspace keyspace;
     private final Map<String, String> facts;
+    private final boolean compress;
     private final List<Notes.Note> notes;
     private final EntryPieces pieces;
     private final AtomicLong bytesWritten = new AtomicLong();
@@ -26,9 +27,10 @@ final class EntryEncoder implements Encoder {
     private SnapshotSink sink = (_, _) -> {};
 
     /** The caller holds the locks of all partitions: this is the snapshot's moment. */
-    EntryEncoder(Keyspace keyspace, Map<String, String> facts) {
+    EntryEncoder(Keyspace keyspace, Snapshot.Options options) {
         this.keyspace = keyspace;
-        this.facts = new LinkedHashMap<>(facts);
+        this.facts = new LinkedHashMap<>(options.aux());
+        this.compress = options.compress();
         this.notes = keyspace.notes().all();
         this.pieces = new EntryPieces(keyspace.pages());
         for (int db = 0; db < keyspace.databases(); db++) {
@@ -42,7 +44,7 @@ final class EntryEncoder implements Encoder {
     private EntryFileWriter writer(SnapshotSink to) throws IOException {
         sink = to;
         if (writer == null) {
-            writer = new EntryFileWriter(keyspace.pages(), this::put, facts, false);
+            writer = new EntryFileWriter(keyspace.pages(), this::put, facts, compress);
             for (Notes.Note note : notes) {
                 try (NativeBuffer text = NativeBuffer.copyOf(note.text())) {
                     writer.add(new Change().ofNote(note, text));

@@ -34,6 +34,7 @@ final class EntryFileLoader implements Replay.Applier {
      *
      * @param fileBytes the file's size, or 0 if it is unknown
      * @throws RdbFormatException if the file is damaged
+     * @throws MisfitException if an effect cannot be applied
      */
     void load(EntryFileReader reader, long fileBytes, Executor executor, int workers, long nowMs) throws IOException {
         Effects effects = new Effects();
@@ -48,8 +49,6 @@ final class EntryFileLoader implements Replay.Applier {
                 replay.effects(reader.address(), reader.length());
             }
             replay.finish();
-        } catch (MisfitException e) {
-            throw new RdbFormatException(e.getMessage() + ", before what starts", reader.bytesRead());
         } finally {
             keyspace.endBulk();
         }

@@ -67,7 +67,7 @@ public final class Snapshot {
     /**
      * Options of the file.
      *
-     * @param asEntries whether it is an {@link EntryFile}, which is not compressed and always has checksums
+     * @param asEntries whether it is an {@link EntryFile}, which always has checksums
      * @param compress {@code rdbcompression}
      * @param checksum {@code rdbchecksum}
      * @param aux fields about the file, in order: {@code redis-ver}, {@code ctime} …
@@ -76,10 +76,6 @@ public final class Snapshot {
         /** Creates the options of an RDB file. */
         public Options(boolean compress, boolean checksum, Map<String, String> aux) {
             this(false, compress, checksum, aux);
-        }
-
-        public static Options ofEntries(Map<String, String> facts) {
-            return new Options(true, false, true, facts);
         }
     }
 
@@ -144,7 +140,7 @@ public final class Snapshot {
                 Math.max(RETIRED_BYTES, keyspace.memory().usedBytes() / DATA_PER_EXTRA - BUFFER_BYTES - EXTRA_SLACK);
         this.blocks = new BlockQueue(keyspace.pages(), (int) (BUFFER_BYTES / Block.BYTES));
         this.file = options.asEntries
-                ? new EntryEncoder(keyspace, options.aux)
+                ? new EntryEncoder(keyspace, options)
                 : new FileEncoder(keyspace.pages(), keyspace.ssd(), options);
         this.cut = new Cut(keyspace);
         this.tier = keyspace.ssd();

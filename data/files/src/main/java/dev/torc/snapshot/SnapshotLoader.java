@@ -1,5 +1,6 @@
 package dev.torc.snapshot;
 
+import dev.torc.store.MisfitException;
 import dev.torc.journal.Replay;
 import dev.torc.journal.StringLengths;
 import dev.torc.memory.NativeBuffer;
@@ -69,6 +70,7 @@ public final class SnapshotLoader {
     private final List<LoaderPart> parts = new ArrayList<>();
     private final UnsupportedKeys unsupported = new UnsupportedKeys();
     private boolean keepsLengthsOnly;
+    private boolean isBase;
 
     /**
      * @param executor runs the parts; one that runs tasks directly loads in the calling thread, but only RDB files
@@ -91,6 +93,11 @@ public final class SnapshotLoader {
     /** Stores each string's length in four bytes instead of the string, for a load that only checks files. */
     public void keepLengthsOnly() {
         keepsLengthsOnly = true;
+    }
+
+    /** Trusts a file of entries whose checksums are right, like the journal that builds on its very bytes. */
+    public void takeAsBase() {
+        isBase = true;
     }
 
     /**
@@ -122,8 +129,16 @@ public final class SnapshotLoader {
         Replay.Applier applier = keepsLengthsOnly
                 ? new StringLengths(keyspace)
                 : (change, key, atMs) -> ChangeReplay.apply(keyspace, change, key, atMs);
-        try (EntryFileReader reader = EntryFileReader.open(keyspace.pages(), source)) {
-            new EntryFileLoader(keyspace, applier, afterEntry).load(reader, source.length(), executor, workers, nowMs);
+        try (EntryFileReader reader = EntryFileReader.open(keyspace.pages(), source);
+                CheckedEntries checked = new CheckedEntries(keyspace, applier)) {
+            try {
+                new EntryFileLoader(keyspace, isBase ? applier : checked, afterEntry).load(reader, source.length(), executor, workers, nowMs);
+                if (!isBase) {
+                    checked.checkValues();
+                }
+            } catch (MisfitException e) {
+                throw new RdbFormatException(e.getMessage() + ", before what starts", reader.bytesRead());
+            }
             return new Result(keys() - keysBefore, 0, reader.bytesRead(), true, reader.facts(), unsupported);
         }
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** A keyspace with access by text, a character a byte; and snapshots of it as byte arrays. */
 final class Data implements AutoCloseable {
     static final Snapshot.Options PLAIN = new Snapshot.Options(true, true, Map.of("redis-ver", "7.0.15"));
-    static final Snapshot.Options ENTRIES = Snapshot.Options.ofEntries(Map.of());
+    static final Snapshot.Options ENTRIES = new Snapshot.Options(true, false, true, Map.of());
     static final long NOW = 1_800_000_000_000L;
 
     /** An entry's value and expiry. Of a collection the value is {@link Collections#text}. */

@@ -1,5 +1,7 @@
 package dev.torc.snapshot;
 
+import dev.torc.values.stream.StreamId;
+import dev.torc.values.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -202,5 +204,42 @@ class EntryFileTest {
         effects.add(Effects.toArray(set.value(Record.SET, 0, data.value("\4\0\0\0\1a\1a"), 8)));
         byte[] file = write(false);
         assertThatThrownBy(() -> read(file)).hasMessageContaining("an entry twice");
+        assertThatThrownBy(() -> data.loadAll(file))
+                .isInstanceOf(RdbFormatException.class)
+                .hasMessageContaining("an entry twice");
+    }
+
+    @Test
+    void aLoadRefusesAStreamWhoseRowsContradictEachOther() {
+        data.edit(0, "stream", Record.STREAM, Data.NOW, rows -> {
+            try (Stream stream = new Stream(data.keyspace.pages())) {
+                stream.open(rows).create();
+                stream.group().create(data.value("g"), 1, StreamId.MIN, 0);
+            }
+        });
+        data.edit(0, "stream", Record.STREAM, Data.NOW, rows -> rows.cut(0, 1));
+        try (Data loaded = new Data(2)) {
+            assertThatThrownBy(() -> loaded.loadAll(write(false)))
+                    .isInstanceOf(RdbFormatException.class)
+                    .hasMessageContaining("stream");
+        }
+    }
+
+    @Test
+    void aLoadRefusesAKeyInAnotherSlot() {
+        Change delete = new Change().begin(Change.Effect.DELETE, Change.Cause.COMMAND, 0, 1);
+        effects.add(Effects.toArray(delete.key(data.value("a"), 1)));
+        assertThatThrownBy(() -> data.loadAll(write(false))).hasMessageContaining("hash slot 1 (expected: 15495");
+    }
+
+    @Test
+    void aSnapshotIsCompressedIfItsOptionsSaySo() throws Exception {
+        changeMuch();
+        byte[] file = data.save(new Snapshot.Options(true, true, true, Map.of()));
+        assertThat(file.length).isLessThan(data.save(Data.ENTRIES).length / 2);
+        try (Data loaded = new Data(2)) {
+            loaded.loadAll(file);
+            assertThat(loaded.entries()).isEqualTo(data.entries());
+        }
     }
 }

@@ -106,6 +106,9 @@ public final class DirectoryCheck {
             keyspace.hold(Keyspace.Hold.LOADING, true);
             SnapshotLoader loader = new SnapshotLoader(keyspace, threads, workers, 0, Long.MIN_VALUE, () -> {});
             loader.keepLengthsOnly();
+            if (!name.equals(snapshotName)) {
+                loader.takeAsBase();
+            }
             long size = file.size();
             SnapshotLoader.Result result =
                     loader.load(new FileSource(file, offset -> progress.reached(name, offset, size)));

@@ -173,7 +173,7 @@ final class Recovery {
      * Loads a snapshot.
      *
      * @param merge whether the keyspace may have keys of it already
-     * @param expiredBeforeMs entries that expired before this time are left out
+     * @param expiredBeforeMs entries that expired before this time are left out; {@link Long#MIN_VALUE} for a base
      * @throws IOException if it is missing, cannot be read, or no server wrote it; the message names the file
      */
     SnapshotLoader.Result loadSnapshot(Storage storage, String name, boolean merge, long nowMs, long expiredBeforeMs)
@@ -185,6 +185,9 @@ final class Recovery {
             long size = file.size();
             loading.next(name, size);
             SnapshotLoader loader = new SnapshotLoader(keyspace, threads, workers, nowMs, expiredBeforeMs, this::delay);
+            if (expiredBeforeMs == Long.MIN_VALUE) {
+                loader.takeAsBase();
+            }
             FileSource source = new FileSource(file, loading::reached);
             SnapshotLoader.Result result = merge ? loader.merge(source) : loader.load(source);
             requireAll(result, name, storage);

@@ -115,7 +115,7 @@ final class SnapshotMaker {
         aux.put("used-mem", Long.toString(keyspace.memory().usedBytesNow()));
         aux.put("aof-base", "0");
         Snapshot.Options options = isBase
-                ? Snapshot.Options.ofEntries(Map.of(JournalLoad.EXACT, "1"))
+                ? new Snapshot.Options(true, settings.rdbCompression.isOn(), true, Map.of(JournalLoad.EXACT, "1"))
                 : new Snapshot.Options(settings.rdbCompression.isOn(), settings.rdbChecksum.isOn(), aux);
         return new SnapshotJob(keyspace, options, callLoop, speed, onRoom, onCut);
     }

@@ -32,7 +32,7 @@ public final class PersistenceSettings extends SettingGroup {
                 new SaveSetting(used("save", "When to take a snapshot: after so many seconds with so many changes")));
         snapshotFile = text(
                 used("dbfilename", "Name of the snapshot's file").asSecured(), "dump.rdb", TextSetting.Rule.FILE_NAME);
-        rdbCompression = flag(used("rdbcompression", "Compress values in snapshots and for DUMP"), true);
+        rdbCompression = flag(used("rdbcompression", "Compress snapshots, the journal's base and DUMP"), true);
         rdbChecksum =
                 flag(used("rdbchecksum", "Checksum at the end of snapshots").asImmutable(), true);
         stopWritesOnSaveError =
