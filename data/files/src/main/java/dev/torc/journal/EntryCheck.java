@@ -1,9 +1,9 @@
 package dev.torc.journal;
 
-import dev.torc.store.Notes;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Change;
 import dev.torc.store.CollectionBuffer;
+import dev.torc.store.Notes;
 import dev.torc.store.Record;
 import dev.torc.store.types.CollectionType;
 import dev.torc.values.Collection;

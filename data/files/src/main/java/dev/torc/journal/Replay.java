@@ -54,15 +54,6 @@ public final class Replay implements AutoCloseable {
     private @Nullable Chunk current;
     private volatile @Nullable Throwable failure;
 
-    public Replay(Keyspace keyspace, Executor executor, int workers, long nowMs) {
-        this(
-                keyspace,
-                (change, key, atMs) -> ChangeReplay.apply(keyspace, change, key, atMs),
-                executor,
-                workers,
-                nowMs);
-    }
-
     /**
      * @param executor must have a thread for each worker
      * @param nowMs time of the keys' last access, Unix milliseconds

@@ -1,7 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.journal.Checksum;
-import dev.torc.memory.NativeBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -48,17 +46,5 @@ public final class EntryFile {
     /** Returns whether a file that begins with these bytes is a file of entries, of any version. */
     public static boolean begins(byte[] first) {
         return new String(first, StandardCharsets.ISO_8859_1).startsWith(MAGIC);
-    }
-
-    /** Writes the head of a block whose content lies elsewhere. */
-    static void writeHead(
-            NativeBuffer head, int kind, long offset, long content, long stored, long plain, Checksum checksum) {
-        head.putInt(STORED, (int) stored);
-        head.putInt(PLAIN, (int) plain);
-        head.putInt(KIND, kind);
-        head.putInt(CONTENT_SUM, checksum.of(content, stored));
-        head.putInt(OFFSET, (int) offset);
-        head.putInt(OFFSET + Integer.BYTES, (int) (offset >>> Integer.SIZE));
-        head.putInt(HEAD_SUM, checksum.of(head.address(), HEAD_SUM));
     }
 }

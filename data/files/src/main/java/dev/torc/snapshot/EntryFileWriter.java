@@ -2,10 +2,11 @@ package dev.torc.snapshot;
 
 import dev.torc.journal.Checksum;
 import dev.torc.journal.Effects;
+import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.snapshot.rdb.Lzf;
-import dev.torc.snapshot.rdb.Scratch;
 import dev.torc.store.Change;
 import java.io.IOException;
 import java.util.Map;
@@ -81,7 +82,12 @@ public final class EntryFileWriter implements AutoCloseable {
     }
 
     private void block(int kind, long content, long stored, long plain) throws IOException {
-        EntryFile.writeHead(head, kind, offset, content, stored, plain, checksum);
+        head.putInt(EntryFile.STORED, (int) stored);
+        head.putInt(EntryFile.PLAIN, (int) plain);
+        head.putInt(EntryFile.KIND, kind);
+        head.putInt(EntryFile.CONTENT_SUM, checksum.of(content, stored));
+        new MemoryRange().set(head).putLong(head.address() + EntryFile.OFFSET, offset);
+        head.putInt(EntryFile.HEAD_SUM, checksum.of(head.address(), EntryFile.HEAD_SUM));
         put(head.address(), EntryFile.HEAD_BYTES);
         put(content, stored);
     }

@@ -1,6 +1,7 @@
 package dev.torc.snapshot;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.snapshot.rdb.StreamPieces;
@@ -31,7 +32,7 @@ final class FileEncoder implements Encoder {
     private final Snapshot.Options options;
     private final RdbWriter rdb;
     private final StreamPieces streams = new StreamPieces();
-    private long compressed;
+    private final Scratch compressed;
     private long crc;
 
     /** When the first field of the hash that is being written expires. */
@@ -42,6 +43,7 @@ final class FileEncoder implements Encoder {
     FileEncoder(PageHeap pages, @Nullable SsdTier tier, Snapshot.Options options) {
         this.tier = tier;
         this.pages = pages;
+        this.compressed = new Scratch(pages);
         this.options = options;
         this.rdb = new RdbWriter(options.compress());
     }
@@ -155,26 +157,17 @@ final class FileEncoder implements Encoder {
     /** @param head memory for the bytes that stand before the value */
     private void value(SnapshotSink sink, long value, int length, long head) throws IOException {
         long from = value;
-        int stored = compress(value, length);
+        int stored =
+                options.compress() ? rdb.compress(value, length, compressed.room(COMPRESSED_MAX), COMPRESSED_MAX) : 0;
         if (stored > 0) {
             rdb.compressedHead(stored, length);
-            from = compressed;
+            from = compressed.room(stored);
         } else {
             rdb.stringHead(length);
             stored = length;
         }
         put(sink, head, rdb.position() - head);
         put(sink, from, stored);
-    }
-
-    private int compress(long value, int length) {
-        if (!options.compress()) {
-            return 0;
-        }
-        if (compressed == 0) {
-            compressed = pages.allocateBytes(COMPRESSED_MAX);
-        }
-        return rdb.compress(value, length, compressed, COMPRESSED_MAX);
     }
 
     @Override
@@ -195,9 +188,6 @@ final class FileEncoder implements Encoder {
 
     @Override
     public void close() {
-        if (compressed != 0) {
-            pages.free(compressed, PageHeap.pages(COMPRESSED_MAX));
-            compressed = 0;
-        }
+        compressed.close();
     }
 }

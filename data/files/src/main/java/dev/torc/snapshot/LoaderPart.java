@@ -2,12 +2,12 @@ package dev.torc.snapshot;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbReader.Item;
-import dev.torc.snapshot.rdb.Scratch;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.History;
 import dev.torc.store.Key;
@@ -161,9 +161,9 @@ final class LoaderPart implements Runnable {
             expired++;
             return;
         }
-        key.set(keys.bytesOf(reader.key()), reader.key().length(), keyspace.hasher());
+        key.set(reader.key().decoded(keys), reader.key().length(), keyspace.hasher());
         boolean isString = reader.type() == Record.STRING;
-        long value = isString ? values.bytesOf(reader.value()) : 0;
+        long value = isString ? reader.value().decoded(values) : 0;
         if (!isString && isLeftOut()) {
             return;
         }

@@ -1,6 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.store.MisfitException;
 import dev.torc.journal.Replay;
 import dev.torc.journal.StringLengths;
 import dev.torc.memory.NativeBuffer;
@@ -12,6 +11,7 @@ import dev.torc.snapshot.rdb.RdbString;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
+import dev.torc.store.MisfitException;
 import dev.torc.store.Notes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -132,7 +132,8 @@ public final class SnapshotLoader {
         try (EntryFileReader reader = EntryFileReader.open(keyspace.pages(), source);
                 CheckedEntries checked = new CheckedEntries(keyspace, applier)) {
             try {
-                new EntryFileLoader(keyspace, isBase ? applier : checked, afterEntry).load(reader, source.length(), executor, workers, nowMs);
+                new EntryFileLoader(keyspace, isBase ? applier : checked, afterEntry)
+                        .load(reader, source.length(), executor, workers, nowMs);
                 if (!isBase) {
                     checked.checkValues();
                 }

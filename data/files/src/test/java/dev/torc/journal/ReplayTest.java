@@ -8,6 +8,7 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
 import dev.torc.storage.MemoryStorage;
+import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -102,7 +103,12 @@ class ReplayTest {
 
     private static void replay(MemoryStorage storage, Keyspace to, int workers) throws IOException {
         try (ExecutorService threads = Executors.newFixedThreadPool(workers);
-                Replay replay = new Replay(to, threads, workers, NOW_MS)) {
+                Replay replay = new Replay(
+                        to,
+                        (change, key, atMs) -> ChangeReplay.apply(to, change, key, atMs),
+                        threads,
+                        workers,
+                        NOW_MS)) {
             JournalScan.run(storage, 0, (frame, length, position, next) -> replay.frame(frame, length));
             replay.finish();
         }

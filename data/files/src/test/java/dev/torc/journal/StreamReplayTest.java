@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.storage.MemoryStorage;
+import dev.torc.store.ChangeReplay;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Key;
@@ -66,7 +67,12 @@ class StreamReplayTest {
 
             Keyspace copy = new Keyspace(16, 16, pages, random::nextLong, NOW_MS);
             try (ExecutorService threads = Executors.newFixedThreadPool(2);
-                    Replay replay = new Replay(copy, threads, 2, NOW_MS)) {
+                    Replay replay = new Replay(
+                            copy,
+                            (change, key, atMs) -> ChangeReplay.apply(copy, change, key, atMs),
+                            threads,
+                            2,
+                            NOW_MS)) {
                 JournalScan.run(storage, 0, (frame, length, position, next) -> replay.frame(frame, length));
                 replay.finish();
             }

@@ -1,7 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.values.stream.StreamId;
-import dev.torc.values.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +13,8 @@ import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

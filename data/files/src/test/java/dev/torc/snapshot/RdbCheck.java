@@ -1,10 +1,10 @@
 package dev.torc.snapshot;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
-import dev.torc.snapshot.rdb.Scratch;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Record;
 import dev.torc.values.EncodingLimits;
@@ -56,9 +56,9 @@ final class RdbCheck {
     }
 
     private void read(RdbReader reader) {
-        keys.bytesOf(reader.key());
+        reader.key().decoded(keys);
         if (reader.type() == Record.STRING) {
-            values.bytesOf(reader.value());
+            reader.value().decoded(values);
         } else {
             try {
                 collections.read(reader);

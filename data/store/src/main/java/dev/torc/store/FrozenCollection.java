@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
@@ -24,7 +25,8 @@ public final class FrozenCollection implements AutoCloseable {
     private final Partition partition;
     private final Kind kind;
     private final int view;
-    private final PageHeap pages;
+    private final Scratch headCopy;
+    private final Scratch pieceCopy;
     private final View whole = new View();
     private final Collection source = new Collection(whole, 0);
     private final View part = new View();
@@ -42,14 +44,13 @@ public final class FrozenCollection implements AutoCloseable {
     private boolean backwards;
     private int next;
     private int first;
-    private long copy;
-    private int copyPages;
 
     private FrozenCollection(Partition partition, Kind kind, int view, PageHeap pages) {
         this.partition = partition;
         this.kind = kind;
         this.view = view;
-        this.pages = pages;
+        this.headCopy = new Scratch(pages);
+        this.pieceCopy = new Scratch(pages);
     }
 
     /**
@@ -149,12 +150,7 @@ public final class FrozenCollection implements AutoCloseable {
         }
         next = backwards ? first : end;
         long length = all.packedLength(bytes);
-        if (length > (long) copyPages * PageHeap.PAGE_SIZE) {
-            freeCopy();
-            int needed = PageHeap.pages(length);
-            copy = pages.allocateBytes((long) needed * PageHeap.PAGE_SIZE);
-            copyPages = needed;
-        }
+        long copy = pieceCopy.room(length);
         all.copyPacked(first, end, copy);
         part.of(copy, (int) length);
     }
@@ -164,8 +160,7 @@ public final class FrozenCollection implements AutoCloseable {
      */
     public void read(Consumer<Collection> reader) {
         if (head != null && value == 0) {
-            value = pages.allocate(1);
-            Memory.copy(head, 0, value, valueLength);
+            value = headCopy.copyOf(head);
         }
         boolean locks = view != Nodes.LIVE;
         if (locks) {
@@ -181,22 +176,13 @@ public final class FrozenCollection implements AutoCloseable {
         }
     }
 
-    private void freeCopy() {
-        if (copyPages > 0) {
-            pages.free(copy, copyPages);
-            copyPages = 0;
-        }
-    }
-
     /** Frees the memory. Locks the partition if this object has frozen the collection itself. */
     @Override
     public void close() {
-        freeCopy();
+        headCopy.close();
+        pieceCopy.close();
         if (head == null) {
             return;
-        }
-        if (value != 0) {
-            pages.free(value, 1);
         }
         partition.lock();
         try {

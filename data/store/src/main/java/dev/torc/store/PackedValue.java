@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -17,18 +18,16 @@ import org.jspecify.annotations.Nullable;
  * object serves one value after another. Each is valid until the next one, or until something changes.
  */
 public final class PackedValue implements AutoCloseable {
-    private final PageHeap pages;
+    private final Scratch copy;
     private final CollectionView view = new CollectionView();
     private long address;
     private int length;
-    private long copy;
-    private int copyPages;
     private Map<Long, byte[]> ahead = Map.of();
     private @Nullable SsdTier tier;
     private @Nullable ReadBuffer read;
 
     public PackedValue(PageHeap pages) {
-        this.pages = pages;
+        this.copy = new Scratch(pages);
     }
 
     /** Selects a record's value. The caller holds the lock of the record's partition. */
@@ -54,20 +53,11 @@ public final class PackedValue implements AutoCloseable {
     private PackedValue withDoubles() {
         if (ShortScores.areIn(address)) {
             length += ShortScores.savedBytes(address);
-            reserve(length);
-            ShortScores.widen(address, copy);
-            address = copy;
+            long widened = copy.room(length);
+            ShortScores.widen(address, widened);
+            address = widened;
         }
         return this;
-    }
-
-    private void reserve(long bytes) {
-        if (bytes > (long) copyPages * PageHeap.PAGE_SIZE) {
-            close();
-            int needed = PageHeap.pages(bytes);
-            copy = pages.allocateBytes((long) needed * PageHeap.PAGE_SIZE);
-            copyPages = needed;
-        }
     }
 
     /**
@@ -123,9 +113,8 @@ public final class PackedValue implements AutoCloseable {
             throw new MemoryExhaustedException(
                     "collection of " + bytes + " bytes in one piece (expected: at most " + Record.VALUE_MAX + ")");
         }
-        reserve(bytes);
-        collection.copyPacked(0, collection.count(), copy);
-        address = copy;
+        address = copy.room(bytes);
+        collection.copyPacked(0, collection.count(), address);
         length = (int) bytes;
         return this;
     }
@@ -141,10 +130,7 @@ public final class PackedValue implements AutoCloseable {
     /** Frees the memory. The object can be used again. */
     @Override
     public void close() {
-        if (copyPages > 0) {
-            pages.free(copy, copyPages);
-            copyPages = 0;
-        }
+        copy.close();
         if (tier != null && read != null) {
             tier.give(read);
             read = null;

@@ -100,8 +100,6 @@ public final class Record {
     /** Length of the bytes in place of a value that is away. */
     private static final int AWAY_LENGTH = 4;
 
-    static final int HEADER_MAX = 1 + 5 + 5 + 8;
-
     private static final int EXPIRY_SHORT = 1;
     private static final int EXPIRY_LONG = 2;
     private static final int EXPIRY_ROOM = 3;

@@ -172,20 +172,13 @@ public final class Operations implements AutoCloseable {
      * @return false if some operations name their entries by position only
      */
     public static boolean forEachName(Kind kind, long address, int length, Consumer<byte[]> to) {
-        Input in = new Input(address, address + length);
-        while (in.at < in.end) {
-            int operation = Memory.getByte(in.at++);
-            if (operation != PUT && operation != REMOVE) {
-                return false;
-            }
-            in.at += operation == PUT ? kind.scoreBytes : 0;
-            long name = in.string();
-            to.accept(Memory.toArray(name, in.length));
-            if (operation == PUT && kind.hasValue) {
-                in.string();
-            }
-        }
-        return true;
+        int seen = run(
+                kind,
+                null,
+                (_, name, nameLength, _, _) -> to.accept(Memory.toArray(name, nameLength)),
+                address,
+                length);
+        return (seen & ~(1 << PUT | 1 << REMOVE)) == 0;
     }
 
     /**
@@ -203,13 +196,12 @@ public final class Operations implements AutoCloseable {
 
     /** Returns whether well-formed operations remove any entry. */
     public static boolean removeAny(Kind kind, long address, int length) {
-        return run(kind, null, null, address, length);
+        return (run(kind, null, null, address, length) & (1 << REMOVE | 1 << CUT)) != 0;
     }
 
-    /** Returns whether one of the operations removes entries. */
-    private static boolean run(
-            Kind kind, @Nullable Collection to, @Nullable Visitor visitor, long address, int length) {
-        boolean removes = false;
+    /** Returns the codes of the operations that occur, each as the bit of that number. */
+    private static int run(Kind kind, @Nullable Collection to, @Nullable Visitor visitor, long address, int length) {
+        int seen = 0;
         Input in = new Input(address, address + length);
         while (in.at < in.end) {
             int operation = Memory.getByte(in.at++);
@@ -217,7 +209,7 @@ public final class Operations implements AutoCloseable {
             if (operation < PUT || operation > CUT || byName != kind.isNamed && !(operation == CUT && kind.isOrdered)) {
                 throw new IllegalArgumentException("operation " + operation + " on a " + kind);
             }
-            removes |= operation == REMOVE || operation == CUT;
+            seen |= 1 << operation;
             switch (operation) {
                 case PUT -> {
                     double score = kind.scoreBytes == 0 ? 0 : Double.longBitsToDouble(in.word());
@@ -231,7 +223,7 @@ public final class Operations implements AutoCloseable {
                         visitor.entry(score, name, nameLength, value, kind.hasValue ? in.length : 0);
                     }
                     if (to != null) {
-                        put(to, score, name, nameLength, value, in.length);
+                        to.addEntry(name, nameLength, score, value, in.length);
                     }
                 }
                 case REMOVE -> {
@@ -265,14 +257,7 @@ public final class Operations implements AutoCloseable {
                 }
             }
         }
-        return removes;
-    }
-
-    private static void put(Collection to, double score, long name, int nameLength, long value, int valueLength) {
-        if (!to.kind().isNamed) {
-            throw new IllegalArgumentException("PUT on a list");
-        }
-        to.addEntry(name, nameLength, score, value, valueLength);
+        return seen;
     }
 
     private static void requirePosition(int position, int most) {

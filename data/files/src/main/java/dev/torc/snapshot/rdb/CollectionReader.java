@@ -2,6 +2,7 @@ package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Record;
 import dev.torc.values.Bytes;
@@ -75,7 +76,7 @@ public final class CollectionReader implements AutoCloseable {
                         fill(to, open(PackedStrings.Form.LISTPACK, from));
                     } else if (container == Rdb.NODE_PLAIN) {
                         from.string(string, Record.VALUE_MAX);
-                        to.insert(to.count(), names.bytesOf(string), string.length());
+                        to.insert(to.count(), string.decoded(names), string.length());
                     } else {
                         throw damaged();
                     }
@@ -97,7 +98,7 @@ public final class CollectionReader implements AutoCloseable {
             case Rdb.TYPE_HASH_NAMED, Rdb.TYPE_HASH_SHARED -> {
                 for (byte[] name : from.templates().names(from)) {
                     from.string(second, Record.VALUE_MAX);
-                    require(to.put(shared.bytesOf(name), name.length, values.bytesOf(second), second.length()));
+                    require(to.put(shared.copyOf(name), name.length, second.decoded(values), second.length()));
                 }
             }
             case Rdb.TYPE_HASH_LISTPACK, Rdb.TYPE_SET_LISTPACK, Rdb.TYPE_SORTED_SET_LISTPACK ->
@@ -108,19 +109,19 @@ public final class CollectionReader implements AutoCloseable {
 
     private PackedStrings open(PackedStrings.Form form, RdbReader from) {
         from.string(string, Record.VALUE_MAX);
-        return packed.open(form, names.bytesOf(string), string.length());
+        return packed.open(form, string.decoded(names), string.length());
     }
 
     private void elements(RdbReader from, Collection to) {
         for (long left = from.length(); left > 0; left--) {
             from.string(string, Record.VALUE_MAX);
-            long name = names.bytesOf(string);
+            long name = string.decoded(names);
             boolean hasValue = to.kind().hasValue();
             if (hasValue) {
                 from.string(second, Record.VALUE_MAX);
             }
             double score = to.kind().isScored() ? requireNumber(from.score()) : 0;
-            long value = hasValue ? values.bytesOf(second) : 0;
+            long value = hasValue ? second.decoded(values) : 0;
             require(to.addEntry(name, string.length(), score, value, second.length()));
         }
     }
@@ -135,7 +136,7 @@ public final class CollectionReader implements AutoCloseable {
             require(all.next());
         }
         for (byte[] name : fields) {
-            require(all.next() && to.put(shared.bytesOf(name), name.length, all.address(), all.length()));
+            require(all.next() && to.put(shared.copyOf(name), name.length, all.address(), all.length()));
         }
         require(!all.next());
     }
@@ -152,8 +153,8 @@ public final class CollectionReader implements AutoCloseable {
                 time = Math.max(0, Memory.getLong(from.bytes(Long.BYTES))); // -1 for none
             }
             double expireAtMs = time == 0 ? Kind.NEVER : before + time;
-            long name = names.bytesOf(string);
-            require(to.put(name, string.length(), expireAtMs, values.bytesOf(second), second.length()));
+            long name = string.decoded(names);
+            require(to.put(name, string.length(), expireAtMs, second.decoded(values), second.length()));
         }
     }
 

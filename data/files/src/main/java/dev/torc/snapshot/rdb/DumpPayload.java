@@ -141,7 +141,9 @@ public final class DumpPayload {
 
     /** Returns the {@link dev.torc.store.Record} type that an unchecked payload's first byte names, or 0 for none. */
     public static int type(long payload, int length) {
-        return length == 0 ? 0 : Rdb.recordType(new MemoryRange().set(payload, 1).getUnsignedByte(payload));
+        return length == 0
+                ? 0
+                : Rdb.recordType(new MemoryRange().set(payload, 1).getUnsignedByte(payload));
     }
 
     /** Returns whether a payload's checksum is right, or was left out as Redis 8.10 may. The version may be any. */

@@ -2,6 +2,7 @@ package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.memory.Scratch;
 
 /**
  * A string as it stands in a reader's window: plain, an integer, or compressed. The reader reuses this object for each
@@ -61,6 +62,16 @@ public final class RdbString {
     /** Returns the address of a plain string's bytes. */
     public long address() {
         return address;
+    }
+
+    /** Returns the address of the decoded string, which lies in {@code spare} unless it is plain. */
+    public long decoded(Scratch spare) {
+        if (isPlain()) {
+            return address;
+        }
+        long copy = spare.room(length);
+        copyTo(copy);
+        return copy;
     }
 
     /** Copies the decoded string to the heap. */

@@ -2,6 +2,7 @@ package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.store.Record;
 import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
@@ -37,9 +38,9 @@ final class StreamReader implements AutoCloseable {
         for (long left = from.length(); left > 0; left--) {
             from.string(string, Record.VALUE_MAX);
             require(string.length() == 2 * Long.BYTES);
-            StreamId first = id(scratch.bytesOf(string));
+            StreamId first = id(string.decoded(scratch));
             from.string(string, Record.VALUE_MAX);
-            block.open(PackedStrings.Form.LISTPACK, scratch.bytesOf(string), string.length());
+            block.open(PackedStrings.Form.LISTPACK, string.decoded(scratch), string.length());
             entries(first);
         }
         require(from.length() == stream.length());
@@ -121,7 +122,7 @@ final class StreamReader implements AutoCloseable {
 
     private void group(RdbReader from) {
         from.string(string, Record.VALUE_MAX);
-        long name = scratch.bytesOf(string);
+        long name = string.decoded(scratch);
         require(!group.open(name, string.length()));
         StreamId last = id(from);
         long read = from.code() == Rdb.TYPE_STREAM ? stream.entriesUpTo(last) : from.number();
@@ -144,7 +145,7 @@ final class StreamReader implements AutoCloseable {
 
     private long consumer(RdbReader from) {
         from.string(string, Record.VALUE_MAX);
-        long name = scratch.bytesOf(string);
+        long name = string.decoded(scratch);
         require(group.consumer(name, string.length()) == Group.NOBODY);
         long seenMs = Memory.getLong(from.bytes(Long.BYTES));
         if (from.code() >= Rdb.TYPE_STREAM_3) {

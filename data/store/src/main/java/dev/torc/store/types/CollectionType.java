@@ -5,9 +5,27 @@ import dev.torc.values.Kind;
 import java.io.IOException;
 
 /** A type whose values are {@link Collection}s of one {@link Kind}. */
-public sealed interface CollectionType extends ValueType
+public abstract sealed class CollectionType extends ValueType
         permits ListType, SetType, SortedSetType, HashType, ExpiringHashType, StreamType {
-    static CollectionType of(Kind kind) {
+    private final Kind kind;
+    private final String compactEncoding;
+    private final String largeEncoding;
+
+    CollectionType(
+            Kind kind,
+            String name,
+            String description,
+            int formatLevel,
+            int redisNumber,
+            String compactEncoding,
+            String largeEncoding) {
+        super(kind.number(), name, description, formatLevel, redisNumber);
+        this.kind = kind;
+        this.compactEncoding = compactEncoding;
+        this.largeEncoding = largeEncoding;
+    }
+
+    public static CollectionType of(Kind kind) {
         return switch (kind) {
             case LIST -> ListType.TYPE;
             case SET -> SetType.TYPE;
@@ -18,27 +36,26 @@ public sealed interface CollectionType extends ValueType
         };
     }
 
-    Kind kind();
-
-    @Override
-    default int number() {
-        return kind().number();
+    public Kind kind() {
+        return kind;
     }
 
     /** Returns the reply to OBJECT ENCODING for a value that Redis would keep in its compact form, or would not. */
-    String encodingName(boolean isCompact);
+    public String encodingName(boolean isCompact) {
+        return isCompact ? compactEncoding : largeEncoding;
+    }
 
     /**
      * Returns the first contradiction between a value's entries, or an empty string. Most types allow any entries that
      * their kind can hold.
      */
-    default String problem(Collection value) {
+    public String problem(Collection value) {
         return "";
     }
 
     /** Passes all that users can see of a value to a visitor. */
-    void visit(Collection value, ValueVisitor visitor);
+    public abstract void visit(Collection value, ValueVisitor visitor);
 
     /** Writes the commands that build a value under a key that does not exist. */
-    void build(Collection value, BuildCommands to) throws IOException;
+    public abstract void build(Collection value, BuildCommands to) throws IOException;
 }

@@ -6,55 +6,26 @@ import dev.torc.values.Kind;
 import java.io.IOException;
 
 /** Hashes of which some fields expire or did. */
-public final class ExpiringHashType implements CollectionType {
+public final class ExpiringHashType extends CollectionType {
     public static final ExpiringHashType TYPE = new ExpiringHashType();
 
     /** The words for what a server without such hashes does not get. */
     public static final String TIMES = "the expiry times of a hash's fields";
 
-    private ExpiringHashType() {}
-
-    @Override
-    public Kind kind() {
-        return Kind.EXPIRING_HASH;
-    }
-
-    @Override
-    public String name() {
-        return "hash";
-    }
-
-    @Override
-    public String description() {
-        return "a hash whose fields expire";
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.STREAMS;
-    }
-
-    @Override
-    public int redisNumber() {
-        return HashType.TYPE.redisNumber();
-    }
-
-    @Override
-    public String encodingName(boolean isCompact) {
-        return isCompact ? "listpackex" : "hashtable";
+    private ExpiringHashType() {
+        super(
+                Kind.EXPIRING_HASH,
+                "hash",
+                "a hash whose fields expire",
+                FormatLevel.STREAMS,
+                HashType.TYPE.redisNumber(),
+                "listpackex",
+                "hashtable");
     }
 
     @Override
     public void visit(Collection value, ValueVisitor visitor) {
-        for (int i = 0; i < value.count(); i++) {
-            long entry = value.entry(i);
-            visitor.field(
-                    value.name(entry),
-                    value.nameLength(entry),
-                    value.value(entry),
-                    value.valueLength(entry),
-                    value.score(entry));
-        }
+        HashType.TYPE.visit(value, visitor);
     }
 
     @Override

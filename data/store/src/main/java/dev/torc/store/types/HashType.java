@@ -6,39 +6,11 @@ import dev.torc.values.Kind;
 import java.io.IOException;
 
 /** Hashes whose fields have never had an expiry time. */
-public final class HashType implements CollectionType {
+public final class HashType extends CollectionType {
     public static final HashType TYPE = new HashType();
 
-    private HashType() {}
-
-    @Override
-    public Kind kind() {
-        return Kind.HASH;
-    }
-
-    @Override
-    public String name() {
-        return "hash";
-    }
-
-    @Override
-    public String description() {
-        return "a hash";
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.FIRST;
-    }
-
-    @Override
-    public int redisNumber() {
-        return 4;
-    }
-
-    @Override
-    public String encodingName(boolean isCompact) {
-        return isCompact ? "listpack" : "hashtable";
+    private HashType() {
+        super(Kind.HASH, "hash", "a hash", FormatLevel.FIRST, 4, "listpack", "hashtable");
     }
 
     @Override
@@ -50,7 +22,7 @@ public final class HashType implements CollectionType {
                     value.nameLength(entry),
                     value.value(entry),
                     value.valueLength(entry),
-                    Kind.NEVER);
+                    value.kind().isScored() ? value.score(entry) : Kind.NEVER);
         }
     }
 

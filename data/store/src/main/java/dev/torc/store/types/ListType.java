@@ -6,39 +6,11 @@ import dev.torc.values.Kind;
 import java.io.IOException;
 
 /** Lists of strings. */
-public final class ListType implements CollectionType {
+public final class ListType extends CollectionType {
     public static final ListType TYPE = new ListType();
 
-    private ListType() {}
-
-    @Override
-    public Kind kind() {
-        return Kind.LIST;
-    }
-
-    @Override
-    public String name() {
-        return "list";
-    }
-
-    @Override
-    public String description() {
-        return "a list";
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.FIRST;
-    }
-
-    @Override
-    public int redisNumber() {
-        return 1;
-    }
-
-    @Override
-    public String encodingName(boolean isCompact) {
-        return "quicklist";
+    private ListType() {
+        super(Kind.LIST, "list", "a list", FormatLevel.FIRST, 1, "quicklist", "quicklist");
     }
 
     @Override

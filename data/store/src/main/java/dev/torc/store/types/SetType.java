@@ -6,39 +6,11 @@ import dev.torc.values.Kind;
 import java.io.IOException;
 
 /** Sets of strings. */
-public final class SetType implements CollectionType {
+public final class SetType extends CollectionType {
     public static final SetType TYPE = new SetType();
 
-    private SetType() {}
-
-    @Override
-    public Kind kind() {
-        return Kind.SET;
-    }
-
-    @Override
-    public String name() {
-        return "set";
-    }
-
-    @Override
-    public String description() {
-        return "a set";
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.FIRST;
-    }
-
-    @Override
-    public int redisNumber() {
-        return 2;
-    }
-
-    @Override
-    public String encodingName(boolean isCompact) {
-        return isCompact ? "intset" : "hashtable";
+    private SetType() {
+        super(Kind.SET, "set", "a set", FormatLevel.FIRST, 2, "intset", "hashtable");
     }
 
     @Override

@@ -6,39 +6,11 @@ import dev.torc.values.Kind;
 import java.io.IOException;
 
 /** Sets whose members have scores. Geographic indexes are sorted sets too. */
-public final class SortedSetType implements CollectionType {
+public final class SortedSetType extends CollectionType {
     public static final SortedSetType TYPE = new SortedSetType();
 
-    private SortedSetType() {}
-
-    @Override
-    public Kind kind() {
-        return Kind.SORTED_SET;
-    }
-
-    @Override
-    public String name() {
-        return "zset";
-    }
-
-    @Override
-    public String description() {
-        return "a sorted set";
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.FIRST;
-    }
-
-    @Override
-    public int redisNumber() {
-        return 3;
-    }
-
-    @Override
-    public String encodingName(boolean isCompact) {
-        return isCompact ? "listpack" : "skiplist";
+    private SortedSetType() {
+        super(Kind.SORTED_SET, "zset", "a sorted set", FormatLevel.FIRST, 3, "listpack", "skiplist");
     }
 
     @Override

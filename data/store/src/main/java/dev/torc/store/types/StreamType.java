@@ -11,39 +11,11 @@ import dev.torc.values.stream.StreamId;
 import java.io.IOException;
 
 /** Streams, with their groups, consumers and pending entries. */
-public final class StreamType implements CollectionType {
+public final class StreamType extends CollectionType {
     public static final StreamType TYPE = new StreamType();
 
-    private StreamType() {}
-
-    @Override
-    public Kind kind() {
-        return Kind.STREAM;
-    }
-
-    @Override
-    public String name() {
-        return "stream";
-    }
-
-    @Override
-    public String description() {
-        return "a stream";
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.STREAMS;
-    }
-
-    @Override
-    public int redisNumber() {
-        return 6;
-    }
-
-    @Override
-    public String encodingName(boolean isCompact) {
-        return "stream";
+    private StreamType() {
+        super(Kind.STREAM, "stream", "a stream", FormatLevel.STREAMS, 6, "stream", "stream");
     }
 
     @Override

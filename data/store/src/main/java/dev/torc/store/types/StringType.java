@@ -6,34 +6,11 @@ import dev.torc.store.Record;
 import java.io.IOException;
 
 /** Strings of bytes. Counters, bitmaps and HyperLogLogs are strings too. */
-public final class StringType implements ValueType {
+public final class StringType extends ValueType {
     public static final StringType TYPE = new StringType();
 
-    private StringType() {}
-
-    @Override
-    public int number() {
-        return Record.STRING;
-    }
-
-    @Override
-    public String name() {
-        return "string";
-    }
-
-    @Override
-    public String description() {
-        return "a string";
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.FIRST;
-    }
-
-    @Override
-    public int redisNumber() {
-        return 0;
+    private StringType() {
+        super(Record.STRING, "string", "a string", FormatLevel.FIRST, 0);
     }
 
     /** Writes the commands that build a string under a key that does not exist. */

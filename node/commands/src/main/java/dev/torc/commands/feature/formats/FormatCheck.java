@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.formats;
 
-import dev.torc.commands.call.CarriedTypes;
 import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.CarriedTypes;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;

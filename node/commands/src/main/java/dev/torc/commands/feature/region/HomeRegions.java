@@ -1,12 +1,12 @@
 package dev.torc.commands.feature.region;
 
-import dev.torc.store.types.StreamType;
-import dev.torc.store.types.ListType;
-import dev.torc.commands.call.CarriedTypes;
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CarriedTypes;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.store.types.ListType;
+import dev.torc.store.types.StreamType;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +28,10 @@ final class HomeRegions {
     @Nullable String refusal(Call call) {
         RegionConfig config = regions.config();
         CommandSpec spec = call.spec();
-        boolean needsHome = spec.group().equals("list") || spec.group().equals("stream")
- || CarriedTypes.find(spec, call, type -> type instanceof ListType || type instanceof StreamType) != null;
+        boolean needsHome = spec.group().equals("list")
+                || spec.group().equals("stream")
+                || CarriedTypes.find(spec, call, type -> type instanceof ListType || type instanceof StreamType)
+                        != null;
         if (config.homes().isEmpty() && !needsHome
                 || call.db() != RegionCommands.DB
                 || spec.group().equals("region")) {
