@@ -468,6 +468,16 @@ public final class Call implements Arguments {
         rest.finish(collectionsRead, visited, work);
     }
 
+    /** Whether the partitions are unlocked after the handler. They are not in a transaction or a script. */
+    public boolean unlocksAfterHandler() {
+        return rest.frees();
+    }
+
+    /** Ends a command that only reads with work that must hold no lock. Needs {@link #unlocksAfterHandler}. */
+    public void finishUnlocked(Runnable work) {
+        rest.finishUnlocked(work);
+    }
+
     /**
      * Builds a collection that the command will store. Much work is done on copies after the partitions are unlocked.
      * The handler then runs a second time, and gets the result. So it must not have changed anything, replied or called

@@ -74,6 +74,10 @@ final class UnlockedRest {
         buffers.closeBuffers();
     }
 
+    void finishUnlocked(Runnable work) {
+        waiting = work;
+    }
+
     void finish(Collection[] from, long visited, Consumer<Collection[]> work) {
         Collection[] copies = copies(from, visited);
         if (copies == null) {

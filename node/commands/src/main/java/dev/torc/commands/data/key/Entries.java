@@ -42,12 +42,21 @@ final class Entries {
             call.reply().nullValue();
             return;
         }
-        try (EntryPieces pieces = new EntryPieces(call.keyspace().pages())) {
+        EntryPieces pieces = new EntryPieces(call.keyspace().pages());
+        if (EntryPieces.isLargeCollection(record) && call.unlocksAfterHandler()) {
+            pieces.freeze(call.partition(call.key()), call.db(), record);
+            call.finishUnlocked(() -> new Entries(call).replyAndClose(pieces));
+        } else {
             pieces.open(call.partition(call.key()), call.db(), record);
-            Entries entry = new Entries(call);
+            new Entries(call).replyAndClose(pieces);
+        }
+    }
+
+    private void replyAndClose(EntryPieces pieces) {
+        try (pieces) {
             long array = call.reply().beginDeferred();
-            pieces.all(entry::reply);
-            call.reply().endArray(array, entry.replied);
+            pieces.all(this::reply);
+            call.reply().endArray(array, replied);
         }
     }
 

@@ -3,8 +3,12 @@ package dev.torc.commands.data.key;
 import static dev.torc.commands.data.key.EntryServer.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.data.set.SetCommands;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -181,5 +185,35 @@ class EntriesTest {
                 .startsWith("-OLDNODE")
                 .contains("a stream");
         assertThat(target.apply("k", source.effectsOf("set k v"))).isEqualTo(OK);
+    }
+
+    @Test
+    void aLargeCollectionIsReadAfterItsPartitionIsUnlocked() {
+        List<Boolean> leftWork = new ArrayList<>();
+        CommandRegistry.Builder registry = CommandRegistry.builder();
+        SetCommands.register(registry);
+        registry.onCollections("dump", call -> {
+            Entries.get(call);
+            leftWork.add(call.hasRest());
+        });
+        try (CommandFixture commands = new CommandFixture(registry.build())) {
+            commands.run("sadd", "small", "a");
+            for (int i = 0; i < 4000; i++) {
+                commands.run("sadd", "large", i + LONG);
+            }
+            assertThat(commands.run("dump", "small")).startsWith("*1\r\n");
+            assertThat(commands.run("dump", "large")).contains("3999" + LONG);
+        }
+        assertThat(leftWork).containsExactly(false, true);
+    }
+
+    @Test
+    void aTransactionReadsALargeCollectionUnderItsLock() {
+        source.times(4000, "rpush k #" + LONG);
+        String alone = source.run("entry get k");
+        source.run("multi");
+        source.run("entry get k");
+        source.run("del k");
+        assertThat(source.run("exec")).isEqualTo("*2\r\n" + alone + ":1\r\n");
     }
 }
