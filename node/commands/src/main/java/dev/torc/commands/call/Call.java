@@ -250,6 +250,15 @@ public final class Call implements Arguments {
         return Numbers.isLong(address(i), length(i));
     }
 
+    /** Whether argument {@code i} is a 64-bit integer; otherwise replies with Redis's error. */
+    public boolean requireInteger(int i) {
+        if (!isInteger(i)) {
+            reply.error(Errors.NOT_AN_INTEGER);
+            return false;
+        }
+        return true;
+    }
+
     /** Whether argument {@code i} is a 32-bit integer. */
     public boolean isInt(int i) {
         return isInteger(i) && integer(i) == (int) integer(i);
@@ -257,8 +266,7 @@ public final class Call implements Arguments {
 
     /** Whether argument {@code i} is a 32-bit integer; otherwise replies with Redis's error. */
     public boolean requireInt(int i) {
-        if (!isInteger(i)) {
-            reply.error(Errors.NOT_AN_INTEGER);
+        if (!requireInteger(i)) {
             return false;
         }
         if (integer(i) != (int) integer(i)) {

@@ -106,8 +106,7 @@ final class BitField {
             }
             long value = 0;
             if (action != Action.GET) {
-                if (!call.isInteger(i + 3)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i + 3)) {
                     return null;
                 }
                 value = call.integer(i + 3);

@@ -83,8 +83,7 @@ final class BitRanges {
     }
 
     static void position(Call call) {
-        if (!call.isInteger(2)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(2)) {
             return;
         }
         long wanted = call.integer(2);
@@ -108,8 +107,7 @@ final class BitRanges {
             return;
         }
         if (call.count() > 3) {
-            if (!call.isInteger(3)) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
+            if (!call.requireInteger(3)) {
                 return;
             }
             if (call.count() == 6 && !isUnit(call, 5)) {

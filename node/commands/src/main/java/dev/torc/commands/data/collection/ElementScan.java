@@ -38,8 +38,7 @@ public final class ElementScan {
         for (int i = 3; i < call.count(); i += 2) {
             boolean more = i + 1 < call.count();
             if (more && call.is(i, "count")) {
-                if (!call.isInteger(i + 1)) {
-                    reply.error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i + 1)) {
                     return;
                 }
                 count = call.integer(i + 1);

@@ -2,6 +2,7 @@ package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.KeyWaiter;
+import dev.torc.commands.call.Options;
 import dev.torc.store.Partition.Access;
 import dev.torc.values.Collection;
 
@@ -19,9 +20,15 @@ public record FirstFilled(int type, Taking taking) implements KeyWaiter {
         void take(Call call, int key, Collection from);
     }
 
-    /** Replies with elements of the first key that has any, or that there are none. */
-    public void take(Call call, int firstKey, int keys) {
-        if (!find(call, firstKey, keys)) {
+    /**
+     * Replies with elements of the first key that has any. Waits for one if the command has a timeout.
+     *
+     * @param numkeys the argument with the number of keys; a timeout is the one before it
+     */
+    public void takeOfCounted(Call call, int numkeys, int keys) {
+        if (numkeys > 1) {
+            takeOrWait(call, numkeys + 1, keys, numkeys - 1);
+        } else if (!find(call, numkeys + 1, keys)) {
             call.reply().nullArray();
         }
     }
@@ -29,10 +36,11 @@ public record FirstFilled(int type, Taking taking) implements KeyWaiter {
     /**
      * Replies with elements of the first key that has any, or waits for one.
      *
-     * @param timeoutMs 0 for no timeout
+     * @param timeout the argument with the timeout
      */
-    public void takeOrWait(Call call, int firstKey, int keys, long timeoutMs) {
-        if (!find(call, firstKey, keys)) {
+    public void takeOrWait(Call call, int firstKey, int keys, int timeout) {
+        long timeoutMs = Options.timeoutMs(call, timeout);
+        if (timeoutMs != Options.INVALID && !find(call, firstKey, keys)) {
             call.await(type, firstKey, keys, timeoutMs, this);
         }
     }

@@ -45,8 +45,7 @@ public final class RandomElements {
 
     /** Whether argument 2 is a count; otherwise replies with an error. */
     public static boolean isCount(Call call) {
-        if (!call.isInteger(2)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(2)) {
             return false;
         }
         if (call.integer(2) == Long.MIN_VALUE) {

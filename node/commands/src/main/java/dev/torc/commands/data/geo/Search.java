@@ -216,8 +216,7 @@ final class Search {
     }
 
     private boolean readCount(int i) {
-        if (!call.isInteger(i)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(i)) {
             return false;
         }
         count = Options.atLeast(call, i, 1, GeoErrors.GEO_COUNT_NOT_POSITIVE);

@@ -12,8 +12,7 @@ final class FieldCounters {
     private FieldCounters() {}
 
     static void incrBy(Call call) {
-        if (!call.isInteger(3)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(3)) {
             return;
         }
         Collection hash = HashCommands.write(call);

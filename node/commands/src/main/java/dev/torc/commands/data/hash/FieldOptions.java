@@ -2,7 +2,6 @@ package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
 import dev.torc.protocol.reply.ErrorReply;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Record;
 import java.util.List;
 import java.util.Locale;
@@ -151,8 +150,7 @@ final class FieldOptions {
      * @param relative whether it counts from now on
      */
     static long timeMs(Call call, int at, boolean seconds, boolean relative) {
-        if (!call.isInteger(at)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(at)) {
             return INVALID;
         }
         long value = call.integer(at);

@@ -93,7 +93,7 @@ final class Dumps {
                 } else if (call.is(i, "absttl")) {
                     absoluteTtl = true;
                 } else if (call.is(i, "idletime") && hasOperand && frequency == NONE) {
-                    if (!requireInteger(call, ++i)) {
+                    if (!call.requireInteger(++i)) {
                         return false;
                     }
                     idleSeconds = call.integer(i);
@@ -102,7 +102,7 @@ final class Dumps {
                         return false;
                     }
                 } else if (call.is(i, "freq") && hasOperand && idleSeconds == NONE) {
-                    if (!requireInteger(call, ++i)) {
+                    if (!call.requireInteger(++i)) {
                         return false;
                     }
                     frequency = call.integer(i);
@@ -119,14 +119,6 @@ final class Dumps {
         }
     }
 
-    private static boolean requireInteger(Call call, int i) {
-        if (!call.isInteger(i)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
-            return false;
-        }
-        return true;
-    }
-
     static void restore(Call call) {
         Options options = new Options();
         if (!options.read(call)) {
@@ -137,7 +129,7 @@ final class Dumps {
             call.reply().error(KeyErrors.BUSY_KEY);
             return;
         }
-        if (!requireInteger(call, 2)) {
+        if (!call.requireInteger(2)) {
             return;
         }
         long ttl = call.integer(2);

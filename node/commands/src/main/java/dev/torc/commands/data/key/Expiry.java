@@ -1,7 +1,6 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -21,8 +20,7 @@ final class Expiry {
         if (options < 0) {
             return;
         }
-        if (!call.isInteger(2)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(2)) {
             return;
         }
         long value = call.integer(2);

@@ -85,8 +85,7 @@ final class Sort {
             } else if (call.is(i, "alpha")) {
                 alpha = true;
             } else if (call.is(i, "limit") && left >= 2) {
-                if (!call.isInteger(i + 1) || !call.isInteger(i + 2)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i + 1) || !call.requireInteger(i + 2)) {
                     return false;
                 }
                 skipped = call.integer(i + 1);

@@ -44,8 +44,7 @@ final class Walks {
         for (int i = 2; i < call.count(); i += 2) {
             boolean more = i + 1 < call.count();
             if (more && call.is(i, "count")) {
-                if (!call.isInteger(i + 1)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i + 1)) {
                     return;
                 }
                 count = call.integer(i + 1);

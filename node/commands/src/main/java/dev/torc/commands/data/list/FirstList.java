@@ -31,11 +31,7 @@ final class FirstList {
 
     /** BLPOP and BRPOP. */
     static void popOrWait(Call call, boolean left) {
-        int timeout = call.count() - 1;
-        long timeoutMs = Options.timeoutMs(call, timeout);
-        if (timeoutMs != Options.INVALID) {
-            (left ? LEFT : RIGHT).takeOrWait(call, 1, timeout - 1, timeoutMs);
-        }
+        (left ? LEFT : RIGHT).takeOrWait(call, 1, call.count() - 2, call.count() - 1);
     }
 
     /**
@@ -60,14 +56,6 @@ final class FirstList {
         if (count == Options.INVALID) {
             return;
         }
-        FirstFilled first = several(call.is(where, "left"), count);
-        if (numkeys == 1) {
-            first.take(call, 2, (int) keys);
-            return;
-        }
-        long timeoutMs = Options.timeoutMs(call, 1);
-        if (timeoutMs != Options.INVALID) {
-            first.takeOrWait(call, numkeys + 1, (int) keys, timeoutMs);
-        }
+        several(call.is(where, "left"), count).takeOfCounted(call, numkeys, (int) keys);
     }
 }

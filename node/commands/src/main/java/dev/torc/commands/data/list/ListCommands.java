@@ -137,8 +137,7 @@ public final class ListCommands {
      * -2 after an error reply.
      */
     private static int position(Call call, Collection list) {
-        if (!call.isInteger(2)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(2)) {
             return -2;
         }
         long index = call.integer(2);
@@ -246,8 +245,7 @@ public final class ListCommands {
     }
 
     private static void remove(Call call) {
-        if (!call.isInteger(2)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(2)) {
             return;
         }
         Collection list = write(call);

@@ -15,8 +15,7 @@ final class Positions {
         for (int i = 3; i < call.count(); i += 2) {
             boolean more = i + 1 < call.count();
             if (more && call.is(i, "rank")) {
-                if (!call.isInteger(i + 1)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i + 1)) {
                     return;
                 }
                 rank = call.integer(i + 1);

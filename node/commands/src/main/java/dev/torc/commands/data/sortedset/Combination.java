@@ -120,8 +120,7 @@ final class Combination {
     // ---- arguments
 
     private boolean read() {
-        if (!call.isInteger(numkeys)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(numkeys)) {
             return false;
         }
         long keys = call.integer(numkeys);

@@ -44,11 +44,7 @@ final class Pops {
 
     /** BZPOPMIN and BZPOPMAX. */
     static void popOrWait(Call call, boolean greatest) {
-        int timeout = call.count() - 1;
-        long timeoutMs = Options.timeoutMs(call, timeout);
-        if (timeoutMs != Options.INVALID) {
-            (greatest ? GREATEST : LEAST).takeOrWait(call, 1, timeout - 1, timeoutMs);
-        }
+        (greatest ? GREATEST : LEAST).takeOrWait(call, 1, call.count() - 2, call.count() - 1);
     }
 
     private static FirstFilled one(boolean greatest) {
@@ -78,15 +74,7 @@ final class Pops {
         if (count == Options.INVALID) {
             return;
         }
-        FirstFilled first = several(call.is(where, "max"), count);
-        if (numkeys == 1) {
-            first.take(call, 2, (int) keys);
-            return;
-        }
-        long timeoutMs = Options.timeoutMs(call, 1);
-        if (timeoutMs != Options.INVALID) {
-            first.takeOrWait(call, numkeys + 1, (int) keys, timeoutMs);
-        }
+        several(call.is(where, "max"), count).takeOfCounted(call, numkeys, (int) keys);
     }
 
     private static FirstFilled several(boolean greatest, long count) {

@@ -28,8 +28,7 @@ final class Groups {
                     makesStream = true;
                 } else if (call.is(i, "entriesread") && i + 1 < call.count()) {
                     i++;
-                    if (!call.isInteger(i)) {
-                        call.reply().error(Errors.NOT_AN_INTEGER);
+                    if (!call.requireInteger(i)) {
                         return false;
                     }
                     entriesRead = call.integer(i);

@@ -163,8 +163,7 @@ final class PendingEntries {
             }
             long minIdleMs = 0;
             if (call.is(first, "idle")) {
-                if (!call.isInteger(first + 1)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(first + 1)) {
                     return null;
                 }
                 minIdleMs = call.integer(first + 1);
@@ -174,8 +173,7 @@ final class PendingEntries {
                     return null;
                 }
             }
-            if (!call.isInteger(first + 2)) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
+            if (!call.requireInteger(first + 2)) {
                 return null;
             }
             StreamId start = Ids.start(call, first);

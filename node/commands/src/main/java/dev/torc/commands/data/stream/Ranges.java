@@ -22,8 +22,7 @@ final class Ranges {
                 call.reply().error(Errors.SYNTAX);
                 return;
             }
-            if (!call.isInteger(i + 1)) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
+            if (!call.requireInteger(i + 1)) {
                 return;
             }
             count = Math.max(0, call.integer(i + 1));

@@ -117,8 +117,7 @@ public final class StreamCommands {
         for (int i = 3; i < call.count(); i += 2) {
             boolean hasOperand = i + 1 < call.count();
             if (call.is(i, "entriesadded") && hasOperand) {
-                if (!call.isInteger(i + 1)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i + 1)) {
                     return;
                 }
                 added = call.integer(i + 1);

@@ -108,8 +108,7 @@ final class Trimming {
             return minId == null ? 0 : value + 1;
         }
         rule = Rule.LENGTH;
-        if (!call.isInteger(value)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(value)) {
             return 0;
         }
         maxLength = call.integer(value);

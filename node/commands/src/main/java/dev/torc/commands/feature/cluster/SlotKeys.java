@@ -26,8 +26,7 @@ final class SlotKeys {
     }
 
     static void list(Call call, ClusterView view) {
-        if (!call.isInteger(2) || !call.isInteger(3)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(2) || !call.requireInteger(3)) {
             return;
         }
         long most = call.integer(3);

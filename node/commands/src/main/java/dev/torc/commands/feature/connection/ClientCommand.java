@@ -138,8 +138,7 @@ final class ClientCommand {
             call.reply().error(Errors.BAD_UNBLOCK_REASON);
             return;
         }
-        if (!call.isInteger(2)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(2)) {
             return;
         }
         Client client = call.server().clients().get(call.integer(2));

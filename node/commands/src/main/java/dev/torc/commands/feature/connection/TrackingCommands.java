@@ -79,8 +79,7 @@ final class TrackingCommands {
                     call.reply().error("ERR A client can only redirect to a single other client");
                     return null;
                 }
-                if (!call.isInteger(i)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i)) {
                     return null;
                 }
                 options.redirect = call.integer(i);

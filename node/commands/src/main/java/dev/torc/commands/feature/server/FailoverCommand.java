@@ -21,8 +21,7 @@ final class FailoverCommand {
         for (int i = 1; i < call.count(); i++) {
             int more = call.count() - 1 - i;
             if (call.is(i, "timeout") && more >= 1 && timeoutMs == 0) {
-                if (!call.isInteger(i + 1)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i + 1)) {
                     return;
                 }
                 timeoutMs = call.integer(++i);
@@ -31,8 +30,7 @@ final class FailoverCommand {
                     return;
                 }
             } else if (call.is(i, "to") && more >= 2 && host.isEmpty()) {
-                if (!call.isInteger(i + 2)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i + 2)) {
                     return;
                 }
                 host = call.text(i + 1);

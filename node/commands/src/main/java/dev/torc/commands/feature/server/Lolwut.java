@@ -2,7 +2,6 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.spec.RedisVersion;
-import dev.torc.protocol.reply.Errors;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,8 +27,7 @@ final class Lolwut {
         int[] most = {COLUMNS_MAX, SHARDS_MAX, POINTS_MAX};
         if (call.count() > 2 && call.is(1, "version")) {
             for (int i = 2; i < Math.min(call.count(), 3 + sizes.length); i++) {
-                if (!call.isInteger(i)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i)) {
                     return;
                 }
                 if (i > 2) {

@@ -30,8 +30,7 @@ final class MemoryCommand {
                 call.reply().error(Errors.SYNTAX);
                 return;
             }
-            if (!call.isInteger(i + 1)) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
+            if (!call.requireInteger(i + 1)) {
                 return;
             }
             if (call.integer(i + 1) < 0) {

@@ -279,8 +279,7 @@ public final class ReplicationCommands {
         for (int i = 1; i < call.count(); i += 2) {
             String option = call.text(i);
             if (option.equalsIgnoreCase("rdb-only")) {
-                if (!call.isInteger(i + 1)) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
+                if (!call.requireInteger(i + 1)) {
                     return;
                 }
                 if (call.integer(i + 1) < 0 || call.integer(i + 1) > 1) {

@@ -36,8 +36,7 @@ final class TorcCommand {
             call.reply().error(Errors.SYNTAX);
             return -1;
         }
-        if (!call.isInteger(3)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
+        if (!call.requireInteger(3)) {
             return -1;
         }
         if (call.integer(3) < 1) {
@@ -61,8 +60,7 @@ final class TorcCommand {
                 call.reply().error(Errors.SYNTAX);
                 return;
             }
-            if (!call.isInteger(i + 1)) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
+            if (!call.requireInteger(i + 1)) {
                 return;
             }
             if (call.integer(i + 1) < 1) {

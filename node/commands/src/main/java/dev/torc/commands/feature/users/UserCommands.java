@@ -262,8 +262,7 @@ public final class UserCommands {
             return;
         }
         if (call.count() == 3) {
-            if (!call.isInteger(2)) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
+            if (!call.requireInteger(2)) {
                 return;
             }
             bits = call.integer(2);
