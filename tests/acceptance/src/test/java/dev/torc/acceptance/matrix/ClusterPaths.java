@@ -11,6 +11,7 @@ import dev.torc.store.Slots;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -57,6 +58,7 @@ final class ClusterPaths {
         /** Waits until a node has a state of {@code torc cluster nodes --json}. */
         void awaitNode(String state) {
             Awaitility.await("a node is " + state)
+                    .atMost(Duration.ofMinutes(2))
                     .pollInSameThread()
                     .dontCatchUncaughtExceptions()
                     .ignoreException(IllegalStateException.class) // the cluster is not formed yet

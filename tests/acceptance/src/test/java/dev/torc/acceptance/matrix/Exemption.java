@@ -44,7 +44,7 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
             new Exemption("user.*", "reload", STAYS, "a single server's users are settings, and no data"),
             new Exemption(
                     "user.*",
-                    "save|journal|rewrite|replica.*|promotion|diverged writes",
+                    "save|journal|rewrite|replica|promotion|diverged writes",
                     LEFT_BEHIND,
                     "a single server's users are settings, which only ACL SAVE and CONFIG REWRITE keep"),
             new Exemption("(function|user).*", "regions", LEFT_BEHIND, "each region's cluster has its own"),
@@ -64,7 +64,7 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
                 .orElse(STAYS);
     }
 
-    boolean covers(Attribute attribute, DataPath path) {
+    private boolean covers(Attribute attribute, DataPath path) {
         return attribute.name.matches(attributes) && path.name().matches(paths);
     }
 }

@@ -104,6 +104,7 @@ final class Play {
         if (until > written) {
             check("during the path", to, story.meanwhile.subList(written, until));
             written = until;
+            Story.awaitShortTimes(); // a key that expired between two commands of a path would get errors there
         }
     }
 
@@ -150,7 +151,6 @@ final class Play {
             }
         }
         at.awaitReader();
-        Story.awaitShortTimes();
         useSsd(at.reader());
         check("when the missed writes are repeated", at.writer(), compareArrived(at.reader()));
         useSsd(at.reader());

@@ -1,7 +1,6 @@
 package dev.torc.acceptance.matrix;
 
 import dev.torc.acceptance.matrix.Client.Turn;
-import dev.torc.acceptance.ssd.SsdValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -10,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -114,7 +115,9 @@ final class Story {
     /** Waits until the times of one millisecond that steps have set are over. */
     static void awaitShortTimes() {
         long nowMs = System.currentTimeMillis();
-        SsdValues.await("the clock", () -> System.currentTimeMillis() > nowMs + 2);
+        while (System.currentTimeMillis() <= nowMs + 1) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
     }
 
     Replies replies(Turn turn) {

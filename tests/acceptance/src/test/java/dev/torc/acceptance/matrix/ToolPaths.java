@@ -20,6 +20,7 @@ final class ToolPaths {
         return Arrival.at(target);
     }
 
+    /** The target is new, because its own recent invalidations rightly end a key that RESTORE brings. */
     static Arrival warm(Play play) throws Exception {
         Gate source = play.gate(play.fill(play.server()), 1);
         Server target = play.server();
