@@ -82,11 +82,13 @@ final class CheckCommand implements Callable<Integer> {
         Path journal = directory.resolve(journalDirectory);
         try (FileStorage snapshots = FileStorage.openShared(directory);
                 FileStorage opened = Files.isDirectory(journal) ? FileStorage.openForReading(journal) : null) {
-            return new DirectoryCheck(snapshots, opened, snapshotName, databases, (what, bytes, total) -> {
-                        if (line.due()) {
-                            line.show(ProgressLine.bar((double) bytes / total) + " of " + what);
-                        }
-                    })
+            return new DirectoryCheck(
+                            snapshots,
+                            opened,
+                            snapshotName,
+                            databases,
+                            (what, bytes, total) ->
+                                    line.showIfDue(() -> ProgressLine.bar((double) bytes / total) + " of " + what))
                     .run();
         } finally {
             line.end();

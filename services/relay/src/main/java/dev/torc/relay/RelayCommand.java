@@ -79,10 +79,8 @@ public final class RelayCommand implements Callable<Integer> {
                     new Relay(topics, home, KafkaAccess.of(kafka, kafkaConfig), partitions, Quantity.bytes(mendRate))) {
                 while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                     relay.checkWorking();
-                    if (line.due()) {
-                        line.show("Shards " + String.join(" ", relay.shards()) + ": "
-                                + relay.traffic().line());
-                    }
+                    line.showIfDue(() -> "Shards " + String.join(" ", relay.shards()) + ": "
+                            + relay.traffic().line());
                 }
                 line.end();
                 terminal.out().println("Stopped: " + relay.traffic().line());

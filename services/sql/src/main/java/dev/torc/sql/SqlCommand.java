@@ -117,11 +117,11 @@ public final class SqlCommand implements Callable<Integer> {
     private Result run(SqlProcess process, String sql, Shards shards, Limits limits) throws IOException {
         ProgressLine progress = terminal.progress();
         try {
-            return process.run(sql, new ShardReader(shards, limits), limits, read -> {
-                if (progress.due()) {
-                    progress.show(String.format(Locale.ROOT, "%,d keys read", read));
-                }
-            });
+            return process.run(
+                    sql,
+                    new ShardReader(shards, limits),
+                    limits,
+                    read -> progress.showIfDue(() -> String.format(Locale.ROOT, "%,d keys read", read)));
         } finally {
             progress.end();
         }

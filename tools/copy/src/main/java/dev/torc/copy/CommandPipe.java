@@ -166,7 +166,7 @@ final class CommandPipe implements AutoCloseable {
     }
 
     /** Reports all commands without an answer as failed, and closes the connection. */
-    void abandon(String why) throws IOException {
+    void abandon(String why) {
         for (List<Command> commands : sent) {
             commands.forEach(command -> fail(command, why));
         }
@@ -175,7 +175,7 @@ final class CommandPipe implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         client.close();
     }
 }

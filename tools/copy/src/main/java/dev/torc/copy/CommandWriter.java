@@ -40,7 +40,7 @@ final class CommandWriter implements AutoCloseable {
     }
 
     /** Sends a command, or several as one transaction. */
-    void send(List<Command> commands) throws IOException {
+    void send(List<Command> commands) {
         Node node = map.primary(commands.getFirst().slot());
         try {
             CommandPipe pipe = pipes.get(node);
@@ -56,7 +56,7 @@ final class CommandWriter implements AutoCloseable {
     }
 
     /** Waits until all commands are answered. */
-    void drain() throws IOException {
+    void drain() {
         for (Map.Entry<Node, CommandPipe> pipe : Map.copyOf(pipes).entrySet()) {
             try {
                 pipe.getValue().drain();
@@ -71,7 +71,7 @@ final class CommandWriter implements AutoCloseable {
         map = cluster.retry(Copier.PATIENCE, latest -> latest);
     }
 
-    private void lose(Node node, IOException why) throws IOException {
+    private void lose(Node node, IOException why) {
         CommandPipe pipe = pipes.remove(node);
         if (pipe != null) {
             pipe.abandon(Problem.of(why));
@@ -81,9 +81,7 @@ final class CommandWriter implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        for (CommandPipe pipe : pipes.values()) {
-            pipe.close();
-        }
+    public void close() {
+        pipes.values().forEach(CommandPipe::close);
     }
 }

@@ -24,6 +24,9 @@ public final class Definitions {
     public static List<Map<String, String>> libraries(ClusterClient side) throws IOException {
         return side.atAll(node -> {
             Map<String, String> texts = new TreeMap<>();
+            if (Info.of(node, "memory").text("number_of_libraries").equals("0")) {
+                return texts; // this user need not have the right to list them
+            }
             for (RespValue library : list(node, "FUNCTION", "LIST", "WITHCODE")) {
                 RespValue name = library.get("library_name");
                 RespValue code = library.get("library_code");

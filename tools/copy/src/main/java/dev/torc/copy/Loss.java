@@ -25,13 +25,9 @@ public enum Loss {
         return description;
     }
 
+    /** Returns the name in options, JSON and metrics. */
     @Override
     public String toString() {
-        return label();
-    }
-
-    /** Returns the name in options, JSON and metrics. */
-    public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.copy;
 
 import dev.torc.terminal.Json;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -118,6 +120,19 @@ public final class Losses {
         return reasons;
     }
 
+    /**
+     * Fails if the target lacks something that the user has not accepted. Users and scripts are only named:
+     * applications load their scripts again, and a target may have users of its own.
+     */
+    public void requireOnly(Set<Loss> accepted) throws IOException {
+        Set<Loss> reasons = reasons();
+        reasons.removeAll(Set.of(Loss.USERS, Loss.SCRIPTS));
+        if (!accepted.containsAll(reasons)) {
+            throw new IOException("something is not copied. To do without it, add --accept-loss "
+                    + reasons.stream().map(Loss::toString).collect(Collectors.joining(",")));
+        }
+    }
+
     /** Returns one line for each reason that has losses. */
     public synchronized List<String> lines() {
         return reasons().stream().map(this::line).toList();
@@ -153,7 +168,7 @@ public final class Losses {
     public synchronized Json json() {
         Json counts = new Json();
         for (Loss reason : Loss.values()) {
-            counts.put(reason.label(), count(reason));
+            counts.put(reason.toString(), count(reason));
         }
         return counts;
     }

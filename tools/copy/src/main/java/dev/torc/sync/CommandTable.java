@@ -8,11 +8,13 @@ import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the keys in a server's commands, as the server itself describes them. */
 final class CommandTable {
@@ -54,7 +56,7 @@ final class CommandTable {
      * Returns the keys of a command without duplicates. The list is empty for commands that have no keys or are
      * unknown.
      */
-    List<byte[]> keys(List<byte[]> words) throws IOException {
+    List<DatabaseKey> keys(int database, List<byte[]> words) throws IOException {
         String name = Command.name(words);
         Keys keys = byName.get(name);
         if (keys != null && keys.first == 0 && words.size() > 1) {
@@ -63,38 +65,26 @@ final class CommandTable {
         if (keys == null || name.equals("SPUBLISH")) {
             return List.of();
         }
-        if (keys.isMovable) {
-            return ask(words);
-        }
-        List<byte[]> found = new ArrayList<>();
-        Set<String> seen = new HashSet<>();
         int last = keys.last < 0 ? words.size() + keys.last : Math.min(keys.last, words.size() - 1);
-        for (int i = keys.first; i > 0 && i <= last; i += Math.max(1, keys.step)) {
-            if (seen.add(DatabaseKey.of(0, words.get(i)).name())) {
-                found.add(words.get(i));
-            }
-        }
-        return found;
+        int step = Math.max(1, keys.step);
+        Stream<byte[]> names = keys.isMovable
+                ? ask(words)
+                : IntStream.iterate(keys.first, i -> i > 0 && i <= last, i -> i + step)
+                        .mapToObj(words::get);
+        return names.map(key -> DatabaseKey.of(database, key)).distinct().toList();
     }
 
-    private List<byte[]> ask(List<byte[]> words) throws IOException {
-        byte[][] question = new byte[words.size() + 2][];
-        System.arraycopy(NodeClient.words("COMMAND", "GETKEYS"), 0, question, 0, 2);
-        for (int i = 0; i < words.size(); i++) {
-            question[i + 2] = words.get(i);
-        }
-        server.send(question);
-        List<byte[]> found = new ArrayList<>();
+    private Stream<byte[]> ask(List<byte[]> words) throws IOException {
+        Object[] question =
+                Stream.concat(Stream.of("COMMAND", "GETKEYS"), words.stream()).toArray();
         try {
-            for (RespValue key : server.answer().items()) {
-                byte[] bytes = key.bytes();
-                if (bytes != null) {
-                    found.add(bytes);
-                }
+            List<byte[]> found = new ArrayList<>();
+            for (RespValue key : server.ask(question).items()) {
+                found.add(Objects.requireNonNull(key.bytes()));
             }
+            return found.stream();
         } catch (RefusedException e) {
-            return List.of(); // a script without keys
+            return Stream.of(); // a script without keys
         }
-        return found;
     }
 }

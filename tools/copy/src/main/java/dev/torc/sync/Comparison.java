@@ -48,12 +48,10 @@ final class Comparison implements AutoCloseable {
     /** The source or the target. */
     private final class Side {
         private final ClusterClient client;
-        private final ClusterClient scanned;
         private @Nullable KeyFetch fetch;
 
         Side(Cluster cluster) {
             client = new ClusterClient(cluster, PATIENCE);
-            scanned = new ClusterClient(cluster, PATIENCE);
         }
 
         /** Leaves out keys that change while they are read. */
@@ -76,7 +74,6 @@ final class Comparison implements AutoCloseable {
 
         void close() {
             client.close();
-            scanned.close();
             if (fetch != null) {
                 fetch.close();
             }
@@ -146,12 +143,12 @@ final class Comparison implements AutoCloseable {
         keys = 0;
         more = 0;
         excused = new Losses();
-        filter.scan(from.scanned, page -> {
+        filter.scan(from.client, page -> {
             keys += page.size();
             compare(page);
         });
         if (findsExtra) {
-            filter.scan(to.scanned, page -> {
+            filter.scan(to.client, page -> {
                 from.client.select(page.getFirst().database());
                 List<RespValue> found = from.client.call(page.stream()
                         .map(key -> Request.on(key.bytes(), "EXISTS", key.bytes()))

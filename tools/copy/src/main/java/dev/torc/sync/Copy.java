@@ -162,11 +162,6 @@ final class Copy implements AutoCloseable {
         isTargetEmpty = false;
     }
 
-    /** Ends a copy of a feed. A late effect does not fit a deleted key, which then becomes stale. */
-    void end(NodeClient source) throws IOException {
-        end(source, _ -> {});
-    }
-
     private void scanTarget(Filter.Taker taker) throws IOException {
         job.filter().scan(target, keys -> {
             List<DatabaseKey> own =

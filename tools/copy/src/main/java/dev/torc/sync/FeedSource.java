@@ -167,7 +167,7 @@ final class FeedSource implements FeedListener {
 
     @Override
     public void copied() throws IOException {
-        copy.end(source);
+        copy.end(source, _ -> {}); // a late effect does not fit a deleted key, which then becomes stale
     }
 
     @Override

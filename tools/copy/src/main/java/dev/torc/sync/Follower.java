@@ -146,10 +146,7 @@ final class Follower {
     }
 
     private List<DatabaseKey> keys(String name, List<byte[]> words) throws IOException {
-        List<DatabaseKey> keys = new ArrayList<>();
-        for (byte[] key : table.keys(words)) {
-            keys.add(DatabaseKey.of(database, key));
-        }
+        List<DatabaseKey> keys = new ArrayList<>(table.keys(database, words));
         int other = otherDatabase(name, words);
         if (other >= 0 && !keys.isEmpty()) {
             keys.add(new DatabaseKey(other, keys.getLast().name()));

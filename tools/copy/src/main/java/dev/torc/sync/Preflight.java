@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -34,9 +33,19 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
     private static final int SAMPLE = 1_000;
     private static final Set<String> USUAL_TYPES = Set.of("none", "string", "list", "set", "zset", "hash", "stream");
 
-    /** Commands for operators. Applications work even if the target lacks them. */
+    /** Commands for operators and their tools. Applications work even if the target lacks them. */
     private static final Set<String> OF_OPERATORS = Set.of(
-            "PSYNC", "SYNC", "REPLCONF", "DEBUG", "BGREWRITEAOF", "MODULE", "LATENCY", "MONITOR", "SLAVEOF", "TORC");
+            "PSYNC",
+            "SYNC",
+            "REPLCONF",
+            "DEBUG",
+            "BGREWRITEAOF",
+            "MODULE",
+            "LATENCY",
+            "MONITOR",
+            "SLAVEOF",
+            "TORC",
+            "ENTRY");
 
     static Preflight of(Cluster from, Cluster to, Filter filter) throws IOException {
         List<Node> sources = from.now().primaries();
@@ -46,7 +55,7 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         Set<String> modules = new TreeSet<>();
         Set<String> types = new TreeSet<>();
         long sourceBytes = 0;
-        long sourceKeys = sum(databases);
+        long sourceKeys = databases.values().stream().mapToLong(Long::longValue).sum();
         String version = "";
         for (Node node : sources) {
             try (NodeClient client = from.access().connect(node)) {
@@ -62,7 +71,7 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
             }
         }
 
-        long targetKeys = sum(Filter.ALL.databases(to));
+        long targetKeys = to.access().keys(targets);
         long room = 0;
         boolean isLimited = true;
         String targetVersion = "";
@@ -124,10 +133,6 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
 
     private static String servers(Cluster side) throws IOException {
         return side.map().isCluster() ? "a cluster of " + side.map().primaries().size() : "a single server";
-    }
-
-    private static long sum(Map<Integer, Long> keys) {
-        return keys.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private static Set<String> modules(NodeClient client) throws IOException {

@@ -70,13 +70,10 @@ final class ReplicaLink implements AutoCloseable {
         try {
             client.call("REPLCONF", "capa", "eof", "capa", "psync2");
             // Valkey sends hashes whose fields expire only to replicas of this version. Redis answers with an error.
-            client.send(ascii("REPLCONF"), ascii("version"), ascii("9.0.0"));
+            client.send(NodeClient.words("REPLCONF", "version", "9.0.0"));
             client.receive();
             boolean isNew = since.equals(Position.NONE);
-            client.send(
-                    ascii("PSYNC"),
-                    ascii(isNew ? "?" : since.history()),
-                    ascii(isNew ? "-1" : Long.toString(since.offset() + 1)));
+            client.send(NodeClient.words("PSYNC", isNew ? "?" : since.history(), isNew ? -1 : since.offset() + 1));
             return client.line();
         } catch (RefusedException e) {
             throw passes(e) ? e : new PsyncRefusedException(e);
@@ -86,10 +83,6 @@ final class ReplicaLink implements AutoCloseable {
     /** Returns whether a refusal goes away. A replica refuses PSYNC while it has lost its primary. */
     static boolean passes(RefusedException e) {
         return e.isForTheMoment() || e.error().startsWith("NOMASTERLINK");
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Returns whether the source sends a snapshot first. */
@@ -148,7 +141,7 @@ final class ReplicaLink implements AutoCloseable {
         String line = client.line();
         InputStream in = client.input();
         if (line.startsWith(ENDS_WITH)) {
-            receiveUpTo(ascii(line.substring(ENDS_WITH.length())), in);
+            receiveUpTo(line.substring(ENDS_WITH.length()).getBytes(StandardCharsets.US_ASCII), in);
             return;
         }
         byte[] buffer = new byte[BUFFER];
@@ -188,7 +181,7 @@ final class ReplicaLink implements AutoCloseable {
     private void report() {
         try {
             while (!isClosed) {
-                client.send(ascii("REPLCONF"), ascii("ACK"), ascii(Long.toString(applied)));
+                client.send(NodeClient.words("REPLCONF", "ACK", applied));
                 client.flush();
                 TimeUnit.SECONDS.sleep(1);
             }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,19 +96,7 @@ final class Switch {
 
     private void requireAccepted() throws IOException {
         audit.run();
-        String problem = unaccepted(losses, accepted);
-        if (!problem.isEmpty()) {
-            throw new IOException(problem);
-        }
-    }
-
-    /** Returns a message if there are losses that the user has not accepted, or else an empty text. */
-    static String unaccepted(Losses losses, Set<Loss> accepted) {
-        Set<Loss> reasons = losses.reasons();
-        return accepted.containsAll(reasons)
-                ? ""
-                : "something is not copied. To do without it, add --accept-loss "
-                        + reasons.stream().map(Loss::label).collect(Collectors.joining(","));
+        losses.requireOnly(accepted);
     }
 
     private void pause() throws IOException {
@@ -148,7 +135,9 @@ final class Switch {
                 Locale.ROOT,
                 "Now: the target has %s. Writers at the source wait for %.1f more seconds: let applications use %s. What"
                         + " is written to the source later is not copied.",
-                losses.count() + comparison.excused().count() == 0 ? "everything" : "all but the accepted losses",
+                losses.count() + comparison.excused().count() == 0
+                        ? "everything"
+                        : "all but what is named as not copied",
                 left,
                 job.to());
     }

@@ -147,8 +147,6 @@ public final class SyncCommand implements Callable<Integer> {
             throw terminal.wrongOption("--metrics-port " + metricsPort + " (expected: 1 to 65535)");
         }
         Filter filter = keys.filter(terminal);
-        // Applications load their scripts again, and a target may have users of its own.
-        accepted.addAll(Set.of(Loss.USERS, Loss.SCRIPTS));
         long rate = terminal.bytes("--max-rate", maxRate);
         long room = Math.max(1 << 20, terminal.bytes("--spool-max", spoolMax));
         if (!Files.isDirectory(spool)) {
@@ -231,10 +229,13 @@ public final class SyncCommand implements Callable<Integer> {
                 positions.delete(); // the target is independent from now on
             }
             print(json ? progress.json().toString() : "Stopped: " + progress.line());
-            String problem = once ? Switch.unaccepted(progress.losses(), accepted) : "";
-            if (!problem.isEmpty()) {
+            try {
+                if (once) {
+                    progress.losses().requireOnly(accepted);
+                }
+            } catch (IOException e) {
                 positions.save(List.of()); // a run that went on behind the lost keys would succeed without them
-                throw new IOException(problem);
+                throw e;
             }
         }
     }

@@ -36,7 +36,7 @@ final class SyncMetrics {
                     "What the target lacks of the source.",
                     progress.losses().count(reason),
                     "reason",
-                    reason.label());
+                    reason.toString());
         }
         return page.gauge("torc_sync_lag_seconds", "How long the target has lacked changes.", progress.behindSeconds())
                 .gauge("torc_sync_lag_bytes", "Changes that the target has yet to get.", progress.behindBytes())

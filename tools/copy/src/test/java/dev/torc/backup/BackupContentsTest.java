@@ -170,6 +170,20 @@ class BackupContentsTest {
     }
 
     @Test
+    void onlyMissingKeysMakeARestoreFail() throws IOException {
+        run(source, "SET a 1; ACL SETUSER ann on >secret");
+        backUp();
+        run(target, "ACL SETUSER default -acl");
+        CommandRunner withoutUser = restore();
+        assertThat(withoutUser.exitCode()).isZero();
+        assertThat(withoutUser.out()).contains("Not copied: 1 users: ann");
+
+        target = servers.start();
+        run(target, "ACL SETUSER default resetkeys");
+        assertThat(restore().exitCode()).isOne();
+    }
+
+    @Test
     void aUserWithFewRightsLearnsWhatTheBackupLacks() throws IOException {
         run(source, "SET a 1; ACL SETUSER narrow on >secret ~* +@all -acl");
         login = "redis://narrow:secret@";

@@ -206,6 +206,16 @@ class LossesTest {
     }
 
     @Test
+    void functionsThatCannotBeListedCountOnlyIfThereAreSome() throws IOException {
+        RedisServer source = lab.start("redis7");
+        source.command("ACL", "SETUSER", "default", "-function|list");
+        int target = lab.port("redis7");
+        assertThat(run(source.port(), target, "--once")).startsWith("0 ");
+        source.command("FUNCTION", "LOAD", library("hidden", 1));
+        assertThat(run(source.port(), target, "--once")).startsWith("1 ").contains("--accept-loss functions");
+    }
+
+    @Test
     void aTargetsErrorDoesNotShowThePasswordOfAUser() throws IOException {
         RedisServer source = lab.start("redis7");
         source.command("ACL", "SETUSER", "ann", "on", "#" + "5e".repeat(32));
