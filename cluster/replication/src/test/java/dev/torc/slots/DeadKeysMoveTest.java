@@ -40,16 +40,15 @@ class DeadKeysMoveTest {
             String move = shards.begin(SLOT_OF_FOO, 1);
             awaitTrue(() -> shards.server(1).state().keyspace().size(0) == CHANGES.size());
 
-            String connections = source.info("total_connections_received");
             invalidate(shards.server(1));
             for (String change : CHANGES) {
                 source.ask(change + " b");
             }
             source.ask("set {foo}last 1");
             awaitTrue(() -> has(shards.server(1), "{foo}last"));
-            assertThat(source.info("total_connections_received"))
+            assertThat(shards.copiesBegun(1))
                     .as("the changes of dead keys have not broken the link")
-                    .isEqualTo(connections);
+                    .isEqualTo(1);
             invalidate(shards.server(0));
             source.ask("sadd {foo}again c d e");
             shards.sealInTheEnd(move, SLOT_OF_FOO, 1);

@@ -26,7 +26,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +87,11 @@ final class TwoShards implements AutoCloseable {
     /** Tells a shard's server whether any slots in the cluster are still to be moved. */
     void slotsMove(int shard, boolean move) {
         members.get(shard).slotsMove = move;
+    }
+
+    /** Returns how often a shard has begun to copy slots from the other one. */
+    long copiesBegun(int shard) {
+        return members.get(shard).steps.stream().filter("target-begun"::equals).count();
     }
 
     TestClient connect(int shard) throws IOException {
@@ -182,7 +189,7 @@ final class TwoShards implements AutoCloseable {
                     new SocketConnector(server),
                     member.view,
                     () -> {},
-                    step -> {},
+                    member.steps::add,
                     100);
             return member;
         }
@@ -194,6 +201,7 @@ final class TwoShards implements AutoCloseable {
         private @Nullable ClusterRole role;
         private @Nullable MovingSlots moving;
         private volatile boolean slotsMove;
+        private final Queue<String> steps = new ConcurrentLinkedQueue<>();
 
         @Override
         public CurrentView current() {
