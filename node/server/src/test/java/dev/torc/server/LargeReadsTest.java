@@ -28,7 +28,8 @@ class LargeReadsTest {
             "SORT a ALPHA LIMIT 5 20000 GET # GET #",
             "SORT words",
             "DUMP words",
-            "SINTER a words2");
+            "SINTER a words2",
+            "DUMP tagged");
 
     private static void add(TestClient client, String command, int from, String pattern) throws IOException {
         for (int i = from; i < from + MEMBERS; i += 1000) {
@@ -58,6 +59,8 @@ class LargeReadsTest {
             add(client, "ZADD scores", 0, "N N");
             add(client, "SADD words", 0, "word:N");
             assertThat(client.ask("SET words2 string")).isEqualTo("+OK");
+            add(client, "SADD tagged", 0, "word:N");
+            assertThat(client.ask("TAG tagged t")).isEqualTo(":1");
             List<List<String>> outside = new ArrayList<>();
             for (String read : READS) {
                 client.send(read + "\r\n");
@@ -69,6 +72,9 @@ class LargeReadsTest {
             assertThat(outside.get(4)).isEqualTo(List.of(":12000"));
             assertThat(outside.get(9)).hasSize(1 + MEMBERS).startsWith("*" + MEMBERS, "29999", "29998");
             assertThat(outside.get(11).getFirst()).startsWith("-ERR One or more scores");
+            assertThat(outside.get(14).getFirst())
+                    .as("a payload with a tag")
+                    .isNotEqualTo(outside.get(12).getFirst());
             assertThat(outside.get(13).getFirst()).startsWith("-WRONGTYPE");
 
             assertThat(client.ask("MULTI")).isEqualTo("+OK");
@@ -79,7 +85,9 @@ class LargeReadsTest {
             for (int i = 0; i < READS.size(); i++) {
                 List<String> inside = read(client);
                 if (READS.get(i).startsWith("S") && !READS.get(i).startsWith("SORT")) {
-                    assertThat(inside).as(READS.get(i)).containsExactlyInAnyOrderElementsOf(outside.get(i));
+                    assertThat(inside.stream().sorted().toList())
+                            .as(READS.get(i))
+                            .isEqualTo(outside.get(i).stream().sorted().toList());
                 } else {
                     assertThat(inside).as(READS.get(i)).isEqualTo(outside.get(i));
                 }

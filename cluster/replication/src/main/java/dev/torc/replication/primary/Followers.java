@@ -89,8 +89,8 @@ public final class Followers {
         if (closed) {
             return "ERR the server ends";
         }
-        if (of(client) != null) {
-            return "ERR this connection is a replica's link already";
+        if (client.replica()) {
+            return "ERR this connection is a link already";
         }
         replace(request.process());
         if (all.size() >= MAX) {

@@ -9,6 +9,7 @@ import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.CollectionBuffer;
+import dev.torc.store.Extension;
 import dev.torc.store.History;
 import dev.torc.store.Key;
 import dev.torc.store.PackedValue;
@@ -45,7 +46,7 @@ final class Dumps {
         int type = Record.type(record);
         int encoding = Record.encoding(record);
         long extension = Record.extension(record, Record.layout(record));
-        if (type == Record.STRING || extension != 0) {
+        if (type == Record.STRING) {
             try (PackedValue value = new PackedValue(call.keyspace().pages())) {
                 reply(call, type, encoding, value.of(call.partition(call.key()), record), extension);
             }
@@ -53,9 +54,11 @@ final class Dumps {
         }
         Collection collection = call.open(call.key(), type, record);
         long work = Math.max(collection.count(), collection.packedLength() / BYTES_LIKE_AN_ENTRY);
+        byte[] attributes = Extension.toArray(extension); // the record may be gone when the payload is written
         call.finish(new Collection[] {collection}, work, copies -> {
-            try (PackedValue value = new PackedValue(call.keyspace().pages())) {
-                reply(call, type, encoding, value.of(copies[0]), 0);
+            try (PackedValue value = new PackedValue(call.keyspace().pages());
+                    NativeBuffer copy = attributes.length == 0 ? null : NativeBuffer.copyOf(attributes)) {
+                reply(call, type, encoding, value.of(copies[0]), copy == null ? 0 : copy.address());
             }
         });
     }
