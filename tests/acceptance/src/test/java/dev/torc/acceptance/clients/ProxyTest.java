@@ -124,10 +124,12 @@ class ProxyTest {
                 for (int n = 0; n < 200; n++) {
                     counted.add(connection.async().append("appended" + n % 20 + "-" + i, "x"));
                 }
-                nodes.primaries(i % 2 == 0 ? 1 : 0, i % 2 == 0 ? 0 : 1);
+                nodes.giveAllSlotsTo(i % 2);
                 // Before the slots go back: a node that refuses a write and takes the next one would change their
                 // order.
-                counted.getLast().get(20, TimeUnit.SECONDS);
+                for (RedisFuture<Long> each : counted) {
+                    each.get(20, TimeUnit.SECONDS);
+                }
             }
             for (RedisFuture<Long> each : counted) {
                 assertThat(each.get(20, TimeUnit.SECONDS)).isBetween(1L, 10L);

@@ -84,13 +84,25 @@ final class ThreeNodes implements AutoCloseable {
 
     /** Tells all of them who is primary of the first half of the slots, and who of the second. */
     void primaries(int first, int second) {
+        short[] owners = new short[Slots.COUNT];
+        Arrays.fill(owners, Slots.COUNT / 2, Slots.COUNT, (short) 1);
+        show(first, second, owners, 0);
+    }
+
+    /** Gives all slots to server 0 or 1. As in a cluster, it serves them before the other one sends clients there. */
+    void giveAllSlotsTo(int server) {
+        short[] owners = new short[Slots.COUNT];
+        Arrays.fill(owners, (short) server);
+        show(0, 1, owners, server);
+    }
+
+    private void show(int first, int second, short[] owners, int toldFirst) {
         epoch++;
         List<Shard> shards = List.of(
                 new Shard("first", epoch, node(first), List.of(), true),
                 new Shard("second", epoch, node(second), List.of(node(2)), true));
-        short[] owners = new short[Slots.COUNT];
-        Arrays.fill(owners, Slots.COUNT / 2, Slots.COUNT, (short) 1);
-        for (int i = 0; i < servers.size(); i++) {
+        for (int turn = 0; turn < servers.size(); turn++) {
+            int i = (toldFirst + turn) % servers.size();
             told.get(i).view.show(new ClusterView(epoch, node(i), shards, List.of(), owners));
         }
     }

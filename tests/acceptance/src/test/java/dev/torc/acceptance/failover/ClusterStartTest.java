@@ -52,6 +52,9 @@ class ClusterStartTest {
         try (TestCluster cluster = new TestCluster(home, 1, false)) {
             String before = slots(cluster);
             assertThat(before).contains("16383");
+            TestCluster.await("the node has stored the users of its new cluster")
+                    .until(() ->
+                            Files.exists(home.resolve(TestCluster.nodeName(0)).resolve("cluster-definitions")));
             cluster.manager().kill();
             cluster.node(0).kill();
             cluster.startNode(0);

@@ -153,6 +153,7 @@ final class Play {
         at.awaitReader();
         useSsd(at.reader());
         check("when the missed writes are repeated", at.writer(), compareArrived(at.reader()));
+        Story.awaitShortTimes();
         useSsd(at.reader());
         check("writing after the path", at.writer(), story.after);
         at.awaitReader();
