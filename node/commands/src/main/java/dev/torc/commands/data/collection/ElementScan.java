@@ -11,7 +11,6 @@ import dev.torc.values.Collection;
 
 /** HSCAN, SSCAN and ZSCAN: replies with a cursor and some entries. */
 public final class ElementScan {
-    private static final long DEFAULT_COUNT = 10;
 
     private ElementScan() {}
 
@@ -33,27 +32,10 @@ public final class ElementScan {
             reply.array(0);
             return;
         }
-        long count = DEFAULT_COUNT;
-        int pattern = 0;
-        for (int i = 3; i < call.count(); i += 2) {
-            boolean more = i + 1 < call.count();
-            if (more && call.is(i, "count")) {
-                if (!call.requireInteger(i + 1)) {
-                    return;
-                }
-                count = call.integer(i + 1);
-                if (count < 1) {
-                    reply.error(Errors.SYNTAX);
-                    return;
-                }
-            } else if (more && call.is(i, "match")) {
-                pattern = Glob.matchesEverything(call.address(i + 1), call.length(i + 1)) ? 0 : i + 1;
-            } else {
-                reply.error(Errors.SYNTAX);
-                return;
-            }
+        ScanOptions options = ScanOptions.parse(call, 3, false);
+        if (options != null) {
+            reply(call, of, type, cursor, options.count(), options.pattern());
         }
-        reply(call, of, type, cursor, count, pattern);
     }
 
     private static void reply(Call call, Collection of, int type, long cursor, long count, int pattern) {

@@ -3,6 +3,7 @@ package dev.torc.commands.data.collection;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.KeyWaiter;
 import dev.torc.commands.call.Options;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Partition.Access;
 import dev.torc.values.Collection;
 
@@ -20,15 +21,36 @@ public record FirstFilled(int type, Taking taking) implements KeyWaiter {
         void take(Call call, int key, Collection from);
     }
 
+    /** Makes the {@link FirstFilled} that takes up to {@code count} elements from one end. */
+    public interface Several {
+        FirstFilled of(boolean isNamedEnd, long count);
+    }
+
     /**
-     * Replies with elements of the first key that has any. Waits for one if the command has a timeout.
+     * Runs LMPOP, ZMPOP, BLMPOP or BZMPOP. Their arguments are the number of keys, the keys, the name of an end, and
+     * perhaps a count.
      *
      * @param numkeys the argument with the number of keys; a timeout is the one before it
+     * @param end the name of the end that {@code several} calls the named one
      */
-    public void takeOfCounted(Call call, int numkeys, int keys) {
+    public static void popSeveral(Call call, int numkeys, String end, String otherEnd, Several several) {
+        long keys = Options.atLeast(call, numkeys, 1, Errors.NUMKEYS_NOT_POSITIVE);
+        if (keys == Options.INVALID) {
+            return;
+        }
+        int where = numkeys + 1 + (int) Math.min(keys, call.count());
+        if (where >= call.count() || !call.is(where, end) && !call.is(where, otherEnd)) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        long count = Options.countOption(call, where + 1);
+        if (count == Options.INVALID) {
+            return;
+        }
+        FirstFilled first = several.of(call.is(where, end), count);
         if (numkeys > 1) {
-            takeOrWait(call, numkeys + 1, keys, numkeys - 1);
-        } else if (!find(call, numkeys + 1, keys)) {
+            first.takeOrWait(call, numkeys + 1, (int) keys, numkeys - 1);
+        } else if (!first.find(call, numkeys + 1, (int) keys)) {
             call.reply().nullArray();
         }
     }

@@ -6,6 +6,8 @@ import dev.torc.protocol.reply.LongReply;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.FrozenCollection;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionCursor;
 import java.util.HashSet;
@@ -13,43 +15,70 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * HRANDFIELD, SRANDMEMBER and ZRANDMEMBER with a count. A positive count returns different entries, a negative one
- * entries that may repeat.
+ * HRANDFIELD, SRANDMEMBER and ZRANDMEMBER. A positive count returns different entries, a negative one entries that may
+ * repeat.
  */
 public final class RandomElements {
     private RandomElements() {}
+
+    /** Runs the command for a key of a type. */
+    public static void run(Call call, int type) {
+        if (call.count() > 2 && !hasGoodArguments(call, type)) {
+            return;
+        }
+        Collection from = call.open(call.key(), type, Access.READ);
+        if (from == null) {
+            return;
+        }
+        if (call.count() == 4) {
+            reply(call, from, true, type == Record.HASH ? RandomElements::withValue : RandomElements::withScore);
+        } else if (call.count() == 3) {
+            reply(call, from, false, RandomElements::name);
+        } else if (from.isEmpty()) {
+            call.reply().nullValue();
+        } else {
+            name(call.reply(), from, from.random(call.server().random()));
+        }
+    }
+
+    private static void name(Reply to, Collection from, long entry) {
+        to.bulk(from.name(entry), from.nameLength(entry));
+    }
+
+    private static void withValue(Reply to, Collection hash, long entry) {
+        name(to, hash, entry);
+        to.bulk(hash.value(entry), hash.valueLength(entry));
+    }
+
+    private static void withScore(Reply to, Collection set, long entry) {
+        name(to, set, entry);
+        to.doubleValue(set.score(entry));
+    }
 
     /**
      * Checks the arguments behind the key: a count, and perhaps an option that adds each entry's value or score.
      *
      * @return false after an error reply
      */
-    public static boolean hasGoodArguments(Call call, String option) {
-        if (call.count() == 2) {
-            return true;
-        }
-        if (!isCount(call)) {
-            return false;
-        }
-        if (call.count() > 4 || call.count() == 4 && !call.is(3, option)) {
+    private static boolean hasGoodArguments(Call call, int type) {
+        if (type == Record.SET && call.count() > 3) {
             call.reply().error(Errors.SYNTAX);
             return false;
         }
-        long count = call.integer(2);
-        if (call.count() == 4 && (count < -Long.MAX_VALUE / 2 || count > Long.MAX_VALUE / 2)) {
-            call.reply().error(Errors.OUT_OF_RANGE);
-            return false;
-        }
-        return true;
-    }
-
-    /** Whether argument 2 is a count; otherwise replies with an error. */
-    public static boolean isCount(Call call) {
         if (!call.requireInteger(2)) {
             return false;
         }
-        if (call.integer(2) == Long.MIN_VALUE) {
+        long count = call.integer(2);
+        if (count == Long.MIN_VALUE) {
             call.reply().error(Errors.notBetween(-Long.MAX_VALUE, Long.MAX_VALUE));
+            return false;
+        }
+        if (call.count() > 4 || call.count() == 4 && !call.is(3, type == Record.HASH ? "withvalues" : "withscores")) {
+            call.reply().error(Errors.SYNTAX);
+            return false;
+        }
+        if (call.count() == 4 && (count < -Long.MAX_VALUE / 2 || count > Long.MAX_VALUE / 2)) {
+            call.reply().error(Errors.OUT_OF_RANGE);
             return false;
         }
         return true;
@@ -61,7 +90,7 @@ public final class RandomElements {
      * @param pairs whether an entry has two parts, which RESP3 gets as an array of two
      * @param writer must not keep the call, because it may run after the command
      */
-    public static void reply(Call call, Collection from, boolean pairs, EntriesReply.EntryWriter writer) {
+    private static void reply(Call call, Collection from, boolean pairs, EntriesReply.EntryWriter writer) {
         Reply reply = call.reply();
         long wanted = from.isEmpty() ? 0 : call.integer(2);
         boolean nested = pairs && reply.isResp3();

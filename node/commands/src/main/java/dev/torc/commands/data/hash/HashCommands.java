@@ -4,7 +4,9 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.data.collection.ElementScan;
+import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
+import dev.torc.commands.data.collection.RandomElements;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
@@ -20,16 +22,16 @@ public final class HashCommands {
                 .onCollections("hsetnx", HashCommands::setNx)
                 .onCollections("hget", HashCommands::get)
                 .onCollections("hmget", HashCommands::getSeveral)
-                .onCollections("hdel", HashCommands::delete)
-                .onCollections("hlen", HashCommands::length)
-                .onCollections("hexists", HashCommands::exists)
+                .onCollections("hdel", call -> Elements.remove(call, Record.HASH))
+                .onCollections("hlen", call -> Elements.count(call, Record.HASH))
+                .onCollections("hexists", call -> Elements.contains(call, Record.HASH))
                 .onCollections("hstrlen", HashCommands::valueLength)
                 .onCollections("hkeys", call -> all(call, true, false))
                 .onCollections("hvals", call -> all(call, false, true))
                 .onCollections("hgetall", call -> all(call, true, true))
                 .onCollections("hincrby", FieldCounters::incrBy)
                 .onCollections("hincrbyfloat", FieldCounters::incrByFloat)
-                .onCollections("hrandfield", RandomFields::randomField)
+                .onCollections("hrandfield", call -> RandomElements.run(call, Record.HASH))
                 .onCollections("hexpire", call -> FieldExpiry.expire(call, true, true))
                 .onCollections("hpexpire", call -> FieldExpiry.expire(call, false, true))
                 .onCollections("hexpireat", call -> FieldExpiry.expire(call, true, false))
@@ -111,32 +113,6 @@ public final class HashCommands {
             call.reply().nullValue();
         } else {
             call.reply().bulk(hash.value(entry), hash.valueLength(entry));
-        }
-    }
-
-    private static void delete(Call call) {
-        Collection hash = write(call);
-        if (hash == null) {
-            return;
-        }
-        int deleted = 0;
-        for (int i = 2; i < call.count() && !hash.isEmpty(); i++) {
-            deleted += hash.remove(call.address(i), call.length(i)) ? 1 : 0;
-        }
-        call.reply().integer(deleted);
-    }
-
-    private static void length(Call call) {
-        Collection hash = read(call);
-        if (hash != null) {
-            call.reply().integer(hash.count());
-        }
-    }
-
-    private static void exists(Call call) {
-        Collection hash = read(call);
-        if (hash != null) {
-            call.reply().integer(hash.contains(call.address(2), call.length(2)) ? 1 : 0);
         }
     }
 

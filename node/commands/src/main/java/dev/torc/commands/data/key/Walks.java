@@ -2,6 +2,7 @@ package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.data.collection.ScanOptions;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -14,12 +15,10 @@ import dev.torc.store.Slots;
 import dev.torc.store.types.ValueType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** SCAN, KEYS and RANDOMKEY. */
 final class Walks {
-    private static final long DEFAULT_COUNT = 10;
 
     /** Most bytes of keys that one SCAN collects, whatever its COUNT. The cursor continues from there. */
     private static final long COLLECTED_BYTES_MAX = 16 << 20;
@@ -38,43 +37,23 @@ final class Walks {
             call.reply().error(Errors.BAD_CURSOR);
             return;
         }
-        long count = DEFAULT_COUNT;
-        int pattern = 0;
-        String type = null;
-        for (int i = 2; i < call.count(); i += 2) {
-            boolean more = i + 1 < call.count();
-            if (more && call.is(i, "count")) {
-                if (!call.requireInteger(i + 1)) {
-                    return;
-                }
-                count = call.integer(i + 1);
-                if (count < 1) {
-                    call.reply().error(Errors.SYNTAX);
-                    return;
-                }
-            } else if (more && call.is(i, "match")) {
-                pattern = Glob.matchesEverything(call.address(i + 1), call.length(i + 1)) ? 0 : i + 1;
-            } else if (more && call.is(i, "type")) {
-                type = call.text(i + 1).toLowerCase(Locale.ROOT);
-            } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
-            }
+        ScanOptions options = ScanOptions.parse(call, 2, true);
+        if (options != null) {
+            collect(call, Numbers.parseCursor(call.address(1), call.lengthToZero(1)), options);
         }
-        collect(call, Numbers.parseCursor(call.address(1), call.lengthToZero(1)), count, pattern, type);
     }
 
-    private static void collect(Call call, long from, long count, int pattern, @Nullable String type) {
+    private static void collect(Call call, long from, ScanOptions options) {
         Keyspace keyspace = call.keyspace();
-        Found found = new Found(call, pattern, type);
+        Found found = new Found(call, options.pattern(), options.type());
         long cursor = from;
-        long left = count;
+        long left = options.count();
         do {
             long step = Math.min(left, WALKED_AT_ONCE);
             cursor = keyspace.walks().scan(call.db(), cursor, step, call.nowMs(), found);
             left -= step;
         } while (cursor != 0 && left > 0 && found.bytes < COLLECTED_BYTES_MAX);
-        if (type != null) {
+        if (options.type() != null) {
             keyspace.countLookups(found.live, found.dead); // Redis looks a key up to know its type
         }
         Reply reply = call.reply();

@@ -1,9 +1,7 @@
 package dev.torc.commands.data.list;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.FirstFilled;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Record;
 
 /** LMPOP, BLPOP, BRPOP and BLMPOP: pop elements from the first list that has any; the last three wait for one. */
@@ -40,22 +38,6 @@ final class FirstList {
      * @param numkeys the argument with the number of keys; BLMPOP's timeout is the one before it
      */
     static void popSeveral(Call call, int numkeys) {
-        long keys = Options.atLeast(call, numkeys, 1, Errors.NUMKEYS_NOT_POSITIVE);
-        if (keys == Options.INVALID) {
-            return;
-        }
-        if (keys + numkeys + 1 >= call.count()) {
-            call.reply().error(Errors.SYNTAX);
-            return;
-        }
-        int where = (int) keys + numkeys + 1;
-        if (!Movements.isEnd(call, where)) {
-            return;
-        }
-        long count = Options.countOption(call, where + 1);
-        if (count == Options.INVALID) {
-            return;
-        }
-        several(call.is(where, "left"), count).takeOfCounted(call, numkeys, (int) keys);
+        FirstFilled.popSeveral(call, numkeys, "left", "right", FirstList::several);
     }
 }

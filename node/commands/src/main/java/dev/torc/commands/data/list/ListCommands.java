@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
@@ -32,7 +33,7 @@ public final class ListCommands {
                 .onCollections("rpoplpush", Movements::popAndPush)
                 .onCollections("blmove", Movements::moveOrWait)
                 .onCollections("brpoplpush", call -> Movements.moveOrWait(call, false, true))
-                .onCollections("llen", ListCommands::length)
+                .onCollections("llen", call -> Elements.count(call, Record.LIST))
                 .onCollections("lindex", ListCommands::get)
                 .onCollections("lset", ListCommands::set)
                 .onCollections("linsert", ListCommands::insert)
@@ -123,13 +124,6 @@ public final class ListCommands {
             reply(call, list, left ? i : size - 1 - i);
         }
         list.cut(left ? 0 : size - n, n);
-    }
-
-    private static void length(Call call) {
-        Collection list = read(call);
-        if (list != null) {
-            call.reply().integer(list.count());
-        }
     }
 
     /**

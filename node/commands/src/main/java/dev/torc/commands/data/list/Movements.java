@@ -57,7 +57,7 @@ final class Movements {
     }
 
     /** Whether argument {@code i} is LEFT or RIGHT; otherwise replies with an error. */
-    static boolean isEnd(Call call, int i) {
+    private static boolean isEnd(Call call, int i) {
         if (call.is(i, "left") || call.is(i, "right")) {
             return true;
         }

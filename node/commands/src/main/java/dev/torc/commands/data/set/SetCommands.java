@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.ElementScan;
+import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.commands.data.collection.RandomElements;
 import dev.torc.memory.Memory;
@@ -20,14 +21,14 @@ public final class SetCommands {
 
     public static void register(CommandRegistry.Builder commands) {
         commands.onCollections("sadd", SetCommands::add)
-                .onCollections("srem", SetCommands::remove)
+                .onCollections("srem", call -> Elements.remove(call, Record.SET))
                 .onCollections("smove", SetCommands::move)
-                .onCollections("scard", SetCommands::count)
-                .onCollections("sismember", SetCommands::isMember)
+                .onCollections("scard", call -> Elements.count(call, Record.SET))
+                .onCollections("sismember", call -> Elements.contains(call, Record.SET))
                 .onCollections("smismember", SetCommands::areMembers)
                 .onCollections("smembers", SetCommands::members)
                 .onCollections("spop", SetCommands::pop)
-                .onCollections("srandmember", SetCommands::randomMember)
+                .onCollections("srandmember", call -> RandomElements.run(call, Record.SET))
                 .onCollections("sscan", call -> ElementScan.scan(call, Record.SET))
                 .onCollections("sinter", call -> Algebra.reply(call, Algebra.Operation.INTERSECTION))
                 .onCollections("sunion", call -> Algebra.reply(call, Algebra.Operation.UNION))
@@ -58,18 +59,6 @@ public final class SetCommands {
         call.reply().integer(added);
     }
 
-    private static void remove(Call call) {
-        Collection set = write(call);
-        if (set == null) {
-            return;
-        }
-        int removed = 0;
-        for (int i = 2; i < call.count() && !set.isEmpty(); i++) {
-            removed += set.remove(call.address(i), call.length(i)) ? 1 : 0;
-        }
-        call.reply().integer(removed);
-    }
-
     private static void move(Call call) {
         boolean same =
                 call.length(1) == call.length(2) && Memory.equal(call.address(1), call.address(2), call.length(1));
@@ -93,20 +82,6 @@ public final class SetCommands {
             call.open(call.key(2), Record.SET, target).add(call.address(3), call.length(3));
         }
         call.reply().integer(moved ? 1 : 0);
-    }
-
-    private static void count(Call call) {
-        Collection set = read(call);
-        if (set != null) {
-            call.reply().integer(set.count());
-        }
-    }
-
-    private static void isMember(Call call) {
-        Collection set = read(call);
-        if (set != null) {
-            call.reply().integer(set.contains(call.address(2), call.length(2)) ? 1 : 0);
-        }
     }
 
     private static void areMembers(Call call) {
@@ -161,29 +136,6 @@ public final class SetCommands {
             long entry = set.random(call.server().random());
             call.reply().bulk(set.name(entry), set.nameLength(entry));
             set.remove(set.name(entry), set.nameLength(entry));
-        }
-    }
-
-    private static void randomMember(Call call) {
-        if (call.count() > 3) {
-            call.reply().error(Errors.SYNTAX);
-            return;
-        }
-        if (call.count() == 3 && !RandomElements.isCount(call)) {
-            return;
-        }
-        Collection set = read(call);
-        if (set == null) {
-            return;
-        }
-        Reply reply = call.reply();
-        if (call.count() == 3) {
-            RandomElements.reply(call, set, false, SetCommands::reply);
-        } else if (set.isEmpty()) {
-            reply.nullValue();
-        } else {
-            long entry = set.random(call.server().random());
-            reply.bulk(set.name(entry), set.nameLength(entry));
         }
     }
 }

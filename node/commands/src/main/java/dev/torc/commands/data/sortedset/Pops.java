@@ -61,20 +61,7 @@ final class Pops {
      * @param numkeys the argument with the number of keys; BZMPOP's timeout is the one before it
      */
     static void popSeveral(Call call, int numkeys) {
-        long keys = Options.atLeast(call, numkeys, 1, Errors.NUMKEYS_NOT_POSITIVE);
-        if (keys == Options.INVALID) {
-            return;
-        }
-        int where = (int) Math.min(keys + numkeys + 1, call.count());
-        if (where == call.count() || !call.is(where, "min") && !call.is(where, "max")) {
-            call.reply().error(Errors.SYNTAX);
-            return;
-        }
-        long count = Options.countOption(call, where + 1);
-        if (count == Options.INVALID) {
-            return;
-        }
-        several(call.is(where, "max"), count).takeOfCounted(call, numkeys, (int) keys);
+        FirstFilled.popSeveral(call, numkeys, "max", "min", Pops::several);
     }
 
     private static FirstFilled several(boolean greatest, long count) {

@@ -3,6 +3,7 @@ package dev.torc.commands.data.sortedset;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.data.collection.ElementScan;
+import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.RandomElements;
 import dev.torc.commands.data.sortedset.Combination.Operation;
 import dev.torc.commands.data.sortedset.RangeCommand.By;
@@ -19,8 +20,8 @@ public final class SortedSetCommands {
     public static void register(CommandRegistry.Builder commands) {
         commands.onCollections("zadd", Scores::add)
                 .onCollections("zincrby", Scores::incrBy)
-                .onCollections("zrem", SortedSetCommands::remove)
-                .onCollections("zcard", SortedSetCommands::count)
+                .onCollections("zrem", call -> Elements.remove(call, Record.SORTED_SET))
+                .onCollections("zcard", call -> Elements.count(call, Record.SORTED_SET))
                 .onCollections("zscore", SortedSetCommands::score)
                 .onCollections("zmscore", SortedSetCommands::scores)
                 .onCollections("zrank", call -> rank(call, false))
@@ -43,7 +44,7 @@ public final class SortedSetCommands {
                 .onCollections("bzpopmin", call -> Pops.popOrWait(call, false))
                 .onCollections("bzpopmax", call -> Pops.popOrWait(call, true))
                 .onCollections("bzmpop", call -> Pops.popSeveral(call, 2))
-                .onCollections("zrandmember", SortedSetCommands::randomMember)
+                .onCollections("zrandmember", call -> RandomElements.run(call, Record.SORTED_SET))
                 .onCollections("zscan", call -> ElementScan.scan(call, Record.SORTED_SET))
                 .onCollections("zunion", call -> Combination.reply(call, Operation.UNION))
                 .onCollections("zinter", call -> Combination.reply(call, Operation.INTERSECTION))
@@ -67,25 +68,6 @@ public final class SortedSetCommands {
         reply.bulk(set.name(entry), set.nameLength(entry));
         if (withScore) {
             reply.doubleValue(set.score(entry));
-        }
-    }
-
-    private static void remove(Call call) {
-        Collection set = write(call);
-        if (set == null) {
-            return;
-        }
-        int removed = 0;
-        for (int i = 2; i < call.count() && !set.isEmpty(); i++) {
-            removed += set.remove(call.address(i), call.length(i)) ? 1 : 0;
-        }
-        call.reply().integer(removed);
-    }
-
-    private static void count(Call call) {
-        Collection set = read(call);
-        if (set != null) {
-            call.reply().integer(set.count());
         }
     }
 
@@ -127,25 +109,6 @@ public final class SortedSetCommands {
         } else {
             int position = set.position(entry);
             call.reply().integer(fromEnd ? set.count() - 1 - position : position);
-        }
-    }
-
-    private static void randomMember(Call call) {
-        if (!RandomElements.hasGoodArguments(call, "withscores")) {
-            return;
-        }
-        Collection set = read(call);
-        if (set == null) {
-            return;
-        }
-        Reply reply = call.reply();
-        if (call.count() > 2) {
-            boolean withScores = call.count() == 4;
-            RandomElements.reply(call, set, withScores, (to, from, entry) -> reply(to, from, entry, withScores));
-        } else if (set.isEmpty()) {
-            reply.nullValue();
-        } else {
-            reply(reply, set, set.random(call.server().random()), false);
         }
     }
 }
