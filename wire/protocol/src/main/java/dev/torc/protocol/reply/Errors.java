@@ -152,6 +152,10 @@ public final class Errors {
         return "ERR value is out of range, value must between " + least + " and " + most;
     }
 
+    public static String badExpireTime(String command) {
+        return "ERR invalid expire time in '" + command + "' command";
+    }
+
     /** Error for a RESP2 client that is subscribed to a channel and may send only a few commands. */
     public static String notWhileSubscribed(String command) {
         return "ERR Can't execute '" + command

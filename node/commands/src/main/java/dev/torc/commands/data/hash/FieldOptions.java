@@ -2,6 +2,7 @@ package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
 import dev.torc.protocol.reply.ErrorReply;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Record;
 import java.util.List;
 import java.util.Locale;
@@ -160,7 +161,7 @@ final class FieldOptions {
         }
         long most = TIME_MAX - (relative ? call.nowMs() : 0);
         if (value > (seconds ? most / 1000 : most)) {
-            call.reply().error(HashErrors.badExpireTime(call.spec().fullName()));
+            call.reply().error(Errors.badExpireTime(call.spec().fullName()));
             return INVALID;
         }
         return (seconds ? value * 1000 : value) + (relative ? call.nowMs() : 0);

@@ -35,10 +35,6 @@ final class HashErrors {
 
     static final ErrorReply FNX_AND_FXX = ErrorReply.of("ERR Only one of FXX or FNX arguments can be specified");
 
-    static String badExpireTime(String command) {
-        return "ERR invalid expire time in '" + command + "' command";
-    }
-
     static String unknownArgument(String argument) {
         return "ERR unknown argument: " + argument;
     }

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -27,7 +28,7 @@ final class Expiry {
         long base = relative ? call.nowMs() : 0;
         boolean tooLarge = seconds && (value > Long.MAX_VALUE / 1000 || value < Long.MIN_VALUE / 1000);
         if (tooLarge || (seconds ? value * 1000 : value) > Long.MAX_VALUE - base) {
-            call.reply().error(KeyErrors.badExpireTime(call.spec().fullName()));
+            call.reply().error(Errors.badExpireTime(call.spec().fullName()));
             return;
         }
         long expireAtMs = (seconds ? value * 1000 : value) + base;

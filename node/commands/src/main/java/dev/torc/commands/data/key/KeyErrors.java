@@ -30,9 +30,4 @@ final class KeyErrors {
     static String unsupportedOption(String option) {
         return "ERR Unsupported option " + option;
     }
-
-    /** @param fullName of the command, {@code set} or {@code getex} */
-    static String badExpireTime(String fullName) {
-        return "ERR invalid expire time in '" + fullName + "' command";
-    }
 }

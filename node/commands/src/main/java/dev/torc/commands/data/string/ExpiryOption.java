@@ -55,7 +55,7 @@ public enum ExpiryOption {
     }
 
     private static long invalid(Call call) {
-        call.reply().error("ERR invalid expire time in '" + call.spec().fullName() + "' command");
+        call.reply().error(Errors.badExpireTime(call.spec().fullName()));
         return INVALID;
     }
 }

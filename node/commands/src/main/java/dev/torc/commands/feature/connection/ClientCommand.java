@@ -118,9 +118,7 @@ final class ClientCommand {
     }
 
     private static void wrongArguments(Call call) {
-        call.reply()
-                .error("ERR unknown subcommand or wrong number of arguments for '" + call.text(1)
-                        + "'. Try CLIENT HELP.");
+        call.reply().error(Errors.wrongSubcommandArity(call.text(1), "CLIENT"));
     }
 
     private static void unpause(Call call) {

@@ -131,9 +131,7 @@ public final class PubSubCommands {
 
     private static void list(Call call, Kind kind) {
         if (call.count() > 3) {
-            call.reply()
-                    .error("ERR unknown subcommand or wrong number of arguments for '" + call.text(1)
-                            + "'. Try PUBSUB HELP.");
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "PUBSUB"));
             return;
         }
         byte[] pattern = call.count() > 2 ? call.bytes(2) : null;

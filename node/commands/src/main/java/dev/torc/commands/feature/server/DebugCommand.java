@@ -36,9 +36,7 @@ final class DebugCommand {
             default -> withMore(call, word);
         };
         if (!known) {
-            call.reply()
-                    .error("ERR unknown subcommand or wrong number of arguments for '" + call.text(1)
-                            + "'. Try DEBUG HELP.");
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "DEBUG"));
         }
     }
 

@@ -14,9 +14,7 @@ final class SlowLogCommand {
 
     static void get(Call call) {
         if (call.count() > 3) {
-            call.reply()
-                    .error("ERR unknown subcommand or wrong number of arguments for '" + call.text(1)
-                            + "'. Try SLOWLOG HELP.");
+            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "SLOWLOG"));
             return;
         }
         long count = SHOWN_BY_DEFAULT;
