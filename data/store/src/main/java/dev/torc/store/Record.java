@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.values.Varints;
 
 /**
  * The bytes of an entry, stored in a single allocation.
@@ -130,10 +131,10 @@ public final class Record {
 
     private static long longLayout(long record) {
         long at = record + 1;
-        int key = varint(at);
-        at += varintBytes(key);
-        int value = varint(at);
-        at += varintBytes(value);
+        int key = Varints.get(at);
+        at += Varints.size(key);
+        int value = Varints.get(at);
+        at += Varints.size(value);
         return pack((int) (at - record) + expiryBytes(Memory.getUnsignedByte(record)), key, value);
     }
 
@@ -358,7 +359,7 @@ public final class Record {
 
     /** Returns the size in bytes of a record with this key, value and expiry time. */
     static long sizeFor(int keyLength, int valueLength, long expireAtMs) {
-        long size = 1L + varintBytes(keyLength) + varintBytes(valueLength) + keyLength + valueLength;
+        long size = 1L + Varints.size(keyLength) + Varints.size(valueLength) + keyLength + valueLength;
         return size + expiryBytes(expiryField(size, expireAtMs) << 6);
     }
 
@@ -368,11 +369,11 @@ public final class Record {
      * @return the new record's layout
      */
     static long write(long record, int type, int encoding, long key, int keyLength, int valueLength, long expireAtMs) {
-        long bare = 1L + varintBytes(keyLength) + varintBytes(valueLength) + keyLength + valueLength;
+        long bare = 1L + Varints.size(keyLength) + Varints.size(valueLength) + keyLength + valueLength;
         int field = expiryField(bare, expireAtMs);
         Memory.putByte(record, type | encoding << 4 | field << 6);
-        long at = putVarint(record + 1, keyLength);
-        at = putVarint(at, valueLength);
+        long at = Varints.put(record + 1, keyLength);
+        at = Varints.put(at, valueLength);
         if (field == EXPIRY_SHORT) {
             long ms = expireAtMs - SHORT_BASE_MS;
             Memory.putInt(at, (int) ms);
@@ -418,11 +419,11 @@ public final class Record {
      * the record must be written anew. The chunk must have room.
      */
     static boolean setValueLengthInPlace(long record, long layout, int valueLength) {
-        if (varintBytes(valueLength) != varintBytes(valueLength(layout))) {
+        if (Varints.size(valueLength) != Varints.size(valueLength(layout))) {
             return false;
         }
         long extension = extension(record, layout);
-        putVarint(record + 1 + varintBytes(keyLength(layout)), valueLength);
+        Varints.put(record + 1 + Varints.size(keyLength(layout)), valueLength);
         if (extension != 0) {
             long moved = extension - valueLength(layout) + valueLength;
             Memory.copy(extension, moved, Extension.length(extension));
@@ -444,35 +445,5 @@ public final class Record {
     private static int expiryBytes(int firstByte) {
         // Returns 0 for field form 0, 5 for form 1, and 8 for forms 2 and 3, without a branch.
         return 0x08080500 >>> (firstByte >>> 6 << 3) & 0xFF;
-    }
-
-    /**
-     * Reads a varint and stops after five bytes at most. {@link ReadAhead} may read bytes that are no longer a header.
-     */
-    private static int varint(long at) {
-        int value = 0;
-        for (int shift = 0; shift < 35; shift += 7) {
-            int b = Memory.getByte(at++);
-            value |= (b & 0x7F) << shift;
-            if (b >= 0) {
-                break;
-            }
-        }
-        return value;
-    }
-
-    private static int varintBytes(int value) {
-        return value < 1 << 7 ? 1 : value < 1 << 14 ? 2 : value < 1 << 21 ? 3 : value < 1 << 28 ? 4 : 5;
-    }
-
-    private static long putVarint(long at, int value) {
-        long p = at;
-        int rest = value;
-        while (rest >= 0x80) {
-            Memory.putByte(p++, rest | 0x80);
-            rest >>>= 7;
-        }
-        Memory.putByte(p++, rest);
-        return p;
     }
 }

@@ -22,6 +22,7 @@ public final class Varints {
         return at;
     }
 
+    /** Reads five bytes at most, whatever they are: the store reads ahead in bytes that may no longer be a record. */
     public static int get(long address) {
         int first = Memory.getByte(address);
         return first >= 0 ? first : getLong(address);

@@ -1,11 +1,11 @@
 package dev.torc.replication.replica;
 
+import dev.torc.commands.feature.interest.LockSet;
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
-import java.util.Arrays;
 
 /**
  * Applies all changes of a frame under the locks of all their keys, so that no reader sees a part of them. Not thread-
@@ -15,11 +15,11 @@ final class GroupApplier {
     private final Keyspace keyspace;
     private final Effects effects = new Effects();
     private final Key key = new Key();
-    private final long[] locks;
+    private final LockSet locks;
 
     GroupApplier(Keyspace keyspace) {
         this.keyspace = keyspace;
-        this.locks = new long[(keyspace.partitions() + 63) / 64];
+        this.locks = new LockSet(keyspace);
     }
 
     /**
@@ -31,7 +31,7 @@ final class GroupApplier {
         if (all) {
             keyspace.lockAll();
         } else {
-            lock();
+            locks.lock();
         }
         try {
             first.run();
@@ -43,7 +43,7 @@ final class GroupApplier {
             if (all) {
                 keyspace.unlockAll();
             } else {
-                unlock();
+                locks.unlock();
             }
         }
         keyspace.moveSurplus();
@@ -51,33 +51,15 @@ final class GroupApplier {
 
     /** Collects the partitions that a frame concerns. Returns true if it concerns all. */
     private boolean findLocks(long frame) {
-        Arrays.fill(locks, 0);
+        locks.clear();
         effects.of(frame);
         while (effects.hasNext()) {
             Change change = effects.next();
             if (ChangeReplay.concernsAllKeys(change)) {
                 return true;
             }
-            long hash = keyspace.hasher().hash(change.key(), change.keyLength());
-            int number = keyspace.partitionOf(hash).number();
-            locks[number >>> 6] |= 1L << number;
+            locks.add(keyspace.hasher().hash(change.key(), change.keyLength()));
         }
         return false;
-    }
-
-    private void lock() {
-        for (int word = 0; word < locks.length; word++) {
-            for (long left = locks[word]; left != 0; left &= left - 1) {
-                keyspace.partition(word << 6 | Long.numberOfTrailingZeros(left)).lock();
-            }
-        }
-    }
-
-    private void unlock() {
-        for (int word = 0; word < locks.length; word++) {
-            for (long left = locks[word]; left != 0; left &= left - 1) {
-                keyspace.partition(word << 6 | Long.numberOfTrailingZeros(left)).unlock();
-            }
-        }
     }
 }

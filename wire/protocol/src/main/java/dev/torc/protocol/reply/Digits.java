@@ -20,8 +20,6 @@ final class Digits {
     private static final int EIGHT_DIGITS = 100_000_000;
     private static final short CRLF = 0x0A0D;
 
-    private static final long[] POWER_OF_TEN = powersOfTen();
-
     private Digits() {}
 
     private static long[] lines() {
@@ -111,25 +109,5 @@ final class Digits {
         long twos = hundreds | (fours - hundreds * 100) << 16;
         long tens = ((twos * 103) >>> 10) & 0x000F000F000F000FL;
         return (tens | (twos - tens * 10) << 8) | ZEROS;
-    }
-
-    /** Returns the number of characters that {@link #signed} writes. */
-    static int length(long value) {
-        if (value < 0) {
-            return value == Long.MIN_VALUE ? 20 : 1 + length(-value);
-        }
-        // 1233/4096 approximates log10(2): the guess is right or one too small, which the table corrects.
-        int guess = ((64 - Long.numberOfLeadingZeros(value | 1)) * 1233) >>> 12;
-        return value < POWER_OF_TEN[guess] ? Math.max(guess, 1) : guess + 1;
-    }
-
-    private static long[] powersOfTen() {
-        long[] powers = new long[19];
-        long power = 1;
-        for (int i = 0; i < powers.length; i++) {
-            powers[i] = power;
-            power *= 10;
-        }
-        return powers;
     }
 }

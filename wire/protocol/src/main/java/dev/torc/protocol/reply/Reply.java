@@ -207,7 +207,7 @@ public final class Reply {
     /** Writes an integer as a bulk string, {@code $2 CRLF 42}. */
     public void bulkInteger(long value) {
         Output o = room(2 * LINE_ROOM);
-        long p = Digits.line(o.position, '$', Digits.length(value));
+        long p = Digits.line(o.position, '$', Numbers.length(value));
         p = Digits.signed(p, value);
         Memory.putShort(p, CRLF);
         o.position = p + 2;
@@ -220,7 +220,7 @@ public final class Reply {
             return;
         }
         Output o = room(2 * LINE_ROOM);
-        long p = Digits.line(o.position, '$', Digits.length(first) + 1L + Digits.length(second));
+        long p = Digits.line(o.position, '$', Numbers.length(first) + 1L + Numbers.length(second));
         p = Digits.signed(p, first);
         Memory.putByte(p, '-');
         p = Digits.signed(p + 1, second);

@@ -3,6 +3,7 @@ package dev.torc.protocol.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
+import dev.torc.protocol.text.Numbers;
 import java.lang.foreign.Arena;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ class DigitsTest {
         String expected = Long.toString(value);
         int length = (int) (Digits.signed(BUFFER, value) - BUFFER);
         assertThat(Memory.toLatin1(BUFFER, length)).isEqualTo(expected);
-        assertThat(Digits.length(value)).isEqualTo(expected.length());
+        assertThat(Numbers.length(value)).isEqualTo(expected.length());
         if (value >= 0) {
             int line = (int) (Digits.line(BUFFER, ':', value) - BUFFER);
             assertThat(Memory.toLatin1(BUFFER, line)).isEqualTo(":" + expected + "\r\n");
