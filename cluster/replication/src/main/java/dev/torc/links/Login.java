@@ -2,8 +2,8 @@ package dev.torc.links;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.settings.ReplicationSettings;
-import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,21 +98,9 @@ public final class Login {
 
     /** Returns a command in RESP. */
     public static byte[] command(List<String> words) {
-        return encode(words.stream()
+        return RespClient.encode(words.stream()
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toList());
-    }
-
-    /** Returns a command in RESP. Its words may be any bytes. */
-    public static byte[] encode(List<byte[]> words) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.writeBytes(("*" + words.size() + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
-        for (byte[] bytes : words) {
-            out.writeBytes(("$" + bytes.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
-            out.writeBytes(bytes);
-            out.writeBytes(new byte[] {'\r', '\n'});
-        }
-        return out.toByteArray();
     }
 
     /** Returns a reply of one line without its line end. */

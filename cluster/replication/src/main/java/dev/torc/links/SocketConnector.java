@@ -1,11 +1,11 @@
 package dev.torc.links;
 
 import dev.torc.server.TorcServer;
+import dev.torc.transport.ClientSockets;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
-import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 
 /** Connects as the server's settings say: encrypted with {@code tls-replication}. */
 public final class SocketConnector implements Connector {
@@ -17,20 +17,8 @@ public final class SocketConnector implements Connector {
 
     @Override
     public Socket connect(String host, int port) throws IOException {
-        Socket socket = new Socket();
-        try {
-            socket.connect(new InetSocketAddress(host, port), CONNECT_MS);
-            if (!server.state().settings().tls.replication.isOn()) {
-                return socket;
-            }
-            SSLSocket encrypted =
-                    (SSLSocket) TlsClient.sockets(server.outgoingTls()).createSocket(socket, host, port, true);
-            encrypted.setSoTimeout(CONNECT_MS);
-            encrypted.startHandshake();
-            return encrypted;
-        } catch (IOException | RuntimeException e) {
-            socket.close();
-            throw e;
-        }
+        SSLSocketFactory tls =
+                server.state().settings().tls.replication.isOn() ? TlsClient.sockets(server.outgoingTls()) : null;
+        return ClientSockets.connect(host, port, tls, CONNECT_MS, CONNECT_MS);
     }
 }

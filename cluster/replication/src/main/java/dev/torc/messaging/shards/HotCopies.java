@@ -3,8 +3,8 @@ package dev.torc.messaging.shards;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
-import dev.torc.links.Login;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
@@ -120,7 +120,7 @@ final class HotCopies {
         for (int i = 0; i < COPIES; i++) {
             byte[] copy = nameOfCopy(i, name);
             byte[] value = now.value;
-            byte[] command = Login.encode(
+            byte[] command = RespClient.encode(
                     value == null
                             ? List.of(ascii("DEL"), copy)
                             : List.of(ascii("SET"), copy, value, ascii("PXAT"), ascii(Long.toString(endMs))));

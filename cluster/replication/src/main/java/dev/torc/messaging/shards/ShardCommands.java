@@ -7,7 +7,7 @@ import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.links.Connector;
-import dev.torc.links.Login;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.reply.Errors;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +51,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
 
     @Override
     public @Nullable String run(Client client, List<byte[]> words) {
-        byte[] command = Login.encode(words);
+        byte[] command = RespClient.encode(words);
         return answers.ask(
                 client,
                 ByteBuffer.wrap(command),
@@ -61,7 +61,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     @Override
     public void run(List<byte[]> words) {
         Thread.ofVirtual().name("torc-all-shards").start(() -> {
-            String answer = runOnAll(Login.encode(words));
+            String answer = runOnAll(RespClient.encode(words));
             if (!AllShards.isDone(answer)) {
                 server.log().warn("{}: {}", new String(words.getFirst(), StandardCharsets.ISO_8859_1), answer);
             }

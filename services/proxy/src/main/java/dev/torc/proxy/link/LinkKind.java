@@ -1,5 +1,6 @@
 package dev.torc.proxy.link;
 
+import dev.torc.protocol.client.RespClient;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -113,12 +114,7 @@ public final class LinkKind {
         }
 
         private void add(List<byte[]> words) {
-            bytes.writeBytes(("*" + words.size() + "\r\n").getBytes(StandardCharsets.US_ASCII));
-            for (byte[] word : words) {
-                bytes.writeBytes(("$" + word.length + "\r\n").getBytes(StandardCharsets.US_ASCII));
-                bytes.writeBytes(word);
-                bytes.writeBytes(new byte[] {'\r', '\n'});
-            }
+            bytes.writeBytes(RespClient.encode(words));
             commands++;
         }
 

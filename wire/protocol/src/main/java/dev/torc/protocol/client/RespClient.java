@@ -2,12 +2,14 @@ package dev.torc.protocol.client;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ public final class RespClient implements AutoCloseable {
     public static final long REPLY_MAX = (512L << 20) + (1 << 20);
 
     private static final int BUFFER = 1 << 16;
+    private static final byte[] LINE_END = {'\r', '\n'};
 
     private final InputStream in;
     private final OutputStream out;
@@ -135,7 +138,7 @@ public final class RespClient implements AutoCloseable {
 
     private void begin(int words) throws IOException {
         checkUsable();
-        header('*', words);
+        out.write(header('*', words));
     }
 
     private void checkUsable() throws IOException {
@@ -145,14 +148,25 @@ public final class RespClient implements AutoCloseable {
     }
 
     private void word(byte[] word) throws IOException {
-        header('$', word.length);
+        out.write(header('$', word.length));
         out.write(word);
-        out.write('\r');
-        out.write('\n');
+        out.write(LINE_END);
     }
 
-    private void header(char type, int number) throws IOException {
-        out.write((type + Integer.toString(number) + "\r\n").getBytes(StandardCharsets.US_ASCII));
+    private static byte[] header(char type, int number) {
+        return (type + Integer.toString(number) + "\r\n").getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Returns a command in RESP, for callers that write to their connections themselves. */
+    public static byte[] encode(List<byte[]> words) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.writeBytes(header('*', words.size()));
+        for (byte[] word : words) {
+            out.writeBytes(header('$', word.length));
+            out.writeBytes(word);
+            out.writeBytes(LINE_END);
+        }
+        return out.toByteArray();
     }
 
     public void flush() throws IOException {
