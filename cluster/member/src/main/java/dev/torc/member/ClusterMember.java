@@ -19,6 +19,7 @@ import dev.torc.replication.ClusterRole;
 import dev.torc.replication.ReplicationNode;
 import dev.torc.server.NodeFolder;
 import dev.torc.server.ServerCluster;
+import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.ClusterSettings;
 import dev.torc.settings.NumberSetting;
@@ -48,8 +49,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * A server as a node of its cluster. The {@link DecisionThread} handles the coordination service's answers, managers'
- * questions and time-outs. Event loops only read the newest {@link ClusterView}.
+ * A server as a node of its cluster. One thread handles the coordination service's answers, managers' questions and
+ * time-outs. Event loops only read the newest {@link ClusterView}.
  */
 public final class ClusterMember implements ServerCluster {
     /**
@@ -63,7 +64,7 @@ public final class ClusterMember implements ServerCluster {
     private final TorcServer torc;
     private final ServerState server;
     private final ClusterRole replication;
-    private final DecisionThread decisions;
+    private final TaskThread decisions;
     private final QuestionsAsked questions;
     private final Logger log;
     private final ShownTopology shown;
@@ -96,8 +97,8 @@ public final class ClusterMember implements ServerCluster {
         this.server = torc.state();
         this.replication = replication.joinCluster();
         this.log = server.log();
-        this.decisions = new DecisionThread(log);
-        this.questions = new QuestionsAsked(decisions::run);
+        this.decisions = new TaskThread("torc-cluster", log);
+        this.questions = new QuestionsAsked(decisions::submit);
         this.shown = new ShownTopology(log);
         this.formats = new KnownFormats(OlderServers.of(server), log);
         this.place = new NodePlace(this.replication, shown);
@@ -134,7 +135,7 @@ public final class ClusterMember implements ServerCluster {
             join(id, startMs, announced(id, startMs), service);
         } catch (AnnouncedAddress.NotYetKnownException e) {
             log.warn("This node cannot join its cluster yet, and tries again: {}", e.getMessage());
-            decisions.runAfter(RETRY_NANOS, () -> {
+            decisions.after(RETRY_NANOS, () -> {
                 try {
                     join(id, startMs, service);
                 } catch (IOException wrong) {
@@ -150,7 +151,7 @@ public final class ClusterMember implements ServerCluster {
         shown.self(announced);
         Topology last = Objects.requireNonNull(stored).read();
         shown.show(last);
-        ZooKeeperCoordination service = new ZooKeeperCoordination(settings, decisions::run);
+        ZooKeeperCoordination service = new ZooKeeperCoordination(settings, decisions::submit);
         coordination = service;
         ShardReplication control = new ShardReplication(
                 replication, clocks, encrypted, this::health, torc.persistence().storedJournal());
@@ -165,8 +166,8 @@ public final class ClusterMember implements ServerCluster {
                 server.settings().replication.minReplicasToAck.intValue(),
                 this::adopt,
                 log::info);
-        Consumer<Runnable> later = action -> decisions.runAfter(Timing.TICK_NANOS, action);
-        decisions.run(() -> Origin.find(last, id, service, later, isForeign -> {
+        Consumer<Runnable> later = action -> decisions.after(Timing.TICK_NANOS, action);
+        decisions.submit(() -> Origin.find(last, id, service, later, isForeign -> {
             if (isForeign) {
                 excludeForeign();
             } else {
@@ -187,7 +188,7 @@ public final class ClusterMember implements ServerCluster {
         started.start();
         formats.follow(service);
         shown.followFailures(service, started::topology);
-        decisions.repeat(Timing.TICK_NANOS, this::tick);
+        decisions.every(Timing.TICK_NANOS, this::tick);
     }
 
     private void excludeForeign() {
@@ -210,7 +211,7 @@ public final class ClusterMember implements ServerCluster {
                     keys);
         }
         slots.awaitView(); // the last wait may have ended while files were loaded
-        decisions.run(() -> {
+        decisions.submit(() -> {
             place.noticeLoaded();
             LocalNode here = node;
             if (here != null) {
@@ -246,7 +247,7 @@ public final class ClusterMember implements ServerCluster {
             try {
                 Node next = announced(id, startMs);
                 shown.self(next);
-                decisions.run(() -> Objects.requireNonNull(node).announce(next));
+                decisions.submit(() -> Objects.requireNonNull(node).announce(next));
                 return null;
             } catch (IOException e) {
                 return e.getMessage();
@@ -255,7 +256,7 @@ public final class ClusterMember implements ServerCluster {
         List.of(settings.announceIp, settings.announceHostname).forEach(setting -> setting.onChange(moved));
         List.of(settings.announcePort, settings.announceTlsPort).forEach(setting -> setting.onChange(moved));
         settings.nodeTimeout.onChange(() -> {
-            decisions.run(() -> comparedMillis = 0);
+            decisions.submit(() -> comparedMillis = 0);
             return null;
         });
     }
@@ -291,8 +292,8 @@ public final class ClusterMember implements ServerCluster {
 
     private void transfersChanged() {
         LocalNode here = node;
-        if (here != null && !decisions.isClosed()) {
-            decisions.run(here::transfersChanged);
+        if (here != null) {
+            decisions.submit(here::transfersChanged);
         }
     }
 
@@ -397,7 +398,7 @@ public final class ClusterMember implements ServerCluster {
         if (service != null) {
             service.close();
         }
-        decisions.close();
+        decisions.abort();
         StoredTopology topology = stored;
         if (topology != null) {
             topology.close();

@@ -142,7 +142,7 @@ public final class ReplicationNode implements ServerReplication {
             });
         }
         thread.submit(restarted::askReplicas);
-        thread.every(TICK_MS, this::tick);
+        thread.every(TimeUnit.MILLISECONDS.toNanos(TICK_MS), this::tick);
     }
 
     /** Follows {@code min-replicas-to-ack}. This needs a journal even without a replica. */

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -251,12 +250,7 @@ final class Recovery {
     }
 
     static ExecutorService loadThreads(int threads) {
-        AtomicInteger number = new AtomicInteger();
         return Executors.newFixedThreadPool(
-                threads,
-                task -> Thread.ofPlatform()
-                        .name("torc-load-" + number.incrementAndGet())
-                        .daemon()
-                        .unstarted(task));
+                threads, Thread.ofPlatform().name("torc-load-", 1).daemon().factory());
     }
 }

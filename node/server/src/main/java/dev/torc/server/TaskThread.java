@@ -24,15 +24,21 @@ public final class TaskThread {
 
     /** Runs a task soon. After {@link #end} it is dropped, because the server ends. */
     public void submit(Runnable task) {
+        after(0, task);
+    }
+
+    /** Runs a task after a delay, like {@link #submit}. */
+    public void after(long delayNs, Runnable task) {
         try {
-            executor.execute(() -> carryOut(task));
+            executor.schedule(() -> carryOut(task), delayNs, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             log.debug("the server ends: {} takes no more tasks", name);
         }
     }
 
-    public void every(long periodMs, Runnable task) {
-        executor.scheduleWithFixedDelay(() -> carryOut(task), 0, periodMs, TimeUnit.MILLISECONDS);
+    /** Runs a task now, and again after each pause. */
+    public void every(long pauseNs, Runnable task) {
+        executor.scheduleWithFixedDelay(() -> carryOut(task), 0, pauseNs, TimeUnit.NANOSECONDS);
     }
 
     /** Returns the number of tasks that wait for their turn. */
@@ -46,6 +52,11 @@ public final class TaskThread {
         } catch (RuntimeException | Error e) {
             log.error("A task of {} failed, and the thread goes on", name, e);
         }
+    }
+
+    /** Drops the tasks that wait, and interrupts the one that runs. */
+    public void abort() {
+        executor.shutdownNow();
     }
 
     /** Ends the thread after the tasks that wait. */

@@ -1,5 +1,6 @@
 package dev.torc.relay;
 
+import dev.torc.transport.thread.Joining;
 import java.io.IOException;
 import org.apache.kafka.common.errors.InterruptException;
 
@@ -49,16 +50,6 @@ abstract class Worker implements AutoCloseable {
     public void close() {
         closing = true;
         wake();
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Joining.await(thread);
     }
 }
