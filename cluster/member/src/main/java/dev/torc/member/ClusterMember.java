@@ -2,6 +2,7 @@ package dev.torc.member;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.commands.call.environment.Definitions;
@@ -65,7 +66,6 @@ public final class ClusterMember implements ServerCluster {
     private final ServerState server;
     private final ClusterRole replication;
     private final TaskThread decisions;
-    private final QuestionsAsked questions;
     private final Logger log;
     private final ShownTopology shown;
     private final KnownFormats formats;
@@ -98,7 +98,6 @@ public final class ClusterMember implements ServerCluster {
         this.replication = replication.joinCluster();
         this.log = server.log();
         this.decisions = new TaskThread("torc-cluster", log);
-        this.questions = new QuestionsAsked(decisions::submit);
         this.shown = new ShownTopology(log);
         this.formats = new KnownFormats(OlderServers.of(server), log);
         this.place = new NodePlace(this.replication, shown);
@@ -349,24 +348,28 @@ public final class ClusterMember implements ServerCluster {
         return slots.leaving();
     }
 
+    /** The thread that decides gives the answer, so managers notice if it hangs. */
     @Override
     public @Nullable String answer(Client client, String question) {
         boolean mayCommand = client.authenticated() || Users.of(server).gate().admitsEverybody();
-        return questions.ask(client, () -> {
-            LocalNode here = node;
-            if (here == null) {
-                return "ERR this node is starting";
+        return LateAnswer.ask(
+                client, question, late -> decisions.submit(() -> late.answer(answerNow(question, mayCommand))));
+    }
+
+    private String answerNow(String question, boolean mayCommand) {
+        LocalNode here = node;
+        if (here == null) {
+            return "ERR this node is starting";
+        }
+        try {
+            Question asked = Question.decode(question.getBytes(StandardCharsets.US_ASCII));
+            if (!(asked instanceof Question.Pulse) && !mayCommand) {
+                return "ERR managers have to log in for this (expected: the nodes' cluster-password or requirepass)";
             }
-            try {
-                Question asked = Question.decode(question.getBytes(StandardCharsets.US_ASCII));
-                if (!(asked instanceof Question.Pulse) && !mayCommand) {
-                    return "ERR managers have to log in for this (expected: the nodes' cluster-password or requirepass)";
-                }
-                return new String(here.answer(asked).encode(), StandardCharsets.US_ASCII);
-            } catch (MalformedException e) {
-                return "ERR " + e.getMessage();
-            }
-        });
+            return new String(here.answer(asked).encode(), StandardCharsets.US_ASCII);
+        } catch (MalformedException e) {
+            return "ERR " + e.getMessage();
+        }
     }
 
     @Override

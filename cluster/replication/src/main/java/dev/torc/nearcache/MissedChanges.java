@@ -2,7 +2,7 @@ package dev.torc.nearcache;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswers;
+import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.feed.Bookmark;
 import dev.torc.feed.Feed;
@@ -39,12 +39,10 @@ public final class MissedChanges implements AutoCloseable {
      * @param end end of the journal, which only an event loop may read, because the journal's memory may be freed
      *     otherwise
      */
-    private record Question(
-            LateAnswers<ChangesSince.Missed>.Asked asked, Bookmark since, Journal journal, Bookmark end) {}
+    private record Question(LateAnswer<ChangesSince.Missed> asked, Bookmark since, Journal journal, Bookmark end) {}
 
     private final ServerState server;
     private final ConcurrentLinkedQueue<Question> questions = new ConcurrentLinkedQueue<>();
-    private final LateAnswers<ChangesSince.Missed> answers = new LateAnswers<>();
     private final AtomicBoolean called = new AtomicBoolean();
     private final TaskThread thread;
 
@@ -74,17 +72,12 @@ public final class MissedChanges implements AutoCloseable {
         if (journal == null) {
             return new ChangesSince.Missed(Bookmark.NONE.toString(), null, false);
         }
-        return answers.ask(client, since, asked -> {
+        return LateAnswer.ask(client, since, asked -> {
             questions.add(new Question(asked, since, journal, bookmark(journal)));
             if (called.compareAndSet(false, true)) {
                 thread.submit(this::answer);
             }
         });
-    }
-
-    /** Called when a client has disconnected. */
-    public void forget(Client client) {
-        answers.forget(client);
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.torc.nearcache;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswers;
+import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.feed.Bookmark;
 import dev.torc.feed.Feed;
@@ -30,7 +30,6 @@ public final class OwnChanges implements AutoCloseable {
     private record Question(String position, int keysMax) {}
 
     private final ServerState server;
-    private final LateAnswers<ChangesSince.Own> answers = new LateAnswers<>();
     private final TaskThread thread;
 
     public OwnChanges(ServerState server) {
@@ -54,7 +53,7 @@ public final class OwnChanges implements AutoCloseable {
         if (since.equals(end)) {
             return new ChangesSince.Own(position, nowMs, List.of(), List.of(), false);
         }
-        return answers.ask(client, new Question(position, keysMax), asked -> {
+        return LateAnswer.ask(client, new Question(position, keysMax), asked -> {
             if (thread.waiting() < WAITING_MAX) {
                 thread.submit(() -> asked.answer(read(journal, since, end, nowMs, keysMax)));
             } else {
@@ -62,11 +61,6 @@ public final class OwnChanges implements AutoCloseable {
                         new ChangesSince.Own(position, 0, List.of(), List.of(), false)); // the relay will ask again
             }
         });
-    }
-
-    /** Called when a client has disconnected. */
-    public void forget(Client client) {
-        answers.forget(client);
     }
 
     @Override

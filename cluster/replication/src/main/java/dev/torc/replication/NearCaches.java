@@ -95,11 +95,6 @@ final class NearCaches implements ChangesSince, AutoCloseable {
         return server.nanoTime() - askedNs;
     }
 
-    void forget(Client client) {
-        changes.forget(client);
-        ownChanges.forget(client);
-    }
-
     @Override
     public void close() {
         changes.close();

@@ -482,9 +482,7 @@ public final class ReplicationNode implements ServerReplication {
     public void forget(Client client) {
         postponed.forget(client);
         levels.forget(client);
-        nearCaches.forget(client);
         tools.forget(client);
-        shards.forget(client);
         followers.forget(client);
     }
 

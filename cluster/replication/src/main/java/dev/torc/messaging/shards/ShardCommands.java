@@ -2,7 +2,7 @@ package dev.torc.messaging.shards;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswers;
+import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
@@ -37,7 +37,6 @@ public final class ShardCommands implements AllShards, AutoCloseable {
 
     private final ServerState server;
     private final Connector connector;
-    private final LateAnswers<String> answers = new LateAnswers<>();
     private final HotCopies copies;
 
     /** Links by address. Guarded by the map itself. */
@@ -52,7 +51,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     @Override
     public @Nullable String run(Client client, List<byte[]> words) {
         byte[] command = RespClient.encode(words);
-        return answers.ask(
+        return LateAnswer.ask(
                 client,
                 ByteBuffer.wrap(command),
                 asked -> Thread.ofVirtual().name("torc-all-shards").start(() -> asked.answer(runOnAll(command))));
@@ -76,11 +75,6 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     /** Updates the copies of hot keys. Called ten times a second. */
     public void look() {
         copies.look();
-    }
-
-    @Override
-    public void forget(Client client) {
-        answers.forget(client);
     }
 
     /** Returns the shards' reply if all have run the command, and otherwise an error. */

@@ -33,7 +33,4 @@ public interface AllShards {
      * @return how many copies there are; 0 if too many keys have copies, or the key is too long
      */
     int keepCopies(byte[] key);
-
-    /** Forgets a client that has disconnected. */
-    void forget(Client client);
 }
