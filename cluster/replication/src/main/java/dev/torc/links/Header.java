@@ -1,8 +1,7 @@
 package dev.torc.links;
 
+import dev.torc.journal.Checksum;
 import dev.torc.memory.Memory;
-import java.lang.foreign.MemorySegment;
-import java.util.zip.CRC32C;
 
 /**
  * How each message begins.
@@ -27,8 +26,6 @@ final class Header {
      */
     static final long BODY_MAX = 4L << 30;
 
-    private static final long PIECE = 1 << 30;
-
     private Header() {}
 
     static void write(long to, MessageType type, int flags, long epoch, long body, long length) {
@@ -39,12 +36,6 @@ final class Header {
     }
 
     static int checksum(long address, long length) {
-        CRC32C crc = new CRC32C();
-        for (long done = 0; done < length; done += PIECE) {
-            crc.update(MemorySegment.ofAddress(address + done)
-                    .reinterpret(Math.min(PIECE, length - done))
-                    .asByteBuffer());
-        }
-        return (int) crc.getValue();
+        return new Checksum().of(address, length);
     }
 }

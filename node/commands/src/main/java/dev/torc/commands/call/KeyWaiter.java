@@ -35,5 +35,7 @@ public interface KeyWaiter {
     }
 
     /** Replies that there was nothing. Called when the time is over, and at once if the command may not wait. */
-    void timeOver(Call call);
+    default void timeOver(Call call) {
+        call.reply().nullArray();
+    }
 }

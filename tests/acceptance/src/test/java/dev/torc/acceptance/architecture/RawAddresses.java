@@ -45,7 +45,7 @@ final class RawAddresses {
             memory transport.epoll.Libc tier.FileDrive storage.ChannelFile storage.DirectFile
             server.BootTimeClock app.process.SystemdNotice commands.data.geo.Trigonometry
             # The JDK's CRC32C takes a buffer.
-            journal.Checksum links.Header tier.Entry
+            journal.Checksum tier.Entry
             # The load generator passes its sockets' buffers to the protocol's code.
             load.traffic.Routes load.wire.RespCounter
             """);

@@ -35,7 +35,6 @@ final class Libc {
     static final int EPFNOSUPPORT = 96;
     static final int EAFNOSUPPORT = 97;
     static final int EADDRNOTAVAIL = 99;
-    static final int ECONNRESET = 104;
     static final int ENOBUFS = 105;
 
     static final int AF_UNIX = 1;
@@ -50,7 +49,6 @@ final class Libc {
     static final int EPOLLET = 1 << 31;
 
     static final int EPOLL_CTL_ADD = 1;
-    static final int EPOLL_CTL_DEL = 2;
     static final int EPOLL_CTL_MOD = 3;
 
     static final int SOL_SOCKET = 1;

@@ -86,9 +86,4 @@ public record FirstFilled(int type, Taking taking) implements KeyWaiter {
     public boolean ready(Call call, int key) {
         return find(call, key, 1);
     }
-
-    @Override
-    public void timeOver(Call call) {
-        call.reply().nullArray();
-    }
 }

@@ -1,7 +1,6 @@
 package dev.torc.commands.data.list;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.KeyWaiter;
 import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
@@ -43,17 +42,7 @@ final class Movements {
             call.reply().nullValue();
             return;
         }
-        call.await(Record.LIST, 1, 1, timeoutMs, new KeyWaiter() {
-            @Override
-            public boolean ready(Call again, int key) {
-                return move(again, fromLeft, toLeft);
-            }
-
-            @Override
-            public void timeOver(Call again) {
-                again.reply().nullArray();
-            }
-        });
+        call.await(Record.LIST, 1, 1, timeoutMs, (again, _) -> move(again, fromLeft, toLeft));
     }
 
     /** Whether argument {@code i} is LEFT or RIGHT; otherwise replies with an error. */

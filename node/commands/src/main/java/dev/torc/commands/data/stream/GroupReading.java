@@ -187,9 +187,4 @@ final class GroupReading implements KeyWaiter {
     public @Nullable ByteBuffer awaited(int key) {
         return awaitedGroup;
     }
-
-    @Override
-    public void timeOver(Call call) {
-        call.reply().nullArray();
-    }
 }

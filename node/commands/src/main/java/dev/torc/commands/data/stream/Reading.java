@@ -97,9 +97,4 @@ final class Reading implements KeyWaiter {
     public StreamId awaited(int key) {
         return after[key - options.firstKey];
     }
-
-    @Override
-    public void timeOver(Call call) {
-        call.reply().nullArray();
-    }
 }
