@@ -98,7 +98,9 @@ public final class ConsoleCommand implements Callable<Integer> {
         hosts.forEach(host -> names.add(host.toLowerCase(Locale.ROOT)));
         names.add(bind.toLowerCase(Locale.ROOT));
         Trusted who = trustsNetwork ? Trusted.NETWORK : hosts.isEmpty() ? Trusted.THIS_MACHINE : Trusted.NOBODY;
-        return new Console(new Console.Options(
+        Console console = new Console(new Console.Options(
                 nodes.cluster(), names, isReadOnly, () -> who, environment, ConsoleControl::open, backups));
+        console.watchFromNow();
+        return console;
     }
 }

@@ -135,9 +135,12 @@ class ConsolePageTest {
                     .isEqualTo(1L);
             assertThat(browser.evaluate("document.documentElement.classList.contains('production')"))
                     .isEqualTo(true);
-            browser.press("Spread this key …");
+            browser.press("What helps …");
+            browser.until("document.querySelector('.remedies')");
+            assertThat(texts(".remedies h3")).containsSubsequence("proxy", "clients", "replicas", "copies");
             browser.press("Make copies");
-            browser.until("document.querySelector('#toasts')?.textContent.includes('copies now')");
+            browser.until("document.querySelector('#toasts')?.textContent.includes('8 copies now')");
+            await().until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("1"));
         } finally {
             isOver.set(true);
             load.join();
@@ -228,6 +231,59 @@ class ConsolePageTest {
         browser.press("Fail over");
         browser.until("document.querySelector('#toasts')?.textContent.includes('is primary of shard-1 now')");
         browser.until(primaryOfFirst() + " !== " + Browser.quoted(before));
+
+        browser.open(page("overview").replace("#", "?later#"));
+        browser.until("location.search && /Hand-over in shard-1.*handed over to/"
+                + ".test(document.querySelector('.events')?.textContent)");
+        assertThat(browser.evaluate("document.querySelector('.plot .mark') !== null"))
+                .isEqualTo(true);
+        assertThat(texts(".tile[aria-label='Hit ratio'] .tick.y")).contains("0 %", "100 %");
+        assertThat(texts(".tile .tick.x")).containsPattern("[0-9]{2}:[0-9]{2}");
+        browser.press("5 min");
+        browser.until("document.querySelector('.choice [aria-pressed=true]').textContent === '5 min'");
+        browser.evaluate("document.querySelector('.plot').focus()");
+        browser.key("End", 35);
+        browser.until("/shard-2[0-9.,]+\\/s/.test(document.querySelector('.tip:not([hidden])')?.textContent)");
+    }
+
+    private String texts(String selector) throws Exception {
+        return String.valueOf(browser.evaluate("[...document.querySelectorAll(" + Browser.quoted(selector)
+                + ")].map(element => element.textContent).join('|')"));
+    }
+
+    @Test
+    void aUserWhoMayOnlyReadLandsOnTheKeysAndSeesNothingThatFails() throws Exception {
+        ask("doc", "SET", "doc", "{}");
+        ask("doc", "ACL", "SETUSER", "reports", "on", ">secret", "%R~*", "+@read");
+        for (Node node : owners.nodes()) {
+            await().ignoreExceptions()
+                    .until(() -> LocalServers.ask(node, "ACL", "DRYRUN", "reports", "GET", "doc")
+                            .equals("OK"));
+        }
+        browser.open(page("overview"));
+        browser.press("default");
+        browser.type("input[name=user]", "reports");
+        browser.type("input[name=password]", "secret");
+        browser.press("Log in");
+        browser.until("location.hash === '#/keys' && document.querySelector('.found a.key')");
+        assertThat(texts("nav a")).startsWith("Keys").doesNotContain("Overview", "Activity");
+        assertThat(texts("#top .badge")).isEqualTo("read only");
+        assertThat(texts("main button")).doesNotContain("New key", "Invalidate");
+        browser.open(page("keys/doc"));
+        browser.until("document.querySelector('.about')");
+        assertThat(texts("main button")).doesNotContain("Save", "Delete", "Set", "Add tag");
+        assertThat(status("v1/command", "{\"command\": [\"STRLEN\", \"doc\"]}")).isEqualTo(200L);
+        assertThat(texts(".toast")).isEmpty();
+    }
+
+    @Test
+    void anActionMayBeTheFirstRequestOfAConsole() throws Exception {
+        try (ConsoleServer fresh = consoleOf("127.0.0.1:" + primaryOf("any").port())) {
+            browser.open("http://127.0.0.1:" + fresh.port() + "/icon.svg");
+            browser.until("location.pathname === '/icon.svg'");
+            assertThat(status("v1/actions", "{\"action\": \"rebalance\", \"preview\": true}"))
+                    .isEqualTo(200L);
+        }
     }
 
     /** Returns the status with which the API answers the page. */

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -191,6 +192,18 @@ public final class Browser implements AutoCloseable {
                             "windowsVirtualKeyCode", code,
                             "text", name.equals("Enter") && type.equals("keyDown") ? "\r" : ""));
         }
+    }
+
+    public void resize(int width, int height) throws Exception {
+        send(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    /** Returns what the window shows, as PNG. */
+    public byte[] screenshot() throws Exception {
+        return Base64.getDecoder()
+                .decode(String.valueOf(send("Page.captureScreenshot", Map.of()).get("data")));
     }
 
     public static String quoted(String text) {

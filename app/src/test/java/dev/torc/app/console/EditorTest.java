@@ -160,6 +160,49 @@ class EditorTest {
     }
 
     @Test
+    void jsonIsATreeOfItsOwnTokens() throws Exception {
+        ask("SET", "tree", "{\"2\": 12345678901234567890, \"1\": [1.10, {\"a\": {\"b\": \"<b>}\"}}], \"1\": { }}");
+        open("tree");
+        String leaves = "[...document.querySelectorAll('.json .scalar')].map(leaf => leaf.textContent)";
+        assertThat(browser.evaluate(leaves)).isEqualTo(List.of("\"2\": 12345678901234567890", "0: 1.10", "\"1\": { }"));
+        browser.click(".json details:not([open]) > summary");
+        browser.until(leaves + ".includes('\"b\": \"<b>}\"')");
+    }
+
+    @Test
+    void aKeyOfEachTypeIsCreatedButNoneIsReplaced() throws Exception {
+        for (String type : List.of("string", "json", "hash", "list", "set", "zset", "stream")) {
+            create("new:" + type, type);
+            browser.until("document.querySelector('.key-name')?.textContent === 'new:" + type + "'");
+            assertThat(ask("TYPE", "new:" + type)).isEqualTo(type.equals("json") ? "string" : type);
+            assertThat(Long.parseLong(ask("TTL", "new:" + type))).isBetween(1L, 900L);
+        }
+        assertThat(ask("GET", "new:json")).isEqualTo("[ 1.10 ]");
+        assertThat(ask("ZSCORE", "new:zset", "7")).isEqualTo("7");
+        for (String type : List.of("string", "hash")) {
+            create("new:list", type);
+            browser.until("document.querySelector('dialog .error').textContent.includes('exists already')");
+            assertThat(ask("LINDEX", "new:list", "0")).isEqualTo("7");
+        }
+    }
+
+    private static void create(String key, String type) throws Exception {
+        open(console, "keys", ".search");
+        browser.press("New key …");
+        browser.type("dialog [name=key]", key);
+        browser.evaluate("(field => { field.value = '" + type + "'; field.dispatchEvent(new Event('change')); })"
+                + "(document.querySelector('dialog select'))");
+        if (type.equals("string") || type.equals("json")) {
+            browser.type("dialog textarea", "[ 1.10 ]");
+        } else {
+            browser.type("dialog .element input:first-child", "7");
+            browser.type("dialog .element input:last-child", "7");
+        }
+        browser.type("dialog [name=ttl]", "900");
+        browser.press("Create");
+    }
+
+    @Test
     void aStringKeepsItsTtlTagsAndSoftExpiry() throws Exception {
         ask("SET", "page", "old value", "EX", "5000", "FRESH", "1", "TAGS", "1", "news");
         String expiry = ask("PEXPIRETIME", "page");

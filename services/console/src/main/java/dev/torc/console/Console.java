@@ -23,6 +23,7 @@ import dev.torc.console.shell.ShellApi;
 import dev.torc.console.sql.SqlApi;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.Logins;
+import dev.torc.console.users.Rehearsal;
 import dev.torc.console.users.Right;
 import dev.torc.console.users.Trusted;
 import dev.torc.console.users.User;
@@ -89,8 +90,8 @@ public final class Console implements HttpHandler, AutoCloseable {
         this.options = options;
         this.guard = new Guard(options.names);
         this.logins = new Logins(options.cluster, options.isReadOnly, options.trusted);
-        ShellApi shell = new ShellApi();
         this.watcher = new Watcher(options.cluster.nodes(), logins);
+        ShellApi shell = new ShellApi(watcher);
         this.managers = new Managers(watcher, options.managers);
         this.sql = new SqlApi();
         LiveApi live = new LiveApi(watcher, managers::knowledge);
@@ -101,6 +102,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                         Route.get("session", this::session),
                         Route.of("POST", "session", LOGS_IN, Gate.SMALL_BODY, this::logIn),
                         Route.get("cluster", live::cluster, Right.WATCH),
+                        Route.get("history", live::history, Right.WATCH),
                         Route.get("activity", live::activity, Right.INSPECT),
                         Route.of("POST", "actions", CHANGES, Gate.SMALL_BODY, actions::serve, Right.OPERATE),
                         Route.get("keys", KeysApi::get),
@@ -112,6 +114,20 @@ public final class Console implements HttpHandler, AutoCloseable {
                         Route.of("POST", "command", AS_ITS_COMMAND, VALUE_BODY, shell::run),
                         Route.of("POST", "sql", LOOKS, TEXT_BODY, sql::serve)));
         cleaner.scheduleWithFixedDelay(this::clean, CLEAN_S, CLEAN_S, TimeUnit.SECONDS);
+    }
+
+    /** Records the nodes from now on, so that the first page shows the past too. Otherwise that page begins it. */
+    public void watchFromNow() {
+        watcher.stayAwake();
+        cleaner.execute(this::tryWithoutLogin);
+    }
+
+    private void tryWithoutLogin() {
+        try (Allowance allowance = new Allowance(heldBytes)) {
+            logins.offerNobodyToWatch(allowance);
+        } catch (IOException e) { // the nodes may start later than the console
+            cleaner.schedule(this::tryWithoutLogin, CLEAN_S, TimeUnit.SECONDS);
+        }
     }
 
     List<Route> routes() {
@@ -180,14 +196,23 @@ public final class Console implements HttpHandler, AutoCloseable {
         gate.serve(exchange);
     }
 
-    /** Says who is logged in, and which buttons the page should show. */
+    /**
+     * Says who is logged in, and which buttons the page should show. {@code ?commands} adds the commands that the user
+     * may run, {@code ?commands=KEY} those for one key.
+     */
     private void session(Exchange exchange, User user) throws IOException {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("user", user.name());
         data.put("readOnly", user.isReadOnly());
-        data.put("watch", user.may(Right.WATCH));
-        data.put("inspect", user.may(Right.INSPECT));
+        logins.offerToWatch(user);
+        boolean isWatching = logins.watching() != null;
+        data.put("watch", isWatching && user.may(Right.WATCH));
+        data.put("inspect", isWatching && user.may(Right.INSPECT));
         data.put("operate", !user.isReadOnly() && user.may(Right.OPERATE));
+        byte[] key = exchange.bytesOf("commands");
+        if (key != null) {
+            data.put("commands", Rehearsal.allowed(user, key.length == 0 ? null : key));
+        }
         data.put("environment", options.environment);
         data.put(
                 "nodes",

@@ -58,6 +58,43 @@ class ClusterStateTest {
     }
 
     @Test
+    void theNodesAreWatchedBeforeAPageIsOpenAndAClosedConnectionIsNoEvent() throws Exception {
+        console.handler.watchFromNow();
+        await().atMost(PATIENCE)
+                .until(() -> console.ask("INFO", "commandstats").matches("(?s).*histogram:calls=[2-9].*"));
+        console.ask("CLIENT", "KILL", "TYPE", "normal");
+        int before = ((List<?>) console.get("/v1/history").get("points")).size();
+        await().atMost(PATIENCE)
+                .until(() -> ((List<?>) console.get("/v1/history").get("points")).size() > before);
+        assertThat((List<?>) console.get("/v1/history").get("events")).isEmpty();
+        assertThat(console.send("GET", "/v1/history?minutes=61", "").body()).contains("expected: 1 to 60");
+        assertThat(console.send("GET", "/v1/history?shard=none", "").statusCode())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void theSessionNamesTheCommandsThatAUserMayRunAndRunsNone() throws Exception {
+        console.ask("SET", "k", "v");
+        assertThat(commands("~* +@all", "k")).contains("SET", "XADD", "UNLINK", "INVALIDATE", "MULTI");
+        assertThat(commands("~* +@all -@write +hset", "")).contains("HSET").doesNotContain("SET", "UNLINK");
+        assertThat(commands("%R~* +@all", "")).contains("SCAN").doesNotContain("SET", "UNLINK");
+        assertThat(commands("~shop:* +@all", "")).contains("SET");
+        assertThat(commands("%R~* ~shop:* +@all", "shop:1")).contains("SET");
+        assertThat(commands("%R~* ~shop:* +@all", "k")).doesNotContain("SET");
+        assertThat(commands("~* +@read +@write", "k")).contains("SET").doesNotContain("MULTI");
+        assertThat(commands("~* +@read", "")).containsExactly("TYPE", "SCAN");
+        assertThat(console.ask("GET", "k")).isEqualTo("v");
+        assertThat(console.ask("DBSIZE")).isEqualTo("1");
+    }
+
+    private List<String> commands(String rules, String key) throws Exception {
+        console.setUser("ann", rules);
+        Map<?, ?> session =
+                map(console.as(RunningConsole.basic("ann", "secret"), "GET", "/v1/session?commands=" + key, ""));
+        return ((List<?>) session.get("commands")).stream().map(String::valueOf).toList();
+    }
+
+    @Test
     void objectivesComeWithTheirErrorBudget() throws Exception {
         console.ask("CONFIG", "SET", "objectives", "hit-ratio 50");
         console.ask("SET", "k", "v");

@@ -128,7 +128,8 @@ public final class Cluster {
         return lookup.ask(access, node);
     }
 
-    private static SlotMap ask(NodeAccess access, Node node) throws IOException {
+    /** Asks a node by CLUSTER SLOTS. This is the usual {@link Lookup}. */
+    public static SlotMap ask(NodeAccess access, Node node) throws IOException {
         try (NodeClient client = access.connect(node, ANSWER_MS)) {
             try {
                 return SlotMap.of(client.call("CLUSTER", "SLOTS"), node);

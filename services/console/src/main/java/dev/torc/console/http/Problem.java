@@ -12,6 +12,7 @@ public final class Problem extends IOException {
     public static final int NOT_FOUND = 404;
     public static final int METHOD_NOT_ALLOWED = 405;
     public static final int CONFLICT = 409;
+    public static final int PRECONDITION_FAILED = 412;
     public static final int TOO_LARGE = 413;
     public static final int WRONG_CONTENT_TYPE = 415;
     public static final int TOO_MANY = 429;

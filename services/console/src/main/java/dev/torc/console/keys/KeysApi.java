@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * GET    /v1/keys/{key}     type, time to live, tags and value; ?raw for a string's bytes alone
- * PUT    /v1/keys/{key}     a new value: bytes, or JSON with ttl and tags
+ * PUT    /v1/keys/{key}     a new value: bytes, or JSON with ttl and tags; "If-None-Match: *" only creates
  * DELETE /v1/keys/{key}
  * GET    /v1/keys           ?prefix or ?match: keys by name
  * GET    /v1/prefixes       kinds of keys, with estimated memory
@@ -96,7 +96,7 @@ public final class KeysApi {
     /** Serves {@code PUT /v1/keys}. */
     public static void put(Exchange exchange, User user) throws IOException {
         byte[] key = key(exchange);
-        ValueWriter writer = new ValueWriter(user.commands());
+        ValueWriter writer = new ValueWriter(user.commands(), "*".equals(exchange.header("If-None-Match")));
         if (exchange.isJson()) {
             Map<String, @Nullable Object> request = exchange.json();
             if (!request.containsKey("value")) {

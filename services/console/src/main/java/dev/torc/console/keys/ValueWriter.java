@@ -35,9 +35,12 @@ final class ValueWriter {
             Pattern.compile("[+-]?([0-9]{1,400}(?:\\.[0-9]{0,400})?|\\.[0-9]{1,400})(?:[eE][+-]?[0-9]{1,4})?");
 
     private final Commands commands;
+    private final boolean isNew;
 
-    ValueWriter(Commands commands) {
+    /** @param isNew whether a key that exists has to stay as it is */
+    ValueWriter(Commands commands, boolean isNew) {
         this.commands = commands;
+        this.isNew = isNew;
     }
 
     /**
@@ -78,7 +81,16 @@ final class ValueWriter {
             words.add("PX");
             words.add(options.ttlMillis);
         }
-        commands.run(key, words.toArray());
+        if (isNew) {
+            words.add("NX");
+        }
+        if (commands.run(key, words.toArray()).isNull()) {
+            throw exists();
+        }
+    }
+
+    private static Problem exists() {
+        return new Problem(Problem.PRECONDITION_FAILED, "a key with this name exists already");
     }
 
     /** @param type null to take the one that the value's form suggests */
@@ -87,7 +99,9 @@ final class ValueWriter {
         String suggested = value instanceof List ? "list" : value instanceof Map && !isBytes ? "hash" : "string";
         String wanted = type != null ? type : suggested;
         List<byte[][]> all = new ArrayList<>();
-        all.add(words("DEL", key));
+        if (!isNew) {
+            all.add(words("DEL", key));
+        }
         switch (ValueType.named(wanted)) {
             case ListType _ -> add(all, "RPUSH", key, strings(value), 1);
             case SetType _ -> add(all, "SADD", key, strings(value), 1);
@@ -109,9 +123,12 @@ final class ValueWriter {
             words.addAll(options.tags);
             all.add(words(words.toArray()));
         }
-        List<RespValue> replies = commands.atOnce(key, all);
+        List<RespValue> replies = commands.atOnce(key, isNew, all);
         for (RespValue reply : replies) {
             checked(reply); // the first error says more than that of EXEC
+        }
+        if (replies.isEmpty() || replies.getLast().isNull()) {
+            throw exists();
         }
         for (RespValue reply : replies.getLast().items()) {
             checked(reply);
@@ -229,7 +246,7 @@ final class ValueWriter {
             }
             add(all, "XADD", key, words, words.size());
         }
-        if (all.size() == 1) {
+        if (list(value).isEmpty()) {
             throw Problem.badRequest("the stream is empty (expected: at least one entry)");
         }
     }

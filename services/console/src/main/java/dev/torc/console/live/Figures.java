@@ -1,15 +1,18 @@
 package dev.torc.console.live;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 
 /**
  * How a node did between two looks.
  *
  * @param at Unix milliseconds
  * @param operations commands on data in a second
- * @param hitRatio from 0 to 1, or -1 if nothing was read
+ * @param hits reads in a second that found their key
+ * @param misses reads in a second that did not
  * @param p50Micros half of the commands were faster; -1 if there were none
  * @param p99Micros 99 % were faster
  * @param maxBytes 0: no limit
@@ -17,7 +20,8 @@ import java.util.TreeMap;
 record Figures(
         long at,
         double operations,
-        double hitRatio,
+        double hits,
+        double misses,
         double p50Micros,
         double p99Micros,
         long usedBytes,
@@ -37,16 +41,49 @@ record Figures(
         before.latencies().forEach((bound, count) -> latencies.merge(bound, -count, Long::sum));
         return new Figures(
                 at,
-                isCounted ? (now.calls() - before.calls()) / seconds : now.number("instantaneous_ops_per_sec"),
-                hits + misses <= 0 ? -1 : (double) hits / (hits + misses),
+                isCounted
+                        ? Math.max(0, now.calls() - before.calls()) / seconds
+                        : now.number("instantaneous_ops_per_sec"),
+                hits <= 0 ? 0 : hits / seconds,
+                misses <= 0 ? 0 : misses / seconds,
                 isFirst ? -1 : percentile(latencies, 0.5),
                 isFirst ? -1 : percentile(latencies, 0.99),
                 now.number("used_memory"),
                 now.number("maxmemory"),
-                isFirst ? 0 : (now.number("evicted_keys") - before.number("evicted_keys")) / seconds,
-                isFirst ? 0 : (now.number("expired_keys") - before.number("expired_keys")) / seconds,
+                isFirst ? 0 : Math.max(0, now.number("evicted_keys") - before.number("evicted_keys")) / seconds,
+                isFirst ? 0 : Math.max(0, now.number("expired_keys") - before.number("expired_keys")) / seconds,
                 now.keys(),
                 now.number("connected_clients"));
+    }
+
+    /** Returns the figures of several shards together. */
+    static Figures sum(List<Figures> shards, long at) {
+        return merged(shards, at, 1);
+    }
+
+    /** Returns one shard's figures for the time of several looks. */
+    static Figures mean(List<Figures> looks) {
+        return merged(looks, looks.getLast().at, looks.size());
+    }
+
+    /** Percentiles cannot be added, so the worst ones stand for all. */
+    private static Figures merged(List<Figures> all, long at, int divisor) {
+        ToDoubleFunction<ToDoubleFunction<Figures>> part =
+                field -> all.stream().mapToDouble(field).sum() / divisor;
+        boolean hasLimit = all.stream().allMatch(figures -> figures.maxBytes > 0);
+        return new Figures(
+                at,
+                part.applyAsDouble(Figures::operations),
+                part.applyAsDouble(Figures::hits),
+                part.applyAsDouble(Figures::misses),
+                all.stream().mapToDouble(Figures::p50Micros).max().orElse(-1),
+                all.stream().mapToDouble(Figures::p99Micros).max().orElse(-1),
+                Math.round(part.applyAsDouble(Figures::usedBytes)),
+                hasLimit ? Math.round(part.applyAsDouble(Figures::maxBytes)) : 0,
+                part.applyAsDouble(Figures::evicted),
+                part.applyAsDouble(Figures::expired),
+                Math.round(part.applyAsDouble(Figures::keys)),
+                Math.round(part.applyAsDouble(Figures::clients)));
     }
 
     /** Interpolates within the bucket that has the percentile. */
@@ -73,8 +110,8 @@ record Figures(
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("at", at);
         data.put("operationsPerSecond", rounded(operations));
-        if (hitRatio >= 0) {
-            data.put("hitRatio", Math.round(hitRatio * 10_000) / 10_000.0);
+        if (hits + misses > 0) {
+            data.put("hitRatio", Math.round(hits / (hits + misses) * 10_000) / 10_000.0);
         }
         if (p50Micros >= 0) {
             data.put("p50Micros", rounded(p50Micros));

@@ -5,6 +5,7 @@ import dev.torc.console.http.Problem;
 import dev.torc.console.users.Right;
 import dev.torc.console.users.User;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +14,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * GET /v1/cluster     shards, nodes and figures; ?since=UNIXMILLIS adds the history from then on
+ * GET /v1/history     figures and events of the last ?minutes, of all shards together or of one ?shard
  * GET /v1/activity    hot keys, big keys, slow requests and clients of all nodes
  * </pre>
  */
 public final class LiveApi {
     /** Heap that the figures of one node and one moment take in a reply. */
     private static final int FIGURES_BYTES = 800;
+
+    private static final int MINUTES_MAX = (int) TimeUnit.MILLISECONDS.toMinutes(Timeline.KEPT_MS);
 
     private final Watcher watcher;
     private final Supplier<Knowledge> managers;
@@ -32,13 +36,37 @@ public final class LiveApi {
     /** Serves {@code /v1/cluster}. */
     public void cluster(Exchange exchange, User user) throws IOException {
         Long since = since(exchange);
-        Watcher.View view = watcher.view();
+        Knowledge known = managers.get();
+        Watcher.View view = view(known);
         long points = since == null
                 ? 0
-                : Math.clamp((System.currentTimeMillis() - since) / Watcher.PERIOD_MS, 0, NodeWatch.HISTORY_MAX);
+                : Math.clamp((System.currentTimeMillis() - since) / Watcher.PERIOD_MS, 0, Timeline.ROUNDS_MAX);
         exchange.allowance()
                 .take((view.watches().size() + points * view.members().shards().size()) * FIGURES_BYTES);
-        exchange.reply(200, new Picture(view, managers.get(), node -> user.mayAt(node, Right.HOT_KEYS)).toMap(since));
+        exchange.reply(200, new Picture(view, known, node -> user.mayAt(node, Right.HOT_KEYS)).toMap(since));
+    }
+
+    private Watcher.View view(Knowledge known) throws Problem {
+        Watcher.View view = watcher.view();
+        view.tracks().forEach(shard -> shard.learnName(known));
+        return view;
+    }
+
+    /** Serves {@code /v1/history}. */
+    public void history(Exchange exchange, User user) throws IOException {
+        long spanMs = TimeUnit.MINUTES.toMillis(exchange.number("minutes", MINUTES_MAX, MINUTES_MAX));
+        String name = exchange.text("shard");
+        Watcher.View view = view(managers.get());
+        Track only = view.tracks().stream()
+                .filter(shard -> shard.name().equals(name))
+                .findFirst()
+                .orElse(null);
+        if (name != null && only == null) {
+            throw new Problem(
+                    Problem.NOT_FOUND, "there is no shard " + name + " (expected: an id of /v1/cluster's shards)");
+        }
+        exchange.allowance().take((2L * Timeline.MEANS_MAX + Events.KEPT_MAX) * FIGURES_BYTES);
+        exchange.reply(200, view.timeline().toMap(System.currentTimeMillis(), spanMs, only));
     }
 
     private static @Nullable Long since(Exchange exchange) throws Problem {

@@ -5,22 +5,18 @@ import static dev.torc.nodes.NodeClient.words;
 import dev.torc.console.http.Bytes;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** One node: a connection that stays open, and its figures of the last minutes. */
+/** One node: a connection that stays open, and its newest figures. */
 final class NodeWatch implements AutoCloseable {
-    /** Ten minutes. */
-    static final int HISTORY_MAX = 300;
-
     private static final int ANSWER_MS = 3_000;
     private static final long REPLY_MAX = 4 << 20;
     private static final String HOT_KEYS = "8";
@@ -41,7 +37,11 @@ final class NodeWatch implements AutoCloseable {
     private volatile @Nullable Counters last;
     private volatile List<HotKey> hotKeys = List.of();
     private volatile String problem = "";
-    private final Deque<Figures> history = new ArrayDeque<>();
+
+    /** Whether the problem is an error reply, such as to a login that has ended. Then the node is up. */
+    private volatile boolean isRefusing;
+
+    private volatile @Nullable Figures newest;
 
     NodeWatch(Node node) {
         this.node = node;
@@ -52,6 +52,18 @@ final class NodeWatch implements AutoCloseable {
         if (!asking.tryLock()) {
             return;
         }
+        try {
+            boolean wasConnected = client != null;
+            // A connection that was closed says nothing about the node, but a refused new one does.
+            if (!ask(access, isPrimary) && wasConnected) {
+                ask(access, isPrimary);
+            }
+        } finally {
+            asking.unlock();
+        }
+    }
+
+    private boolean ask(NodeAccess access, boolean isPrimary) {
         try {
             NodeClient open = client;
             if (open == null) {
@@ -68,15 +80,16 @@ final class NodeWatch implements AutoCloseable {
             Counters now = Counters.read(nanos, info, open.receive());
             hotKeys = isPrimary ? hotKeys(open.receive()) : List.of();
             Counters before = last;
-            add(Figures.between(before == null ? now : before, now, System.currentTimeMillis()));
+            newest = Figures.between(before == null ? now : before, now, System.currentTimeMillis());
             last = now;
             problem = "";
+            return true;
         } catch (IOException e) {
             problem = String.valueOf(e.getMessage());
+            isRefusing = e instanceof RefusedException;
             last = null;
             disconnect();
-        } finally {
-            asking.unlock();
+            return false;
         }
     }
 
@@ -93,26 +106,17 @@ final class NodeWatch implements AutoCloseable {
         return keys;
     }
 
-    private void add(Figures figures) {
-        synchronized (history) {
-            history.addLast(figures);
-            if (history.size() > HISTORY_MAX) {
-                history.removeFirst();
-            }
-        }
-    }
-
-    /** Returns the figures after a moment, the oldest first. */
-    List<Figures> since(long unixMillis) {
-        synchronized (history) {
-            return history.stream().filter(figures -> figures.at() > unixMillis).toList();
-        }
+    /** Returns what the round found that began at a time in Unix milliseconds. */
+    Look since(long unixMillis) {
+        Figures figures = newest;
+        return new Look(
+                problem.isEmpty() || isRefusing,
+                info().getOrDefault("run_id", ""),
+                figures != null && figures.at() >= unixMillis ? figures : null);
     }
 
     @Nullable Figures newest() {
-        synchronized (history) {
-            return history.peekLast();
-        }
+        return newest;
     }
 
     List<HotKey> hotKeys() {

@@ -24,6 +24,8 @@ final class Picture {
 
     private final Members members;
     private final Map<Node, NodeWatch> watches;
+    private final List<Track> tracks;
+    private final Timeline timeline;
     private final Knowledge managers;
     private final Predicate<Node> showsKeys;
 
@@ -37,6 +39,8 @@ final class Picture {
         this.showsKeys = showsKeys;
         this.members = view.members();
         this.watches = view.watches();
+        this.tracks = view.tracks();
+        this.timeline = view.timeline();
         this.managers = managers;
     }
 
@@ -46,13 +50,14 @@ final class Picture {
         for (int i = 0; i < members.shards().size(); i++) {
             Figures figures = figures(members.shards().get(i));
             if (figures != null) {
-                loads.add(new ShardLoad(name(i), 1, figures.operations(), figures.usedBytes(), figures.maxBytes()));
+                loads.add(new ShardLoad(
+                        tracks.get(i).name(), 1, figures.operations(), figures.usedBytes(), figures.maxBytes()));
             }
         }
         List<Outlier> outliers = Outlier.among(loads);
         List<Object> shards = new ArrayList<>();
         for (int i = 0; i < members.shards().size(); i++) {
-            shards.add(shard(members.shards().get(i), name(i), outliers, since));
+            shards.add(shard(members.shards().get(i), tracks.get(i), outliers, since));
         }
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("now", System.currentTimeMillis());
@@ -72,16 +77,6 @@ final class Picture {
         return data;
     }
 
-    private String name(int shard) {
-        for (Member member : members.shards().get(shard).nodes()) {
-            String name = managers.names().get(member.node().id());
-            if (name != null) {
-                return name;
-            }
-        }
-        return members.isCluster() ? "shard-" + (shard + 1) : "server";
-    }
-
     private @Nullable Figures figures(Shard shard) {
         NodeWatch watch = shard.nodes().isEmpty()
                 ? null
@@ -89,7 +84,8 @@ final class Picture {
         return watch == null || !watch.problem().isEmpty() ? null : watch.newest();
     }
 
-    private Map<String, Object> shard(Shard shard, String name, List<Outlier> outliers, @Nullable Long since) {
+    private Map<String, Object> shard(Shard shard, Track track, List<Outlier> outliers, @Nullable Long since) {
+        String name = track.name();
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("id", name);
         data.put("slots", shard.slots());
@@ -114,9 +110,10 @@ final class Picture {
         if (primary != null) {
             addCause(shard.nodes().getFirst().node(), primary, figures, data);
         }
-        if (primary != null && since != null) {
+        if (since != null) {
             data.put(
-                    "history", primary.since(since).stream().map(Figures::toMap).toList());
+                    "history",
+                    timeline.since(track, since).stream().map(Figures::toMap).toList());
         }
         List<Object> nodes = new ArrayList<>();
         for (Member member : shard.nodes()) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,16 +25,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks all nodes every two seconds, for all pages together. It ends when nobody has looked for a while, and begins anew
- * with the next request.
+ * Asks all nodes every two seconds, for all pages together, and keeps their {@link Timeline}. Unless it was told to
+ * {@link #stayAwake}, it ends when nobody has looked for an hour, and begins anew with the next request.
  */
 public final class Watcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Watcher.class);
     private static final Pattern LOGIN = Pattern.compile("WRONGPASS|NOAUTH|NOPERM");
+    private static final String NO_LOGIN = "nobody has logged in who may see how the nodes are";
     static final long PERIOD_MS = 2_000;
 
-    /** History is worth more than the few requests: a page that is opened again finds it. */
-    private static final long UNWATCHED_NS = TimeUnit.MINUTES.toNanos(2);
+    private static final long UNWATCHED_NS = TimeUnit.MILLISECONDS.toNanos(Timeline.KEPT_MS);
+    private static final long PAGE_CLOSED_NS = TimeUnit.MINUTES.toNanos(2);
 
     private static final long FIRST_ROUND_MS = 5_000;
 
@@ -48,10 +50,14 @@ public final class Watcher implements AutoCloseable {
     private final Map<Node, NodeWatch> watches = new HashMap<>();
     private @Nullable Thread thread;
     private @Nullable Members members;
+    private Timeline timeline = new Timeline();
+    private List<Track> tracks = List.of();
+    private volatile boolean staysAwake;
+    private boolean isClosed;
     private boolean isBehindProxy;
     private volatile int rounds;
     private String problem = "";
-    private volatile long lookedNanos;
+    private volatile long lookedNanos = System.nanoTime();
 
     /** @param seeds nodes to ask for the others */
     public Watcher(List<Node> seeds, Logins logins) {
@@ -59,8 +65,28 @@ public final class Watcher implements AutoCloseable {
         this.logins = logins;
     }
 
-    /** What is known of the nodes at one moment. */
-    record View(Members members, Map<Node, NodeWatch> watches) {}
+    /**
+     * What is known of the nodes at one moment.
+     *
+     * @param tracks the shards, in the order of {@code members}
+     */
+    record View(Members members, Map<Node, NodeWatch> watches, List<Track> tracks, Timeline timeline) {}
+
+    /** Watches from now on, whether somebody looks or not. */
+    public synchronized void stayAwake() {
+        staysAwake = true;
+        wake();
+    }
+
+    private synchronized void wake() {
+        if (thread == null && !isClosed) {
+            members = null;
+            timeline = new Timeline();
+            rounds = 0;
+            problem = "";
+            thread = Thread.ofVirtual().name("console-watcher").start(this::run);
+        }
+    }
 
     /**
      * Returns the newest view, and keeps the watcher awake. The first request waits for the first round.
@@ -69,11 +95,9 @@ public final class Watcher implements AutoCloseable {
      */
     synchronized View view() throws Problem {
         lookedNanos = System.nanoTime();
-        if (thread == null) {
-            members = null;
-            rounds = 0;
-            problem = "";
-            thread = Thread.ofVirtual().name("console-watcher").start(this::run);
+        wake();
+        if (problem.equals(NO_LOGIN) && logins.watching() != null) {
+            problem = ""; // the next round has a login
         }
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FIRST_ROUND_MS);
         try {
@@ -86,7 +110,7 @@ public final class Watcher implements AutoCloseable {
         if (members == null) {
             throw new Problem(Problem.BAD_GATEWAY, problem.isEmpty() ? "the nodes have not answered yet" : problem);
         }
-        return new View(members, Map.copyOf(watches));
+        return new View(members, Map.copyOf(watches), tracks, timeline);
     }
 
     private void run() {
@@ -96,7 +120,7 @@ public final class Watcher implements AutoCloseable {
                 round(threads);
                 long passedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
                 Thread.sleep(rounds < ROUNDS_FIRST ? PERIOD_MS / 4 : Math.max(PERIOD_MS / 4, PERIOD_MS - passedMs));
-                if (System.nanoTime() - lookedNanos > UNWATCHED_NS) {
+                if (!staysAwake && System.nanoTime() - lookedNanos > UNWATCHED_NS) {
                     return;
                 }
             }
@@ -119,7 +143,7 @@ public final class Watcher implements AutoCloseable {
     private void round(ExecutorService threads) throws InterruptedException {
         NodeAccess access = logins.watching();
         if (access == null) {
-            fail("nobody has logged in who may see how the nodes are");
+            fail(NO_LOGIN);
             return;
         }
         Members now;
@@ -137,6 +161,7 @@ public final class Watcher implements AutoCloseable {
             }
             now = before; // each node then says why it does not answer
         }
+        long beganAt = System.currentTimeMillis();
         List<NodeWatch> gone = new ArrayList<>();
         List<Future<?>> looks = new ArrayList<>();
         synchronized (this) {
@@ -169,7 +194,13 @@ public final class Watcher implements AutoCloseable {
         }
         synchronized (this) {
             rounds++;
-            members = rounds < ROUNDS_FIRST ? null : now;
+            if (rounds >= ROUNDS_FIRST) {
+                members = now;
+                tracks = timeline.add(
+                        System.currentTimeMillis(),
+                        now,
+                        node -> Objects.requireNonNull(watches.get(node)).since(beganAt));
+            }
             problem = "";
             notifyAll();
         }
@@ -219,7 +250,7 @@ public final class Watcher implements AutoCloseable {
     public RespValue ask(byte[][] command) throws IOException {
         NodeAccess access = logins.watching();
         if (access == null) {
-            throw new Problem(Problem.UNAUTHORIZED, "nobody has logged in who may see how the nodes are");
+            throw new Problem(Problem.UNAUTHORIZED, NO_LOGIN);
         }
         return askAny(access, (_, client) -> {
             client.send(command);
@@ -227,9 +258,9 @@ public final class Watcher implements AutoCloseable {
         });
     }
 
-    /** Whether nobody looks. */
-    public synchronized boolean isResting() {
-        return thread == null;
+    /** Whether nobody has looked in the last two minutes. */
+    public boolean isResting() {
+        return System.nanoTime() - lookedNanos > PAGE_CLOSED_NS;
     }
 
     /** Returns how the nodes are asked; null while nobody has logged in. */
@@ -239,6 +270,7 @@ public final class Watcher implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        isClosed = true;
         if (thread != null) {
             thread.interrupt();
         }

@@ -4,6 +4,7 @@ import static dev.torc.console.users.Commands.checked;
 import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Problem;
+import dev.torc.console.live.Watcher;
 import dev.torc.console.users.Commands;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
@@ -115,6 +116,12 @@ final class CommandTable {
     }
 
     private final Map<String, Info> known = new ConcurrentHashMap<>();
+    private final Watcher watcher;
+
+    /** @param watcher asks for users who may not run COMMAND, which is in neither @read nor @write */
+    CommandTable(Watcher watcher) {
+        this.watcher = watcher;
+    }
 
     /** @throws Problem if there is no such command, or it needs a connection of its own */
     Info find(Commands commands, List<byte[]> words) throws IOException {
@@ -141,8 +148,10 @@ final class CommandTable {
     }
 
     private Info ask(Commands commands, String name, String both) throws IOException {
-        RespValue reply = checked(commands.anywhere(List.<byte[][]>of(words("COMMAND", "INFO", name)))
-                .getFirst());
+        byte[][] question = words("COMMAND", "INFO", name);
+        RespValue reply = commands.anywhere(List.<byte[][]>of(question)).getFirst();
+        boolean isLent = reply.isError() && reply.text().startsWith("NOPERM") && watcher.access() != null;
+        reply = checked(isLent ? watcher.ask(question) : reply);
         if (reply.items().isEmpty() || reply.item(0).isNull()) {
             throw Problem.badRequest("unknown command '" + name + "'");
         }

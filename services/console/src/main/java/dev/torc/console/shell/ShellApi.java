@@ -6,6 +6,7 @@ import static dev.torc.nodes.NodeClient.words;
 import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
+import dev.torc.console.live.Watcher;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.User;
 import dev.torc.nodes.NodeAccess;
@@ -28,7 +29,11 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ShellApi {
-    private final CommandTable table = new CommandTable();
+    private final CommandTable table;
+
+    public ShellApi(Watcher watcher) {
+        this.table = new CommandTable(watcher);
+    }
 
     /** Serves {@code /v1/commands}. */
     public void commands(Exchange exchange, User user) throws IOException {

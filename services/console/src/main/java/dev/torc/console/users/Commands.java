@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the commands of one request as its user: those on a key to the primary of its slot. If slots have moved, it
@@ -89,17 +90,41 @@ public final class Commands {
         return following(key, primary -> at(primary, commands));
     }
 
-    /** Runs commands on keys of one slot between MULTI and EXEC. Returns the replies to them and to EXEC. */
-    public List<RespValue> atOnce(byte[] key, List<byte[][]> commands) throws IOException {
+    /**
+     * Runs commands on keys of one slot between MULTI and EXEC. Returns the replies to them and to EXEC.
+     *
+     * @param isNew whether they may run only while the key does not exist. If it does, there are no replies, or EXEC's
+     *     is null
+     */
+    public List<RespValue> atOnce(byte[] key, boolean isNew, List<byte[][]> commands) throws IOException {
         List<byte[][]> all = new ArrayList<>(commands);
         all.add(words("EXEC"));
+        List<byte[][]> first = isNew
+                ? List.of(words("WATCH", key), words("EXISTS", key), words("MULTI"))
+                : List.<byte[][]>of(words("MULTI"));
         return following(
                 key,
                 primary -> on(primary, false, client -> {
                     // If MULTI is refused, commands that were sent with it would run one by one.
-                    List<RespValue> begun = exchange(client, List.<byte[][]>of(words("MULTI")));
-                    return begun.getFirst().isError() ? begun : exchange(client, all);
+                    List<RespValue> begun = exchange(client, first);
+                    if (begun.stream().anyMatch(RespValue::isError)) {
+                        return begun;
+                    }
+                    return exchange(client, isNew && begun.get(1).integer() > 0 ? List.of() : all);
                 }));
+    }
+
+    /**
+     * Has any node queue commands after MULTI, and runs none. Returns the replies, or null if they would say nothing
+     * about the user's rights: the user may not run MULTI, or a proxy answers, which queues all that it gets.
+     */
+    @Nullable List<RespValue> queued(List<byte[][]> commands) throws IOException {
+        List<RespValue> replies = anywhere(node -> on(node, false, client -> {
+            List<RespValue> begun = exchange(client, List.of(words("INFO", "server"), words("MULTI")));
+            boolean isProxy = begun.getFirst().text().contains("torc_role:proxy");
+            return begun.getLast().isError() || isProxy ? List.of() : exchange(client, commands);
+        }));
+        return replies.isEmpty() ? null : replies;
     }
 
     private interface Step<T> {

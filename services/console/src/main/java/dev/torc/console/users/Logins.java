@@ -1,10 +1,13 @@
 package dev.torc.console.users;
 
+import dev.torc.console.http.Allowance;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.ServerAddress;
+import dev.torc.nodes.SlotMap;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -61,7 +64,33 @@ public final class Logins implements AutoCloseable {
         this.own = cluster.access();
         this.isReadOnly = isReadOnly;
         this.watching = own.password() == null ? null : own;
-        this.ofNobody = new KnownNodes(new Cluster(seeds, new NodeAccess(null, own.tls())), () -> watched);
+        this.ofNobody = nodesOf(new NodeAccess(null, own.tls()));
+    }
+
+    private KnownNodes nodesOf(NodeAccess user) {
+        return new KnownNodes(new Cluster(seeds, user, this::slots), () -> watched);
+    }
+
+    /**
+     * Asks who has which slot. A user with only {@code +@read} may not, so the console asks instead. That gives nothing
+     * away: MOVED tells the user the same.
+     */
+    private SlotMap slots(NodeAccess user, Node node) throws IOException {
+        try {
+            return Cluster.ask(user, node);
+        } catch (RefusedException e) {
+            NodeAccess console = watching;
+            if (!e.error().startsWith("NOPERM")) {
+                throw e;
+            }
+            if (console == null) {
+                throw new Problem(
+                        Problem.FORBIDDEN,
+                        e.error()
+                                + " (expected: +cluster|slots for this user, or a console with a login of its own, see --user)");
+            }
+            return Cluster.ask(console, node);
+        }
     }
 
     /** Returns the user whom a request's headers name. */
@@ -113,8 +142,7 @@ public final class Logins implements AutoCloseable {
         boolean isNew = nodes == null;
         if (nodes == null) {
             String name = credentials.name().isEmpty() ? null : credentials.name();
-            nodes = new KnownNodes(
-                    new Cluster(seeds, new NodeAccess(credentials.password(), own.tls(), name)), () -> watched);
+            nodes = nodesOf(new NodeAccess(credentials.password(), own.tls(), name));
         }
         Commands commands = new Commands(nodes, connections, exchange.allowance());
         boolean isAccepted = isNew ? isAcceptedInTurn(commands) : commands.isAccepted();
@@ -185,6 +213,18 @@ public final class Logins implements AutoCloseable {
     public void offerToWatch(User user) throws IOException {
         if (watching == null && user.may(Right.WATCH) && user.may(Right.INSPECT)) {
             watching = user.access();
+        }
+    }
+
+    /**
+     * Has the console watch the nodes without a login, if they let it.
+     *
+     * @throws IOException if no node answers
+     */
+    public void offerNobodyToWatch(Allowance allowance) throws IOException {
+        Commands commands = new Commands(ofNobody, connections, allowance);
+        if (watching == null && commands.isAccepted()) {
+            offerToWatch(new User(Credentials.NONE, true, false, commands));
         }
     }
 

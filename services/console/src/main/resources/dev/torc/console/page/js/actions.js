@@ -1,7 +1,6 @@
 // Buttons that change the cluster. Each first shows what it will do.
 
 import {post} from './api.js';
-import {spread} from './spread.js';
 import {attempt, confirm, h, toast} from './dom.js';
 
 /** Asks what an action would do, shows it, and does it if that is wanted. */
@@ -44,7 +43,7 @@ function menu(label, items) {
 
 /** Buttons for the whole cluster. */
 export function operations(state, session) {
-  if (!session.operate || session.readOnly) {
+  if (!session.operate) {
     return false;
   }
   const backup = h('button', {class: 'plain', onclick: () =>
@@ -67,7 +66,7 @@ export function operations(state, session) {
 
 /** The menu of one shard. */
 export function actionsOf(shard, state, session) {
-  if (!session.operate || session.readOnly || !state.states) {
+  if (!session.operate || !state.states) {
     return false;
   }
   const replicas = shard.nodes.filter(node => node.role === 'replica' && node.health === 'online');
@@ -79,14 +78,10 @@ export function actionsOf(shard, state, session) {
   ]);
 }
 
-/** What helps a shard that stands out. */
-export function helpFor(shard, state, session) {
-  if (session.readOnly) {
-    return false;
-  }
-  return h('div', {class: 'buttons'},
-      shard.busiestKey && state.cluster && h('button', {class: 'main', onclick: () => spread(shard.busiestKey.key)},
-          'Spread this key …'),
-      session.operate && state.states && h('button', {class: shard.busiestKey ? 'plain' : 'main', onclick: () =>
-        act('Move busy slots to other shards?', 'Move slots', {action: 'rebalance-by-load'})}, 'Balance the load …'));
+export function canBalance(state, session) {
+  return Boolean(session.operate && state.states && state.shards.length > 1);
+}
+
+export function balance() {
+  return act('Move busy slots to other shards?', 'Move slots', {action: 'rebalance-by-load'});
 }

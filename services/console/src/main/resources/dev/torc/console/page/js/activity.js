@@ -1,16 +1,12 @@
 // Hot keys, big keys, slow requests and clients of all nodes.
 
 import {get, post, repeat} from './api.js';
-import {spread} from './spread.js';
+import {remedies} from './remedies.js';
 import {attempt, bytes, confirm, duration, h, keyLink, micros, number, redraw, show, text, toast} from './dom.js';
 
 const SHOWN = 100;
 
 export function activity(page, session) {
-  if (!session.inspect) {
-    show(page, h('div', {class: 'card'}, h('p', {}, 'Your user may not see what others do.')));
-    return undefined;
-  }
   let data;
   const filter = h('input', {type: 'search', placeholder: 'Filter all lists', 'aria-label': 'Filter', oninput: () => draw()});
   const lists = h('div', {class: 'grid'});
@@ -37,8 +33,8 @@ export function activity(page, session) {
     redraw(lists,
         panel('Hot keys', 'No key is used much more than others.', ['Key', 'Uses', 'Node', ''], data.hotKeys, entry => [
           keyLink(entry.key), `${number(entry.usesPerSecond)}/s`, entry.node,
-          !session.readOnly && h('button', {class: 'plain small', 'aria-label': `Spread ${text(entry.key)}`,
-            onclick: () => spread(entry.key)}, 'Spread …')]),
+          h('button', {class: 'plain small', 'aria-label': `What helps with ${text(entry.key)}`,
+            onclick: () => remedies(entry.key, entry.node)}, 'What helps …')]),
         panel('Big keys', 'No key takes much memory.', ['Key', 'Memory', 'Node'], data.bigKeys, entry =>
           [keyLink(entry.key), bytes(entry.bytes), entry.node]),
         panel('Slow requests', 'No request was slow.', ['When', 'Took', 'Command', 'Client', 'Node'], data.slow, entry => [
@@ -49,7 +45,7 @@ export function activity(page, session) {
             data.clients, entry => [
               [entry.addr, entry.name ? ` ${entry.name}` : ''], entry.user, entry.cmd, duration(entry.idle), duration(entry.age),
               bytes(entry['tot-mem'] ?? 0), entry.node,
-              !session.readOnly && h('button', {class: 'drop', title: 'Disconnect', 'aria-label': `Disconnect ${entry.addr}`,
+              session.may('CLIENT') && h('button', {class: 'drop', title: 'Disconnect', 'aria-label': `Disconnect ${entry.addr}`,
                 onclick: () => disconnect(entry)}, '×')], true));
   }
 

@@ -12,12 +12,12 @@ function exact(_, value, context) {
   return Number.isInteger(value) && !Number.isSafeInteger(value) ? context?.source ?? value : value;
 }
 
-async function send(method, path, body, revive = exact) {
+async function send(method, path, body, revive = exact, headers = {}) {
   let response;
   try {
     response = await fetch(path, {
       method,
-      headers: body === undefined ? {} : {'Content-Type': 'application/json'},
+      headers: body === undefined ? {} : {'Content-Type': 'application/json', ...headers},
       body: body === undefined ? undefined : JSON.stringify(body),
     });
   } catch {
@@ -40,7 +40,7 @@ async function send(method, path, body, revive = exact) {
 
 export const get = path => send('GET', path);
 export const post = (path, body, revive) => send('POST', path, body, revive);
-export const put = (path, body) => send('PUT', path, body);
+export const create = (path, body) => send('PUT', path, body, exact, {'If-None-Match': '*'});
 export const remove = path => send('DELETE', path);
 
 /** Runs a command of the servers and returns its reply. */
@@ -48,12 +48,25 @@ export async function command(...words) {
   return (await post('v1/command', {command: words})).reply;
 }
 
-/** Address of a key, whose name may be any bytes. */
-export function keyPath(key) {
-  const encoded = typeof key === 'string'
+function encoded(key) {
+  return typeof key === 'string'
       ? encodeURIComponent(key)
       : Array.from(atob(key.base64), c => `%${c.charCodeAt(0).toString(16).padStart(2, '0')}`).join('');
-  return `v1/keys/${encoded}`;
+}
+
+/** Address of a key, whose name may be any bytes. */
+export function keyPath(key) {
+  return `v1/keys/${encoded(key)}`;
+}
+
+/**
+ * Asks who is logged in. The reply's may('HSET') says whether the servers would run a command for this user.
+ *
+ * @param key the key that commands are about; empty for keys in general
+ */
+export async function sessionFor(key = '') {
+  const session = await get(`v1/session?commands=${encoded(key)}`);
+  return {...session, may: name => session.commands.includes(name)};
 }
 
 /**

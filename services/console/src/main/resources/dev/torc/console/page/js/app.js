@@ -1,6 +1,6 @@
 // The frame around the pages: navigation, login, colours.
 
-import {get, post, remove} from './api.js';
+import {post, remove, sessionFor} from './api.js';
 import {attempt, h, show} from './dom.js';
 import {overview} from './overview.js';
 import {keys} from './keys.js';
@@ -10,14 +10,15 @@ import {sql} from './sql.js';
 
 /**
  * The pages, in the order of the navigation. A page is a function: it gets its element, the session and the rest of the
- * address, and returns a function that ends it. Another page is one more line here.
+ * address, and returns a function that ends it. It is shown only to users who have what it `needs`: a flag of the
+ * session, or a command. Another page is one more line here.
  */
 const PAGES = [
-  {path: 'overview', name: 'Overview', open: overview},
+  {path: 'overview', name: 'Overview', open: overview, needs: 'watch'},
   {path: 'keys', name: 'Keys', open: keys},
-  {path: 'activity', name: 'Activity', open: activity},
+  {path: 'activity', name: 'Activity', open: activity, needs: 'inspect'},
   {path: 'shell', name: 'Command line', open: shell},
-  {path: 'sql', name: 'SQL', open: sql},
+  {path: 'sql', name: 'SQL', open: sql, needs: 'SCAN'},
 ];
 
 const top = document.getElementById('top');
@@ -47,9 +48,19 @@ function nextTheme(event) {
 
 // ---- navigation
 
+function pages() {
+  return PAGES.filter(({needs}) => !needs || session?.[needs] || session?.may(needs));
+}
+
+/** Returns the page that the address names, or else the first one that the user can use. */
 function place() {
   const [path, ...rest] = location.hash.replace(/^#\/?/, '').split('/');
-  return {page: PAGES.find(page => page.path === path) ?? PAGES[0], rest: rest.join('/')};
+  const page = pages().find(other => other.path === path);
+  return page ? {page, rest: rest.join('/')} : {page: pages()[0], rest: '', isOther: true};
+}
+
+function isReader() {
+  return !session.operate && session.commands.every(name => ['MULTI', 'TYPE', 'SCAN'].includes(name));
 }
 
 function frame() {
@@ -57,12 +68,12 @@ function frame() {
   const isProduction = /^prod/i.test(session?.environment ?? '');
   document.documentElement.classList.toggle('production', isProduction);
   show(top,
-      h('a', {class: 'brand', href: '#/overview'}, h('img', {src: 'icon.svg', alt: ''}), 'Torc'),
-      session && h('nav', {'aria-label': 'Pages'}, PAGES.map(page =>
+      h('a', {class: 'brand', href: '#/'}, h('img', {src: 'icon.svg', alt: ''}), 'Torc'),
+      session && h('nav', {'aria-label': 'Pages'}, pages().map(page =>
         h('a', {href: `#/${page.path}`, 'aria-current': page === here ? 'page' : undefined}, page.name))),
       h('span', {class: 'space'}),
       session?.environment && h('span', {class: 'environment'}, session.environment),
-      session?.readOnly && h('span', {class: 'badge'}, 'read only'),
+      session && isReader() && h('span', {class: 'badge'}, 'read only'),
       h('button', {class: 'icon', title: THEMES[theme()], 'aria-label': 'Colours', onclick: nextTheme},
           {auto: '◐', light: '☀', dark: '☾'}[theme()]),
       session && h('button', {class: 'icon wide', title: 'Log in as somebody else', onclick: () => login()},
@@ -76,7 +87,10 @@ function open() {
     return;
   }
   frame();
-  const {page, rest} = place();
+  const {page, rest, isOther} = place();
+  if (isOther) {
+    history.replaceState(null, '', `#/${page.path}`);
+  }
   document.title = `${page.name} – Torc${session.environment ? ` (${session.environment})` : ''}`;
   const element = h('div', {class: `page ${page.path}`});
   show(main, element);
@@ -124,7 +138,7 @@ async function login(message) {
 
 async function start() {
   try {
-    session = await get('v1/session');
+    session = await sessionFor();
     open();
   } catch (error) {
     if (error.status === 401) {

@@ -150,7 +150,7 @@ export function confirm(title, body, label, isDangerous = false) {
         h('h2', {}, title),
         h('div', {class: 'body'}, body),
         h('footer', {},
-            h('button', {type: 'button', class: 'plain', onclick: () => dialog.close()}, 'Cancel'),
+            h('button', {type: 'button', class: 'plain', onclick: () => dialog.close()}, label ? 'Cancel' : 'Close'),
             label && h('button', {value: 'yes', class: isDangerous ? 'danger' : 'main'}, label))));
     document.body.append(dialog);
     dialog.showModal();

@@ -3,7 +3,7 @@
 import {h} from './dom.js';
 
 const LINE_END = /\r\n|\r|\n/g;
-const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{[]\s*[}\]]|[{}[\],:]|[^\s"{}[\],:]+/g;
+export const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{[]\s*[}\]]|[{}[\],:]|[^\s"{}[\],:]+/g;
 
 /** Deeper JSON is not formatted, since its indentation grows with the square of its depth. */
 const DEPTH_MAX = 100;
@@ -59,16 +59,21 @@ export function editor(original, properties) {
   };
 }
 
+/** Whether a text is an object or an array of JSON. */
+export function isJson(source) {
+  try {
+    return /^\s*[{[]/.test(source) && Boolean(JSON.parse(source));
+  } catch {
+    return false;
+  }
+}
+
 /**
  * Returns JSON with a line for each member and element, or undefined if the text is no object or array. Only the space
  * between tokens changes: JSON.stringify would round numbers, rewrite escapes, and sort or drop names.
  */
 export function formattedJson(source) {
-  try {
-    if (!/^\s*[{[]/.test(source) || !JSON.parse(source)) {
-      return undefined;
-    }
-  } catch {
+  if (!isJson(source)) {
     return undefined;
   }
   const parts = [];

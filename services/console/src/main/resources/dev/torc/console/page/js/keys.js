@@ -1,7 +1,8 @@
 // Keys by prefix as a tree, search, and one key's value.
 
-import {get, post} from './api.js';
+import {get, post, sessionFor} from './api.js';
 import {attempt, bytes, confirm, duration, h, isBinary, keyLink, number, percent, show, text, toast} from './dom.js';
+import {canCreate, newKey} from './create.js';
 import {value} from './value.js';
 
 /** A key in the page's address: its name, or base64=… for bytes that are no text. */
@@ -19,14 +20,19 @@ export function keys(page, session, rest) {
     type: 'search', placeholder: 'user:* or a whole name', 'aria-label': 'Find keys', autocomplete: 'off', spellcheck: 'false'});
   const form = h('form', {class: 'search', onsubmit: event => {
     event.preventDefault();
-    find(search.value.trim());
-  }}, search, h('button', {class: 'main'}, 'Find'));
+    if (session.may('SCAN')) {
+      find(search.value.trim());
+    } else {
+      location.hash = `#/keys/${encodeURIComponent(search.value)}`;
+    }
+  }}, search, h('button', {class: 'main'}, 'Find'),
+  canCreate(session) && h('button', {type: 'button', class: 'plain', onclick: () => newKey(session)}, 'New key …'));
   const right = h('section', {class: 'card'}, form, list);
   show(page, h('div', {class: 'columns keys-columns'},
       h('section', {class: 'card'},
           h('header', {}, h('h2', {}, 'Kinds of keys'),
               h('button', {class: 'plain', onclick: () => sample()}, 'Look again'),
-              !session.readOnly && h('button', {class: 'plain', onclick: () => invalidateTags()}, 'Invalidate a tag …')),
+              session.may('INVALIDATE') && h('button', {class: 'plain', onclick: () => invalidateTags()}, 'Invalidate a tag …')),
           tree),
       right));
 
@@ -74,6 +80,7 @@ export function keys(page, session, rest) {
       history.pushState(null, '', '#/keys');
     }
     const isExact = !/[*?[]/.test(wanted);
+    const rights = isExact && found.keys.length === 0 && await attempt(() => sessionFor(wanted));
     const rows = found.keys.map(entry => h('tr', {},
         h('td', {class: 'name'}, keyLink(entry.key)), h('td', {}, entry.type),
         h('td', {class: 'number'}, entry.ttl === undefined ? '–' : duration(entry.ttl)),
@@ -88,21 +95,14 @@ export function keys(page, session, rest) {
         h('header', {}, h('p', {class: 'muted'}, rows.length === 0
             ? `No key ${isExact ? 'has this name' : 'matches'}${found.next ? ' so far' : ''}.`
             : `${number(rows.length)}${found.next ? ' or more' : ''} keys match ${wanted}`),
-        !session.readOnly && wanted !== '*' && rows.length > 0 && !isExact
+        session.may('INVALIDATE') && wanted !== '*' && rows.length > 0 && !isExact
             && h('button', {class: 'danger small', onclick: () => invalidate({match: wanted}, `All keys that match ${wanted}`)},
                 'Delete them all …'),
-        isExact && rows.length === 0 && !session.readOnly
-            && h('button', {class: 'plain', onclick: () => create(wanted)}, 'Create it')),
+        rights && canCreate(rights) && h('button', {class: 'plain', onclick: () => newKey(rights, wanted)}, 'Create it …')),
         rows.length > 0 && h('div', {class: 'scroll'}, h('table', {class: 'list'},
             h('thead', {}, h('tr', {}, ['Key', 'Type', 'Expires in', 'Memory'].map((name, i) => h('th', {class: i > 1 && 'number'}, name)))),
             h('tbody', {}, rows))),
         more);
-  }
-
-  async function create(name) {
-    if (await attempt(() => post('v1/command', {command: ['SET', name, '', 'NX']}))) {
-      location.hash = `#/keys/${encodeURIComponent(name)}`;
-    }
   }
 
   async function invalidate(request, what) {
@@ -134,12 +134,18 @@ export function keys(page, session, rest) {
     }
   }
 
-  sample();
+  if (session.may('SCAN')) {
+    sample();
+  } else {
+    right.previousSibling.remove();
+    search.placeholder = 'A whole name';
+    show(list, h('p', {class: 'muted'}, 'Your user may not list keys (SCAN). Type the name of one.'));
+  }
   if (rest) {
     const key = keyOf(rest);
     search.value = isBinary(key) ? '' : key;
-    value(right, key, session);
-  } else {
+    value(right, key);
+  } else if (session.may('SCAN')) {
     find('');
   }
 }

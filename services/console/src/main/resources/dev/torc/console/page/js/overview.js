@@ -1,106 +1,46 @@
 // The live picture of all shards.
 
 import {get, repeat} from './api.js';
-import {ring, spark} from './chart.js';
+import {ring} from './ring.js';
 import {bytes, duration, h, keyLink, micros, number, percent, redraw, show} from './dom.js';
-import {actionsOf, helpFor, operations} from './actions.js';
+import {actionsOf, balance, canBalance, operations} from './actions.js';
+import {remedies} from './remedies.js';
+import {timeline} from './timeline.js';
 
-const HISTORY_MAX = 300;
 const COLORS = 10;
 
 function shardColor(index, shard) {
-  return shard?.hotter ? 'var(--hot)' : `var(--shard-${index % COLORS})`;
+  return shard?.hotter ? 'var(--hot)' : `var(--shard-${Math.max(0, index) % COLORS})`;
 }
 
 export function overview(page, session) {
-  const histories = new Map();
-  let newest = 0;
+  const past = timeline(shardColor);
   const parts = {
     news: h('div', {class: 'news'}, h('p', {class: 'muted'}, 'Asking the nodes …')),
-    tiles: h('div', {class: 'tiles'}),
     objectives: h('section', {class: 'card objectives', 'aria-label': 'Objectives'}),
     ring: h('section', {class: 'card ring-card'}),
     shards: h('section', {class: 'card shards', 'aria-label': 'Shards'}),
   };
-  show(page, parts.news, parts.tiles, parts.objectives, h('div', {class: 'columns'}, parts.ring, parts.shards));
-
-  function remember(shard) {
-    const known = histories.get(shard.id) ?? [];
-    known.push(...shard.history ?? []);
-    known.splice(0, known.length - HISTORY_MAX);
-    histories.set(shard.id, known);
-    newest = Math.max(newest, known.at(-1)?.at ?? 0);
-  }
+  show(page, parts.news, past.element, parts.objectives, h('div', {class: 'columns'}, parts.ring, parts.shards));
 
   return repeat(async () => {
     let state;
     try {
-      state = await get(`v1/cluster?since=${newest}`);
+      state = await get('v1/cluster');
+      await past.update(state);
     } catch (error) {
-      show(parts.news, h('div', {class: 'notice bad'}, h('strong', {}, 'No picture: '), error.message));
+      show(parts.news, h('div', {class: 'notice bad'}, h('div', {},
+          h('strong', {}, 'No new figures: '), `${error.message}. The page keeps trying.`)));
       return;
-    }
-    state.shards.forEach(remember);
-    for (const id of histories.keys()) {
-      if (!state.shards.some(shard => shard.id === id)) {
-        histories.delete(id);
-      }
     }
     if (page.contains(document.activeElement) && document.activeElement.closest('details[open]')) {
       return; // somebody chooses from a menu
     }
-    redraw(parts.news, news(state, session));
-    show(parts.tiles, tiles(state, histories));
+    redraw(parts.news, past.notices(), news(state, session));
     show(parts.objectives, objectives(state));
     redraw(parts.ring, ringCard(state, session));
-    redraw(parts.shards, shardList(state, histories, session));
+    redraw(parts.shards, shardList(state, session));
   }, 2);
-}
-
-// ---- figures of all shards together
-
-// The next three functions make one figure of the loads that all shards had at one moment.
-
-function sum(field) {
-  return loads => loads.reduce((total, load) => total + load[field], 0);
-}
-
-function hitRatio(loads) {
-  const read = loads.filter(load => load.hitRatio !== undefined && load.operationsPerSecond > 0);
-  return read.length === 0 ? undefined
-      : read.reduce((total, load) => total + load.hitRatio * load.operationsPerSecond, 0) / sum('operationsPerSecond')(read);
-}
-
-function slowest(loads) {
-  const times = loads.flatMap(load => load.p99Micros ?? []);
-  return times.length === 0 ? undefined : Math.max(...times);
-}
-
-/** Returns the loads of all shards for each moment that they all remember, the oldest first. */
-function moments(histories) {
-  const all = [...histories.values()].filter(history => history.length);
-  const length = all.length && Math.min(...all.map(history => history.length));
-  return Array.from({length}, (_, i) => all.map(history => history.at(i - length)));
-}
-
-function tiles(state, histories) {
-  const now = state.shards.flatMap(shard => shard.load ?? []);
-  const past = moments(histories);
-  const max = sum('maxBytes')(now);
-  const rate = value => `${number(value)}/s`;
-  const tile = (name, figure, format, detail) => h('div', {class: 'tile card'},
-      h('span', {class: 'name'}, name),
-      h('span', {class: 'value'}, figure(now) === undefined ? '–' : format(figure(now))),
-      h('span', {class: 'detail'}, detail),
-      spark(past.flatMap(loads => figure(loads) ?? []), {width: 200, height: 36}));
-  return [
-    tile('Operations', sum('operationsPerSecond'), rate, `${number(sum('clients')(now))} connections`),
-    tile('Hit ratio', hitRatio, percent, 'of reads find their key'),
-    tile('Latency', slowest, micros, '99 % are faster'),
-    tile('Memory', sum('usedBytes'), bytes, max ? `${percent(sum('usedBytes')(now) / max)} of ${bytes(max)}` : 'no limit'),
-    tile('Keys', sum('keys'), number, `${rate(sum('expiredPerSecond')(now))} expire`),
-    tile('Evictions', sum('evictedPerSecond'), rate, 'removed to make room'),
-  ];
 }
 
 const OBJECTIVES = {'availability': 'Availability', 'hit-ratio': 'Hit ratio', 'p99': 'Answers in time'};
@@ -149,6 +89,15 @@ function news(state, session) {
   return notices;
 }
 
+/** What helps a shard that stands out. */
+function helpFor(shard, state, session) {
+  if (shard.hotter && shard.busiestKey) {
+    return h('button', {class: 'main', onclick: () => remedies(shard.busiestKey.key, shard.nodes[0].address)},
+        'What helps …');
+  }
+  return canBalance(state, session) && h('button', {class: 'main', onclick: balance}, 'Balance the load …');
+}
+
 function hotNotice(shard, state, session) {
   const times = shard.hotter.others > 0 ? shard.hotter.value / shard.hotter.others : Infinity;
   const key = shard.busiestKey;
@@ -182,27 +131,27 @@ function ringCard(state, session) {
   ];
 }
 
-function shardList(state, histories, session) {
+function shardList(state, session) {
   const rows = state.shards.map((shard, i) => ({shard, i}));
   rows.sort((a, b) => Boolean(b.shard.hotter) - Boolean(a.shard.hotter));
   return h('table', {},
       h('thead', {}, h('tr', {},
           ['Shard', 'Operations', 'Hits', 'Latency', 'Memory', 'Evictions', 'Nodes', ''].map(name => h('th', {}, name)))),
-      h('tbody', {}, rows.map(({shard, i}) => shardRow(shard, i, histories.get(shard.id) ?? [], state, session))));
+      h('tbody', {}, rows.map(({shard, i}) => shardRow(shard, i, state, session))));
 }
 
-function shardRow(shard, i, history, state, session) {
+function shardRow(shard, i, state, session) {
   const load = shard.load;
-  const recent = history.slice(-90).map(point => point.operationsPerSecond);
-  const most = Math.max(...state.shards.map(other => other.load?.operationsPerSecond ?? 0));
+  const most = Math.max(1, ...state.shards.map(other => other.load?.operationsPerSecond ?? 0));
   const full = load?.maxBytes ? load.usedBytes / load.maxBytes : 0;
   const swatch = h('span', {class: 'swatch', style: {background: shardColor(i, shard)}});
   return h('tr', {class: shard.hotter ? 'hot' : '', 'data-shard': shard.id},
       h('th', {scope: 'row'}, swatch, shard.id,
           shard.hotter && h('span', {class: 'flame'}, 'hot'),
           h('small', {}, state.cluster ? `${number(shard.slotCount)} slots` : '')),
-      h('td', {class: 'wide'}, h('div', {class: 'figure'}, spark(recent, {color: shardColor(i, shard), max: most}),
-          load ? `${number(load.operationsPerSecond)}/s` : '–')),
+      h('td', {'data-name': 'Operations'}, load && h('div', {class: 'meter'},
+          h('span', {style: {width: `${100 * load.operationsPerSecond / most}%`, background: shardColor(i, shard)}})),
+      load ? `${number(load.operationsPerSecond)}/s` : '–'),
       h('td', {'data-name': 'Hits'}, load?.hitRatio === undefined ? '–' : percent(load.hitRatio)),
       h('td', {'data-name': 'Latency'}, load?.p99Micros === undefined ? '–' : micros(load.p99Micros)),
       h('td', {'data-name': 'Memory'}, load && h('div', {class: 'meter', title: load.maxBytes ? `of ${bytes(load.maxBytes)}` : 'no limit'},

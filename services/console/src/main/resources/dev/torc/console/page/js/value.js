@@ -1,22 +1,27 @@
 // One key: its value of any type, time to live and tags, and how to change them.
 
-import {get, keyPath, remove} from './api.js';
+import {get, keyPath, remove, sessionFor} from './api.js';
 import {attempt, bytes, confirm, duration, h, isBinary, number, show, text, toast} from './dom.js';
-import {editor, formattedJson} from './editor.js';
+import {editor, formattedJson, isJson} from './editor.js';
 import {addNew, counted, removeElement, setElement, setField, setScore, setString, setTtl} from './edits.js';
+import {jsonTree} from './json.js';
+import {TYPES} from './create.js';
 
 const COUNT = 100;
 const UNCHANGED = 'Nothing was edited';
 
-export async function value(parent, key, session) {
-  const data = await attempt(() => get(`${keyPath(key)}?count=${COUNT}`));
-  if (!data) {
-    show(parent, h('a', {class: 'back', href: '#/keys'}, '← All keys'),
-        h('h2', {class: 'key-name'}, text(key)), h('p', {class: 'muted'}, 'There is no such key any more.'));
+export async function value(parent, key) {
+  let data;
+  let may;
+  try {
+    [data, {may}] = await Promise.all([get(`${keyPath(key)}?count=${COUNT}`), sessionFor(key)]);
+  } catch (error) {
+    show(parent, h('a', {class: 'back', href: '#/keys'}, '← All keys'), h('h2', {class: 'key-name'}, text(key)),
+        h('p', {class: 'muted'}, error.status === 404 ? 'There is no such key any more.' : error.message));
     return;
   }
-  const again = () => value(parent, key, session);
-  const isWritable = !session.readOnly;
+  const again = () => value(parent, key);
+  const isWritable = may(TYPES[data.type]?.command);
 
   /** Runs a function of edits.js, says so, and shows the new value. After an error, what was typed stays. */
   const change = (edit, ...words) => attempt(async () => {
@@ -29,18 +34,19 @@ export async function value(parent, key, session) {
     h('span', {class: 'badge'}, data.type),
     data.length !== undefined && data.type !== 'string' && `${number(data.length)} elements`,
     data.bytes !== undefined && `${bytes(data.bytes)} of memory`,
+    !may('PEXPIRE') && (data.ttl === undefined ? 'never expires' : `expires in ${duration(data.ttl)}`),
     data.tags > 0 && `${data.tags} tag${data.tags === 1 ? '' : 's'}`,
   ].filter(Boolean);
   const seconds = data.ttl === undefined ? '' : String(Math.ceil(data.ttl));
   const ttl = h('input', {
-    'aria-label': 'Seconds to live', inputmode: 'decimal', size: 8, disabled: !isWritable,
+    'aria-label': 'Seconds to live', inputmode: 'decimal', size: 8,
     value: seconds, placeholder: 'never',
   });
   const tag = h('input', {'aria-label': 'New tag', size: 10, placeholder: 'tag'});
   show(parent,
       h('a', {class: 'back', href: '#/keys'}, '← All keys'),
       h('header', {}, h('h2', {class: 'key-name'}, text(key)),
-          isWritable && h('button', {class: 'danger small', onclick: async () => {
+          may('UNLINK') && h('button', {class: 'danger small', onclick: async () => {
             if (await confirm('Delete this key?', h('p', {}, text(key)), 'Delete', true)
                 && await attempt(() => remove(keyPath(key)))) {
               toast(`${text(key)} is deleted`);
@@ -49,7 +55,7 @@ export async function value(parent, key, session) {
           }}, 'Delete')),
       h('p', {class: 'about'}, about.map(part => h('span', {}, part))),
       h('div', {class: 'line'},
-          h('form', {onsubmit: event => {
+          may('PEXPIRE') && h('form', {onsubmit: event => {
             event.preventDefault();
             if (ttl.value.trim() === seconds) {
               toast(UNCHANGED);
@@ -58,8 +64,8 @@ export async function value(parent, key, session) {
             }
           }}, h('label', {}, 'Expires in ', ttl, ' s'),
           data.ttl > 120 && h('span', {class: 'muted'}, `= ${duration(data.ttl)}`),
-          isWritable && h('button', {class: 'plain'}, 'Set')),
-          isWritable && h('form', {onsubmit: event => {
+          h('button', {class: 'plain'}, 'Set')),
+          may('TAG') && h('form', {onsubmit: event => {
             event.preventDefault();
             if (tag.value.trim()) {
               change(counted, 'TAG', key, tag.value.trim());
@@ -91,7 +97,7 @@ const VIEWS = {
     const pretty = formattedJson(data.value);
     const field = editor(data.value, {
       'aria-label': 'Value', spellcheck: 'false', readonly: !isWritable || data.cut,
-      rows: Math.min(24, Math.max(4, (pretty ?? data.value).split('\n').length + 1))});
+      rows: Math.min(pretty ? 10 : 24, Math.max(4, (pretty ?? data.value).split('\n').length + 1))});
     const format = () => {
       const formatted = formattedJson(field.area.value);
       if (formatted) {
@@ -103,7 +109,8 @@ const VIEWS = {
     return h('form', {class: 'edit', onsubmit: event => {
       event.preventDefault();
       submit(field, data.value, now => change(setString, key, data.value, now));
-    }}, field.area,
+    }}, isJson(data.value) && [jsonTree(data.value), h('h3', {}, isWritable ? 'Edit the text' : 'As it is stored')],
+    field.area,
     h('div', {class: 'line'},
         isWritable && !data.cut && h('button', {class: 'main'}, 'Save'),
         pretty && h('button', {type: 'button', class: 'plain', onclick: format}, 'Format JSON'),
@@ -169,8 +176,13 @@ function table(names, rows, form) {
   form);
 }
 
-/** Text that becomes a field when it is chosen. */
 function cell(content, save) {
+  const isTree = typeof content === 'string' && content.length > 2 && isJson(content);
+  return [editable(content, save), isTree && jsonTree(content, 0)];
+}
+
+/** Text that becomes a field when it is chosen. */
+function editable(content, save) {
   const shown = text(content);
   if (!save || isBinary(content)) {
     return shown;

@@ -1,21 +1,6 @@
-// Small drawings of figures over time, and the ring of slots.
+// The ring of slots.
 
 import {svg} from './dom.js';
-
-/** Draws values as a line with an area below. The newest value is at the right. */
-export function spark(values, {width = 120, height = 28, color = 'var(--accent)', max = 0} = {}) {
-  const most = Math.max(max, ...values, 1e-9);
-  const step = width / Math.max(1, values.length - 1);
-  const points = values.map((value, i) =>
-    `${(i * step).toFixed(1)},${(height - 2 - (height - 4) * Math.max(0, value) / most).toFixed(1)}`);
-  if (points.length < 2) {
-    return svg('svg', {class: 'spark', viewBox: `0 0 ${width} ${height}`, 'aria-hidden': 'true'});
-  }
-  return svg('svg', {class: 'spark', viewBox: `0 0 ${width} ${height}`, preserveAspectRatio: 'none', 'aria-hidden': 'true'},
-      svg('polygon', {points: `0,${height} ${points.join(' ')} ${width},${height}`, fill: color, opacity: 0.12}),
-      svg('polyline', {points: points.join(' '), fill: 'none', stroke: color, 'stroke-width': 1.5,
-        'vector-effect': 'non-scaling-stroke', 'stroke-linejoin': 'round'}));
-}
 
 const SLOTS = 16384;
 
