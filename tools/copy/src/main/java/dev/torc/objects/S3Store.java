@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -23,10 +24,12 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Objects in an S3 bucket, of AWS or another service that speaks its protocol. Who may use the bucket and in which
- * region it is comes from where AWS's own tools look: variables, {@code ~/.aws}, the machine's role.
+ * region it is comes from where AWS's own tools look: variables, {@code ~/.aws}, the role of a pod's service account or
+ * of the machine.
  */
 public final class S3Store implements ObjectStore {
     /** Names another service's address, to AWS's tools too. */
@@ -144,10 +147,11 @@ public final class S3Store implements ObjectStore {
             }
         }
 
-        private RequestBody takeWaiting() {
-            RequestBody body = RequestBody.fromBytes(waiting.toByteArray());
+        /** Sends the waiting bytes with their Content-MD5. Object Lock needs a checksum, and all services know this. */
+        private <T> T sendWaiting(BiFunction<RequestBody, String, T> request) throws IOException {
+            byte[] bytes = waiting.toByteArray();
             waiting.reset();
-            return body;
+            return answer(name, () -> request.apply(RequestBody.fromBytes(bytes), Md5Utils.md5AsBase64(bytes)));
         }
 
         private void sendPart() throws IOException {
@@ -159,23 +163,21 @@ public final class S3Store implements ObjectStore {
                                 .uploadId());
             }
             int number = parts.size() + 1;
-            String tag = answer(
-                    name,
-                    () -> client.uploadPart(
-                                    request -> request.bucket(bucket)
-                                            .key(prefix + name)
-                                            .uploadId(id)
-                                            .partNumber(number),
-                                    takeWaiting())
-                            .eTag());
+            String tag = sendWaiting((body, md5) -> client.uploadPart(
+                            request -> request.bucket(bucket)
+                                    .key(prefix + name)
+                                    .uploadId(id)
+                                    .partNumber(number)
+                                    .contentMD5(md5),
+                            body))
+                    .eTag();
             parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         }
 
         void complete() throws IOException {
             if (id == null) {
-                answer(
-                        name,
-                        () -> client.putObject(request -> request.bucket(bucket).key(prefix + name), takeWaiting()));
+                sendWaiting((body, md5) -> client.putObject(
+                        request -> request.bucket(bucket).key(prefix + name).contentMD5(md5), body));
                 return;
             }
             sendPart();
