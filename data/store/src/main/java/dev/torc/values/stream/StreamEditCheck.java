@@ -17,13 +17,14 @@ import java.util.Set;
  * acknowledging cost only the rows that they name. A new group or consumer costs all groups and consumers. Other
  * changes are rare, and get a whole {@link StreamCheck}.
  *
- * <p>Create the object before the operations are applied, and ask it afterwards. Their bytes must stay where they are.
+ * <p>Create the object and {@link #add} all operations before the first one is applied, and ask it after the last one.
+ * Their bytes must stay where they are.
  */
 public final class StreamEditCheck {
     private static final long ABSENT = -1;
 
     /**
-     * A row that an operation names, and that is no entry.
+     * A row that an operation names.
      *
      * @param before what {@link #numberIn} returned before the operations
      */
@@ -35,20 +36,29 @@ public final class StreamEditCheck {
     private final StreamCheck check = new StreamCheck();
     private final Stream stream = new Stream();
     private final RowBytes scratch = new RowBytes(null);
+    private final Set<String> seen = new HashSet<>();
+    private final List<Named> entries = new ArrayList<>();
+
+    /** The named rows that are no entries. */
     private final List<Named> named = new ArrayList<>();
-    private final long operations;
-    private final int length;
+
     private final int firstBefore;
 
-    /** @param rows a valid stream; the operations' rows are {@link Rows#isWellFormed well formed} */
-    public StreamEditCheck(Collection rows, long operations, int length) {
-        this.operations = operations;
-        this.length = length;
+    /** @param rows a valid stream */
+    public StreamEditCheck(Collection rows) {
         this.firstBefore = stream.open(rows).first();
-        Set<String> seen = new HashSet<>();
+    }
+
+    /** @param operations their rows are {@link Rows#isWellFormed well formed} */
+    public void add(Collection rows, long operations, int length) {
         Operations.visit(Kind.STREAM, operations, length, (_, name, nameLength, _, _) -> {
-            if (nameLength > 0 && kind(name) < Entry.KIND && seen.add(Memory.toLatin1(name, nameLength))) {
+            if (nameLength == 0 || !seen.add(Memory.toLatin1(name, nameLength))) {
+                return;
+            }
+            if (kind(name) < Entry.KIND) {
                 named.add(new Named(name, nameLength, numberIn(rows, name, nameLength)));
+            } else {
+                entries.add(new Named(name, nameLength, 0));
             }
         });
     }
@@ -115,16 +125,17 @@ public final class StreamEditCheck {
     }
 
     private void entries(Collection rows) {
-        Operations.visit(Kind.STREAM, operations, length, (_, name, nameLength, _, _) -> {
-            if (nameLength > 0 && kind(name) >= Entry.KIND && rows.find(name, nameLength) != 0) {
-                check.entry(rows.rank(0, name, nameLength));
+        for (Named row : entries) {
+            if (rows.find(row.name, row.length) != 0) {
+                check.entry(rows.rank(0, row.name, row.length));
             }
-        });
+        }
     }
 
     /** Checks that the two rows of each pending entry have changed together. */
     private void pending(Collection rows) {
         Map<Held, Integer> balance = new HashMap<>();
+        Set<List<Long>> members = new HashSet<>();
         for (Named row : named) {
             int kind = kind(row.name);
             long found = rows.find(row.name, row.length);
@@ -139,7 +150,7 @@ public final class StreamEditCheck {
             if (found != 0) {
                 long consumer = kind == Group.PENDING ? Numbers.get(rows.value(found)) : owner;
                 balance.merge(new Held(consumer, id), -sign(kind), Integer::sum);
-                if (kind == Group.PENDING) {
+                if (kind == Group.PENDING && members.add(List.of(owner, consumer))) {
                     requireMember(rows, owner, consumer);
                 }
             }

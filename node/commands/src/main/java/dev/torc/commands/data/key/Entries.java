@@ -28,6 +28,12 @@ final class Entries {
     /** A low estimate of the bytes that a collection's entry takes in an effect. */
     private static final int BYTES_AN_ENTRY = 8;
 
+    /** Most effects of one ENTRY APPLY that are no {@link #isPiece pieces}. Each may copy the whole value or key. */
+    private static final int COPYING_MAX = 16;
+
+    /** How many times longer than a piece its key may be. The store hashes and journals the key for each effect. */
+    private static final int KEY_GROWTH_MAX = 16;
+
     private final Call call;
     private int replied;
 
@@ -97,6 +103,8 @@ final class Entries {
     private static @Nullable CollectionBuffer check(Call call) {
         CollectionBuffer buffer = call.newCollection();
         Effects effects = effects(call);
+        int type = -1;
+        int copying = 0;
         try (EntryCheck check = new EntryCheck(call.keyspace().pages(), buffer)) {
             do {
                 if (!effects.problem().isEmpty()) {
@@ -106,6 +114,11 @@ final class Entries {
                 if (ChangeReplay.concernsAllKeys(effect)) {
                     throw new IllegalArgumentException(effect.effect() + " (expected: an effect of one key)");
                 }
+                if (!isPiece(effect, type, call.length(KEY)) && ++copying > COPYING_MAX) {
+                    throw new IllegalArgumentException("more than " + COPYING_MAX
+                            + " effects that may copy the whole value or key (expected: several commands)");
+                }
+                type = effect.type();
                 check.check(effect);
                 if (endOfRange(effect) > StringCommands.maxLength(call)) {
                     throw new IllegalArgumentException(
@@ -117,6 +130,18 @@ final class Entries {
             call.reply().error("ERR bad effects, " + e.getMessage());
             return null;
         }
+    }
+
+    /**
+     * Returns whether an effect costs only its own bytes.
+     *
+     * @param typeBefore that of the effect before it; an EDIT of another type converts a hash
+     */
+    private static boolean isPiece(Change effect, int typeBefore, int keyLength) {
+        boolean isInPlace = effect.effect() == Change.Effect.EDIT
+                ? effect.type() == typeBefore
+                : effect.effect() == Change.Effect.SET_RANGE && endOfRange(effect) <= effect.sizeBefore();
+        return isInPlace && keyLength <= KEY_GROWTH_MAX * Effects.size(effect);
     }
 
     private static Effects effects(Call call) {

@@ -19,6 +19,7 @@ import dev.torc.values.Kind;
 import dev.torc.values.Operations;
 import dev.torc.values.stream.StreamCheck;
 import dev.torc.values.stream.StreamEditCheck;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the checked effects of one ENTRY APPLY to its key. If one fails after the key was changed, the key is
@@ -54,10 +55,18 @@ final class EntryChanges {
             }
         }
         long record = replaces ? call.findKey(key, Access.WRITE) : call.find(key, Access.WRITE);
+        long rest = address + length - from;
+        StreamEditCheck edits = replaces || !isStream(record) ? null : editsOf(open(record), effects.of(from, rest));
+        boolean isEdited = false;
         try {
-            for (effects.of(from, address + length - from); effects.hasNext(); ) {
-                apply(effects.next().db(call.db()).key(key.address(), key.length()), record);
+            for (effects.of(from, rest); effects.hasNext(); ) {
+                Change effect = effects.next().db(call.db()).key(key.address(), key.length());
+                isEdited |= effect.effect() == Change.Effect.EDIT;
+                apply(effect, record);
                 record = partition.findDeadOrAlive(call.db(), key);
+            }
+            if (isEdited && isStream(record)) {
+                requireSound(open(record), edits);
             }
         } catch (RuntimeException e) {
             if (isChanged) {
@@ -69,6 +78,30 @@ final class EntryChanges {
                 && Record.hasExpiry(record)
                 && Record.expireAtMs(record, Record.layout(record)) < call.nowMs()) {
             partition.delete(call.db(), key);
+        }
+    }
+
+    private static boolean isStream(long record) {
+        return record != 0 && Record.type(record) == Record.STREAM;
+    }
+
+    /** Returns one check for all edits of a stream. A check for each of them could read the whole stream each time. */
+    private static StreamEditCheck editsOf(Collection rows, Effects effects) {
+        StreamEditCheck check = new StreamEditCheck(rows);
+        while (effects.hasNext()) {
+            Change effect = effects.next();
+            if (effect.effect() == Change.Effect.EDIT && effect.type() == Record.STREAM) {
+                check.add(rows, effect.value(), effect.valueLength());
+            }
+        }
+        return check;
+    }
+
+    /** @param edits null if the command has brought the whole stream */
+    private static void requireSound(Collection rows, @Nullable StreamEditCheck edits) {
+        String problem = edits == null ? new StreamCheck().problem(rows) : edits.problem(rows);
+        if (!problem.isEmpty()) {
+            throw new MisfitException(problem);
         }
     }
 
@@ -144,17 +177,7 @@ final class EntryChanges {
             }
         }
         fit(effect, record, effect.type());
-        StreamEditCheck check = effect.type() == Record.STREAM && effect.sizeBefore() != Change.MISSING
-                ? new StreamEditCheck(open(record), effect.value(), effect.valueLength())
-                : null;
         replay(effect);
-        long after = effect.type() == Record.STREAM ? partition.findDeadOrAlive(call.db(), key) : 0;
-        if (after != 0) {
-            String problem = check == null ? new StreamCheck().problem(open(after)) : check.problem(open(after));
-            if (!problem.isEmpty()) {
-                throw new MisfitException(problem);
-            }
-        }
     }
 
     private static boolean removesAny(Change edit) {

@@ -87,8 +87,12 @@ class EntriesFuzzTest {
             for (List<String> life : LIVES) {
                 source.run("del k");
                 String before = "";
+                Step last = new Step("", "");
                 for (String line : life) {
-                    steps.add(new Step(before, source.effectsOf(line)));
+                    Step next = new Step(before, source.effectsOf(line));
+                    steps.add(next);
+                    steps.add(new Step(last.before, last.effects + next.effects));
+                    last = next;
                     before = source.get("k").getFirst();
                     steps.add(new Step("", before));
                 }

@@ -3,11 +3,13 @@ package dev.torc.commands.data.key;
 import static dev.torc.commands.data.key.EntryServer.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.data.set.SetCommands;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +86,66 @@ class EntriesTest {
             assertThat(target.apply("k", source.effectsOf(line))).as(line).isEqualTo(OK);
             assertSame("xinfo stream k full count 0");
         }
+    }
+
+    @Test
+    void manyEditsOfAStreamInOneCommandCostLinearWork() {
+        assertThat(bytesAllocatedFor(3_000)).isLessThan(25 * bytesAllocatedFor(300));
+        assertSame("xinfo stream k full count 0");
+    }
+
+    /** Adds consumers and removes half of them in one command. A check allocates for each consumer that it visits. */
+    private long bytesAllocatedFor(int consumers) {
+        StringBuilder effects = new StringBuilder(source.effectsOf("del k"));
+        effects.append(source.effectsOf("xgroup create k g 0 mkstream"));
+        assertThat(target.apply("k", effects.toString())).isEqualTo(OK);
+        effects.setLength(0);
+        for (int i = 0; i < consumers; i++) {
+            effects.append(source.effectsOf("xgroup createconsumer k g c" + i));
+            effects.append(i % 2 == 0 ? source.effectsOf("xgroup delconsumer k g c" + i) : "");
+        }
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        assertThat(target.apply("k", effects.toString())).isEqualTo(OK);
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "set k v, expire k 100, persist k",
+        "set k v, tag k a#, tag k b#",
+        "set k v, setrange k #000 x, append k x",
+        "hset k a 1, hsetex other ex 100 fields 1 a #, hset k a x#"
+    })
+    void fewEffectsOfACommandMayCopyTheWholeValue(String first, String one, String other) {
+        source.run(first);
+        copy("k");
+        List<String> effects = new ArrayList<>();
+        for (int i = 1; i <= 9; i++) {
+            effects.add(source.effectsOf(one.replace("#", "" + i)));
+            effects.add(source.effectsOf(other.replace("#", "" + i)));
+        }
+        assertThat(target.apply("k", String.join("", effects)))
+                .startsWith("-ERR bad effects, more than 16 effects that may copy");
+        assertThat(target.apply("k", String.join("", effects.subList(0, 8)))).isEqualTo(OK);
+    }
+
+    @Test
+    void aLongKeyIsNotRepeatedForManyShortEffects() {
+        StringBuilder effects = new StringBuilder();
+        for (int i = 0; i < 100; i++) {
+            effects.append(source.effectsOf("rpush k a"));
+        }
+        assertThat(target.apply("k".repeat(10_000), effects.toString())).startsWith("-ERR bad effects, more than 16");
+        assertThat(target.apply(LONG, effects.toString())).isEqualTo(OK);
+    }
+
+    @Test
+    void allPiecesOfALongStringFitIntoOneCommand() {
+        source.run("setrange k 5000000 end");
+        assertThat(source.get("k")).hasSizeGreaterThan(17);
+        assertThat(target.apply("k", String.join("", source.get("k")))).isEqualTo(OK);
+        assertSame("getrange k 4999990 -1");
     }
 
     @Test
