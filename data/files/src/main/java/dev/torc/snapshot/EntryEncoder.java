@@ -69,12 +69,12 @@ final class EntryEncoder implements Encoder {
             return;
         }
         try (pieces) {
-            if (!pieces.open(large)) {
-                Objects.requireNonNull(keyspace.ssd())
-                        .drop(SsdTier.place(large.partition(), large.db(), large.record()));
+            if (pieces.open(large)) {
+                pieces.all(effect -> file.add(effect.history(block.largeHistory)));
+            } else if (!Objects.requireNonNull(keyspace.ssd())
+                    .drop(SsdTier.place(large.partition(), large.db(), large.record()))) {
                 throw new IOException("a value on the SSD cannot be read");
             }
-            pieces.all(effect -> file.add(effect.history(block.largeHistory)));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.tier.ValueLog;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -171,13 +172,19 @@ public final class SsdTier {
                 long slot = index == null ? 0 : partition.away().find(index, lost.hash, lost.position);
                 if (index != null && slot != 0) {
                     settle(partition, db, index, slot, lost.hash, 0);
-                    return keyspace.mayDelete();
+                    return mayLeaveOut();
                 }
             }
-            return keyspace.mayDelete() && partialWrites() == partialWritesAtHold;
+            return mayLeaveOut() && partialWrites() == partialWritesAtHold;
         } finally {
             partition.unlock();
         }
+    }
+
+    /** Returns whether this server decides that a key is gone. During a load it does, as no command runs then. */
+    private boolean mayLeaveOut() {
+        return Arrays.stream(Keyspace.Hold.values())
+                .noneMatch(hold -> hold != Keyspace.Hold.LOADING && keyspace.isHeld(hold));
     }
 
     /**
