@@ -145,7 +145,7 @@ final class SlotSender implements AutoCloseable {
             move.sentKeys = keys;
             long before = move.sentBytes;
             move.sentBytes = before + bytes;
-            rate.sent(bytes, out);
+            rate.sent(bytes, out, this::sendChanges);
         });
     }
 

@@ -291,6 +291,31 @@ class MovingSlotsTest {
     }
 
     @Test
+    void aMoveThatWaitsForItsRateIsNotSilent() throws Exception {
+        try (TwoShards shards = new TwoShards(directory);
+                RespConnection target = new RespConnection("127.0.0.1", shards.port(0))) {
+            ask(shards, 0, "setrange bar 9999 x"); // at this rate, the source then waits for hours
+            target.send("torc fetch version 1 slots 5061 epoch 5 target-epoch 6 max-rate 1 move slow\r\n");
+
+            assertThat(target.input().readNBytes(10_500)).hasSize(10_500);
+        }
+    }
+
+    @Test
+    void aMoveEndsWholeAfterItHasWaitedForItsRate() throws Exception {
+        try (TwoShards shards = new TwoShards(directory)) {
+            ask(shards, 0, "setrange bar 299999 x");
+
+            String move = shards.begin(SLOT_OF_BAR, 1, 800_000);
+            ask(shards, 0, "append bar y");
+            shards.sealInTheEnd(move, SLOT_OF_BAR, 1);
+            shards.commit(move, SLOT_OF_BAR, 1);
+
+            assertThat(ask(shards, 1, "getrange bar 299999 -1")).isEqualTo("xy");
+        }
+    }
+
+    @Test
     void aConnectionServesOnlyOneMove() throws Exception {
         String fetch = "torc fetch version 1 slots 1 epoch 5 target-epoch 6 max-rate 0 move ";
         try (TwoShards shards = new TwoShards(directory)) {

@@ -119,8 +119,13 @@ final class TwoShards implements AutoCloseable {
 
     /** Lets a shard fetch slots from the other one. Returns the name of the move. */
     String begin(SlotSet slots, int to) {
+        return begin(slots, to, 0);
+    }
+
+    /** @param maxRate bytes a second */
+    String begin(SlotSet slots, int to, long maxRate) {
         String name = "move-" + ++moves;
-        announce(to, List.of(new Fetch(name, slots, "127.0.0.1", port(1 - to), EPOCH + 1 - to, 0)));
+        announce(to, List.of(new Fetch(name, slots, "127.0.0.1", port(1 - to), EPOCH + 1 - to, maxRate)));
         return name;
     }
 

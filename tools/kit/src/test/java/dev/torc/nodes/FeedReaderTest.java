@@ -327,6 +327,19 @@ class FeedReaderTest {
     }
 
     @Test
+    void aCopyThatWaitsForItsRateIsNotSilent() throws IOException {
+        Server source = new Server();
+        source.ask("setrange long 1000000 end"); // at this rate, its first piece takes days
+        FeedReader feed = source.feed(ALL.atMost(1));
+
+        for (int message = 0; message < 5; message++) {
+            feed.next(mirror);
+        }
+
+        assertThat(mirror.isCopied).isFalse();
+    }
+
+    @Test
     void badRequestsAndTooManyFeedsAreRefused() throws IOException {
         Server source = new Server();
         assertThatThrownBy(() -> source.feed(ALL.from("yesterday")))

@@ -130,7 +130,7 @@ final class ToolSender implements AutoCloseable {
             long bytes = body.length();
             if (bytes > 0) {
                 send("ENTRIES");
-                rate.sent(bytes, out);
+                rate.sent(bytes, out, () -> send("CHANGES"));
             }
         });
         definitions.addChanges(body);
