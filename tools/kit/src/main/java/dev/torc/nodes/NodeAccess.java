@@ -10,6 +10,7 @@ import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -60,10 +61,14 @@ public record NodeAccess(
         return new NodeAccess(firstLine(password), trusted == null ? null : sockets(keys, trusted));
     }
 
+    private static SSLSocketFactory sockets(@Nullable Path keys, @Nullable Path trusted) throws IOException {
+        return context(keys, trusted).getSocketFactory();
+    }
+
     /** @param trusted null to trust the JVM's authorities, and to check the host's name */
-    static SSLSocketFactory sockets(@Nullable Path keys, @Nullable Path trusted) throws IOException {
+    static SSLContext context(@Nullable Path keys, @Nullable Path trusted) throws IOException {
         Path own = keys == null ? Path.of("") : keys;
-        return TlsClient.sockets(TlsConfig.of(own, own).withClients(TlsConfig.ClientCertificates.NO, trusted));
+        return TlsClient.context(TlsConfig.of(own, own).withClients(TlsConfig.ClientCertificates.NO, trusted));
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.torc.terminal.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,7 +34,6 @@ public final class ServerOptions {
     private boolean isRequired;
     private boolean takesDatabase;
     private boolean takesSentinel = true;
-    private boolean takesTls = true;
 
     @SuppressWarnings("NullAway.Init")
     private CommandSpec command;
@@ -88,12 +88,6 @@ public final class ServerOptions {
         return this;
     }
 
-    /** Hides the options for TLS and refuses them with a reason, for a command that cannot use TLS. */
-    public ServerOptions withoutTls() {
-        takesTls = false;
-        return this;
-    }
-
     @Spec(Spec.Target.MIXEE)
     void addTo(CommandSpec mixee) {
         command = mixee;
@@ -101,8 +95,7 @@ public final class ServerOptions {
         add(
                 addresses(name),
                 "ADDRESS",
-                whose + ", or any nodes of its cluster: HOST:PORT,... or redis" + (takesTls ? "[s]" : "")
-                        + "://[USER:PASSWORD@]HOST:PORT"
+                whose + ", or any nodes of its cluster: HOST:PORT,... or redis[s]://[USER:PASSWORD@]HOST:PORT"
                         + (takesDatabase ? "[/DB]" : "")
                         + (isRequired && variable == null ? "" : " (default: " + otherwise + ")"));
         if (alias != null) {
@@ -114,13 +107,10 @@ public final class ServerOptions {
                 "FILE",
                 "its first line is the password" + (isSide() ? "" : " (default: " + PASSWORD_VARIABLE + ")"));
         add(
-                option("tls-trusted", Path.class).hidden(!takesTls),
+                option("tls-trusted", Path.class),
                 "FILE",
                 "use TLS; PEM file with the certificates to trust (default for rediss://: the JVM's authorities)");
-        add(
-                option("tls-keys", Path.class).hidden(!takesTls),
-                "FILE",
-                "PEM file with a certificate and its key, to show to " + whose);
+        add(option("tls-keys", Path.class), "FILE", "PEM file with a certificate and its key, to show to " + whose);
     }
 
     private static OptionSpec.Builder addresses(String option) {
@@ -200,24 +190,27 @@ public final class ServerOptions {
      * @throws IOException if a file cannot be read
      */
     public NodeAccess access(ServerAddress address) throws IOException {
-        Path trusted = value(prefix + "tls-trusted");
-        Path keys = value(prefix + "tls-keys");
-        if (!takesTls && (address.isEncrypted() || trusted != null || keys != null)) {
-            throw wrong("this command does not speak TLS (expected: a port without TLS)");
-        }
-        boolean isEncrypted = trusted != null || address.isEncrypted();
-        if (keys != null && !isEncrypted) {
-            throw wrong(prefix + "tls-trusted is missing (expected: with " + prefix + "tls-keys, it or rediss://)");
-        }
+        SSLContext tls = tls(address);
         String filed = NodeAccess.firstLine(value(prefix + "password-file"));
         String named = filed != null ? filed : address.password();
         String user = value(prefix + "user");
         // The variable may be set for another server, so this one need not have a password.
         return new NodeAccess(
                 named != null || isSide() ? named : System.getenv(PASSWORD_VARIABLE),
-                isEncrypted ? NodeAccess.sockets(keys, trusted) : null,
+                tls == null ? null : tls.getSocketFactory(),
                 user != null ? user : address.user(),
                 named == null);
+    }
+
+    /** Returns the TLS of {@link #access}, or null for none. It serves a command whose sockets do not block. */
+    public @Nullable SSLContext tls(ServerAddress address) throws IOException {
+        Path trusted = value(prefix + "tls-trusted");
+        Path keys = value(prefix + "tls-keys");
+        boolean isEncrypted = trusted != null || address.isEncrypted();
+        if (keys != null && !isEncrypted) {
+            throw wrong(prefix + "tls-trusted is missing (expected: with " + prefix + "tls-keys, it or rediss://)");
+        }
+        return isEncrypted ? NodeAccess.context(keys, trusted) : null;
     }
 
     private ParameterException wrong(String message) {

@@ -5,11 +5,11 @@ import dev.torc.load.traffic.RequestTemplate;
 import dev.torc.load.wire.Protocol;
 import dev.torc.load.wire.ReplyCounter;
 import dev.torc.load.wire.ReplySink;
+import dev.torc.load.wire.ServerChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.util.SplittableRandom;
 
 /** One connection: its unsent bytes, and the requests that are still to be answered. */
@@ -17,7 +17,7 @@ final class LoadConnection implements AutoCloseable {
     /** Largest write in bytes for a batch of small requests. */
     private static final int OUT_BYTES = 64 * 1024;
 
-    private final SocketChannel channel;
+    private final ServerChannel channel;
     private final SelectionKey key;
     private final ReplyCounter scanner;
     private final ByteBuffer out;
@@ -34,11 +34,11 @@ final class LoadConnection implements AutoCloseable {
     @SuppressWarnings("NullAway.Init") // LoadClient's constructor sets it
     LoadClient client;
 
-    LoadConnection(SocketChannel channel, Selector selector, Protocol protocol, int inFlight, int maxRequestBytes)
+    LoadConnection(ServerChannel channel, Selector selector, Protocol protocol, int inFlight, int maxRequestBytes)
             throws IOException {
         this.channel = channel;
         this.maxRequestBytes = maxRequestBytes;
-        key = channel.register(selector, SelectionKey.OP_READ, this);
+        key = channel.register(selector, this);
         scanner = protocol.newCounter();
         long wanted = (long) inFlight * maxRequestBytes;
         out = ByteBuffer.allocateDirect((int) Math.max(maxRequestBytes, Math.min(wanted, OUT_BYTES)));
@@ -75,12 +75,12 @@ final class LoadConnection implements AutoCloseable {
 
     /** Writes what the socket takes. Returns false if some bytes are left; the selector then tells when to go on. */
     boolean flush() throws IOException {
-        if (out.position() > 0) {
+        if (out.position() > 0 || channel.hasUnsent()) {
             out.flip();
             channel.write(out);
             out.compact();
         }
-        boolean done = out.position() == 0;
+        boolean done = out.position() == 0 && !channel.hasUnsent();
         int wanted = done ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE;
         if (key.interestOps() != wanted) {
             key.interestOps(wanted);

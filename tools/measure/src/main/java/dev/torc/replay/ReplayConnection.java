@@ -3,13 +3,13 @@ package dev.torc.replay;
 import dev.torc.load.wire.Protocol;
 import dev.torc.load.wire.ReplyCounter;
 import dev.torc.load.wire.ReplyKind;
+import dev.torc.load.wire.ServerChannel;
 import dev.torc.replay.workload.TraceRequest;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
@@ -28,16 +28,16 @@ final class ReplayConnection implements AutoCloseable {
         void answered(ReplayConnection connection, Pending pending, ReplyKind kind);
     }
 
-    private final SocketChannel channel;
+    private final ServerChannel channel;
     private final SelectionKey key;
     private final ReplyCounter scanner;
     private final CacheRequests requests;
     private final Queue<Pending> pending = new ArrayDeque<>();
     private int begun;
 
-    ReplayConnection(SocketChannel channel, Selector selector, Protocol protocol) throws IOException {
+    ReplayConnection(ServerChannel channel, Selector selector, Protocol protocol) throws IOException {
         this.channel = channel;
-        key = channel.register(selector, SelectionKey.OP_READ, this);
+        key = channel.register(selector, this);
         scanner = protocol.newCounter();
         requests = new CacheRequests(protocol);
     }
@@ -71,7 +71,8 @@ final class ReplayConnection implements AutoCloseable {
     /** Writes as much as the socket takes. The selector tells when to go on. */
     void flush() throws IOException {
         channel.write(requests.toSend());
-        key.interestOps(requests.sent() ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+        boolean done = requests.sent() && !channel.hasUnsent();
+        key.interestOps(done ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE);
     }
 
     /** Reads once, and passes each reply to the listener. */

@@ -115,9 +115,6 @@ class BenchCommandTest {
             assertThat(run.exitCode()).as(run.err()).isZero();
             assertThat(run.out()).doesNotContain("ann:");
             assertThat(server.seen().getFirst()).containsExactly("AUTH", "ann", "secret");
-            assertThat(CommandRunner.run(new BenchCommand(), "--server=rediss" + address)
-                            .err())
-                    .startsWith("this command does not speak TLS");
             assertThat(bench(server, "--server=redis" + address).err()).startsWith("more than one server");
         }
     }

@@ -10,7 +10,6 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ForkJoinPool;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Conversation implements AutoCloseable {
     private static final int READ_BYTES = 16 * 1024;
 
-    private final SocketChannel channel;
+    private final ServerChannel channel;
     private final Duration timeout;
     private final RespClient client;
 
@@ -34,7 +33,7 @@ public final class Conversation implements AutoCloseable {
     }
 
     /** Takes a connected channel that blocks. */
-    Conversation(SocketChannel channel, Duration timeout) {
+    Conversation(ServerChannel channel, Duration timeout) {
         this.channel = channel;
         this.timeout = timeout;
         client = new RespClient(Channels.newInputStream(channel), Channels.newOutputStream(channel), channel);
@@ -99,8 +98,8 @@ public final class Conversation implements AutoCloseable {
     }
 
     /** Returns the open, non-blocking channel for a faster loop to use. The conversation must not be used any more. */
-    SocketChannel release() throws IOException {
-        channel.configureBlocking(false);
+    ServerChannel release() throws IOException {
+        channel.stopBlocking();
         return channel;
     }
 

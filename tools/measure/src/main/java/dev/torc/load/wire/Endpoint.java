@@ -4,6 +4,7 @@ import dev.torc.topology.Node;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
@@ -11,12 +12,15 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A server's address and login.
  *
  * @param socket path of a Unix socket that replaces host and port, or null
+ * @param tls null for none
  * @param database null if the address names none
  * @param timeout for connecting, for each reply to the login, and for a run in which no reply arrives
  */
@@ -24,6 +28,7 @@ public record Endpoint(
         String host,
         int port,
         @Nullable Path socket,
+        @Nullable SSLContext tls,
         Protocol protocol,
         @Nullable String user,
         @Nullable String password,
@@ -31,7 +36,7 @@ public record Endpoint(
         Duration timeout) {
 
     /** Opens a connection and logs in. Returns the non-blocking channel. Fails as {@link #converse()} does. */
-    public SocketChannel connect() throws IOException {
+    public ServerChannel connect() throws IOException {
         return converse().release();
     }
 
@@ -43,7 +48,9 @@ public record Endpoint(
     public Conversation converse() throws IOException {
         Conversation conversation = null;
         try {
-            conversation = new Conversation(open(), timeout);
+            conversation = new Conversation(
+                    tls == null ? new ServerChannel(open()) : new TlsChannel(open(), tls.createSSLEngine(host, port)),
+                    timeout);
             greet(conversation);
             return conversation;
         } catch (IOException e) {
@@ -56,7 +63,7 @@ public record Endpoint(
 
     /** Returns another node of the same cluster, with the same login. */
     Endpoint at(Node node) {
-        return new Endpoint(node.host(), node.port(), null, protocol, user, password, database, timeout);
+        return new Endpoint(node.host(), node.port(), null, tls, protocol, user, password, database, timeout);
     }
 
     /** Leaves the password out. */
@@ -125,11 +132,12 @@ public record Endpoint(
         conversation.ask("PING");
     }
 
-    private static String describe(IOException e) {
+    private String describe(IOException e) {
         if (e instanceof ConnectException) {
             return "connection refused";
         }
         String message = e.getMessage();
-        return message == null ? e.getClass().getSimpleName() : message;
+        String layer = tls != null && (e instanceof SSLException || e instanceof SocketException) ? "TLS: " : "";
+        return layer + (message == null ? e.getClass().getSimpleName() : message);
     }
 }

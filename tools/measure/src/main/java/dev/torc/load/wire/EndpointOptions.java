@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,8 +17,7 @@ import picocli.CommandLine.Option;
 /** The command-line options for the server to measure. A picocli mixin. */
 public final class EndpointOptions {
     @Mixin
-    private ServerOptions server =
-            ServerOptions.server().withoutSentinel().withoutTls().withDatabase();
+    private ServerOptions server = ServerOptions.server().withoutSentinel().withDatabase();
 
     @Option(names = "--host", hidden = true)
     private @Nullable String host;
@@ -70,6 +70,10 @@ public final class EndpointOptions {
         if (spoken == Protocol.MEMCACHED && address.database() != null && address.database() != 0) {
             throw new IllegalArgumentException("--server names a database (expected: none, for memcached's protocol)");
         }
+        SSLContext tls = server.tls(address);
+        if (tls != null && socket != null) {
+            throw new IllegalArgumentException("--socket with TLS (expected: --server, or no TLS)");
+        }
         NodeAccess access = server.access(address);
         String secret = password != null ? password : access.passwordToSend();
         return firstThatAnswers(address.hosts().stream()
@@ -77,6 +81,7 @@ public final class EndpointOptions {
                         host != null ? host : named.name(),
                         port != null ? port : named.port(),
                         socket,
+                        tls,
                         spoken,
                         access.user(),
                         spoken == Protocol.MEMCACHED ? null : secret,

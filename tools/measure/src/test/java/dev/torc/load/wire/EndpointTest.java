@@ -8,7 +8,7 @@ import dev.torc.peers.FreePort;
 import dev.torc.protocol.client.ErrorReplyException;
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.nio.channels.SocketChannel;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class EndpointTest {
     private static Endpoint endpoint(String port, Protocol protocol, @Nullable String user, @Nullable String password) {
         return new Endpoint(
-                "127.0.0.1", Integer.parseInt(port), null, protocol, user, password, null, Duration.ofSeconds(1));
+                "127.0.0.1", Integer.parseInt(port), null, null, protocol, user, password, null, Duration.ofSeconds(1));
     }
 
     private static @Nullable String greeted(List<String> words) {
@@ -89,9 +89,9 @@ class EndpointTest {
     @Test
     void theChannelIsLeftNonBlocking() throws IOException {
         try (FakeServer server = new FakeServer();
-                SocketChannel channel =
+                ServerChannel channel =
                         endpoint(server.port(), Protocol.RESP2, null, null).connect()) {
-            assertThat(channel.isBlocking()).isFalse();
+            assertThat(channel.read(ByteBuffer.allocate(1))).isZero();
         }
     }
 }

@@ -34,7 +34,7 @@ public final class TlsClient {
      * Returns the TLS context for outgoing connections on any kind of socket. It shows a certificate only if the
      * settings name one.
      */
-    static SSLContext context(TlsConfig settings) throws IOException {
+    public static SSLContext context(TlsConfig settings) throws IOException {
         boolean named = !settings.certificate().toString().isEmpty();
         char[] password = new char[0];
         try {
