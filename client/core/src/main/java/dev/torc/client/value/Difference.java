@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A class whose own {@code equals} finds no difference may lose data, such as a cached hash code. Below such an
  * object the comparison is <em>lenient</em>: it only looks for lost behaviour. It then does not look into a field that
- * JSON has not read, which may hold a lazy collection.
+ * JSON has not read, which may hold a lazy collection. Otherwise it does, but goes by {@link Laziness} there.
  */
 final class Difference {
     private static final int TEXT_MAX = 100;
@@ -43,6 +43,9 @@ final class Difference {
 
     /** What the field that led here ignores in its value. */
     private IgnoredProperties ignored = IgnoredProperties.NONE;
+
+    /** Whether a field that JSON has not read led here. */
+    private boolean isUnread;
 
     private String found = "";
 
@@ -68,6 +71,11 @@ final class Difference {
     private boolean differ(@Nullable Object was, @Nullable Object is, boolean lenient) {
         if (was == is || ((was instanceof String || was instanceof Number) && was.equals(is))) {
             return false;
+        }
+        Laziness laziness = isUnread && was != null ? Laziness.of(was, is) : Laziness.LOADED;
+        if (laziness != Laziness.LOADED) {
+            return (laziness == Laziness.UNKNOWN && !lenient)
+                    && report(shorten(was), shorten(is) + " (a lazy collection needs @JsonIgnore)");
         }
         if (was == null || is == null) {
             return (!lenient || (was != null && hasBehaviour(was))) && report(shorten(was), shorten(is));
@@ -141,16 +149,18 @@ final class Difference {
     /** @param model has the fields that are compared */
     private boolean fieldsDiffer(Object model, Object was, Object is, boolean lenient) {
         IgnoredProperties here = ignored;
+        boolean isUnreadHere = isUnread;
         for (Kept kept : ClassFacts.of(model).fields()) {
             if (here.has(kept.name())) {
                 continue;
             }
             Field field = kept.field();
             ignored = kept.inValue();
+            boolean isHidden = kept.isHidden() && !writesAllFields;
+            isUnread |= isHidden;
             try {
                 Object value = field.get(was);
-                boolean isLeftAlone =
-                        lenient && kept.isHidden() && !writesAllFields && (value == null || !hasBehaviour(value));
+                boolean isLeftAlone = lenient && isHidden && (value == null || !hasBehaviour(value));
                 if (!isLeftAlone && differAt(() -> "." + field.getName(), value, field.get(is), lenient)) {
                     return true;
                 }
@@ -158,6 +168,7 @@ final class Difference {
                 throw new IllegalStateException(e);
             } finally {
                 ignored = here;
+                isUnread = isUnreadHere;
             }
         }
         return false;
@@ -237,9 +248,12 @@ final class Difference {
         return true;
     }
 
-    private static String shorten(@Nullable Object value) {
+    private String shorten(@Nullable Object value) {
         if (value == null) {
             return "null";
+        }
+        if (isUnread && (!isOfRuntime(value) || value instanceof Collection<?> || value instanceof Map<?, ?>)) {
+            return "a " + value.getClass().getName(); // its text may show a lazy collection
         }
         String text = String.valueOf(value);
         String type = value instanceof String ? "" : value.getClass().getSimpleName() + " ";

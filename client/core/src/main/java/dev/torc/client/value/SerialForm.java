@@ -21,6 +21,9 @@ final class SerialForm extends ObjectOutputStream {
     private static final Pattern WRAPPER = Pattern.compile(
             "java\\.util\\.Collections\\$(Unmodifiable|Synchronized|Checked|SetFromMap|SequencedSetFromMap)(?!.*List).*");
 
+    private static final Pattern LIST_WRAPPER =
+            Pattern.compile("java\\.util\\.Collections\\$(Unmodifiable|Synchronized|Checked).*List");
+
     /** A {@code HashMap}'s two sizes, its nulls and its end mark, then the field {@code accessOrder} as true. */
     private static final Pattern ACCESS_ORDER = Pattern.compile("(?s)w\\x08.{8}p*+x\\x01");
 
@@ -63,6 +66,13 @@ final class SerialForm extends ObjectOutputStream {
                 ? of(collection).firstCollection
                 : null;
         return inner == null ? collection : unwrapped(inner);
+    }
+
+    /** Like {@link #unwrapped}, but also looks into the wrappers of lists, which costs some microseconds. */
+    static Object withoutViews(Object collection) {
+        Object inner =
+                LIST_WRAPPER.matcher(collection.getClass().getName()).matches() ? of(collection).firstCollection : null;
+        return inner == null ? unwrapped(collection) : withoutViews(inner);
     }
 
     static boolean hasAccessOrder(Object map) {

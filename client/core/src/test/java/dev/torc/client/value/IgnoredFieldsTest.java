@@ -13,10 +13,12 @@ import java.lang.reflect.Type;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -141,6 +143,60 @@ class IgnoredFieldsTest {
 
         visitor.visits = new TreeSet<>(Comparator.reverseOrder());
         assertThatThrownBy(() -> codec.encode(visitor)).hasMessageContaining("visits.comparator");
+    }
+
+    /** Tells whether it is loaded, as Hibernate's collections do. */
+    public static final class Bag extends AbstractList<String> {
+        @Override
+        public String get(int index) {
+            throw new IllegalStateException("no session");
+        }
+
+        @Override
+        public int size() {
+            throw new IllegalStateException("no session");
+        }
+
+        public boolean wasInitialized() {
+            return false;
+        }
+    }
+
+    public static class Guest {
+        public int id;
+        private List<String> visits = new ArrayList<>();
+        private final Entity details = new Entity();
+        private @Nullable Object note;
+    }
+
+    @Test
+    void aClassWithoutEqualsMayLoseACollectionThatWasNeverLoaded() {
+        ValueCodec<Guest> codec = ValueCodec.json(Guest.class);
+        Guest guest = new Guest();
+        guest.id = 7;
+        guest.visits = Collections.unmodifiableList(new Bag());
+        guest.details.orders = new Bag();
+        guest.note = new Bag();
+        assertThat(codec.decode(codec.encode(guest)).id).isEqualTo(7);
+
+        guest.visits = List.of("Monday");
+        assertThatThrownBy(() -> codec.encode(guest)).hasMessageContaining("visits was");
+    }
+
+    @Test
+    void aCollectionThatMayBeLazyIsRefusedUntouched() {
+        ValueCodec<Guest> codec = ValueCodec.json(Guest.class);
+        Guest guest = new Guest();
+        guest.visits = new Lazy();
+        assertThatThrownBy(() -> codec.encode(guest))
+                .hasMessageContainingAll("visits was", "Lazy", "@JsonIgnore")
+                .hasMessageNotContaining("no session");
+
+        guest.visits = new ArrayList<>();
+        guest.note = List.of(new Lazy());
+        assertThatThrownBy(() -> codec.encode(guest))
+                .hasMessageContaining("note was")
+                .hasMessageNotContaining("no session");
     }
 
     @Test
