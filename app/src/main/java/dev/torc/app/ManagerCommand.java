@@ -56,10 +56,16 @@ final class ManagerCommand implements Callable<Integer> {
     @Option(names = "--cluster-name", paramLabel = "NAME", description = "(default: ${DEFAULT-VALUE})")
     private String cluster = "torc";
 
-    @Option(names = "--shards", paramLabel = "N", description = "to form the cluster with (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--shards",
+            paramLabel = "N",
+            description = "to form the cluster with; later: torc cluster resize (default: ${DEFAULT-VALUE})")
     private int shards = 3;
 
-    @Option(names = "--replicas", paramLabel = "N", description = "of each shard (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description = "of each shard, until torc cluster resize sets another number (default: ${DEFAULT-VALUE})")
     private int replicas = 1;
 
     @Option(

@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
             ClusterCommand.Nodes.class,
             ClusterCommand.Slots.class,
             ClusterCommand.FailOver.class,
+            SizeCommand.class,
             ResizeCommands.AddShard.class,
             ResizeCommands.Remove.class,
             ResizeCommands.Rebalance.class,
@@ -130,11 +131,12 @@ public final class ClusterCommand extends CommandGroup {
 
     @Command(
             name = "nodes",
-            description = "List the nodes: their shard, state, address, zone and position in the journal.")
+            description = "List the nodes: their shard, state, address, zone, position in the journal and machine.")
     static final class Nodes extends Showing {
         @Override
         List<String> lines(ClusterReport report) {
-            TextTable table = TextTable.ofWords().row("node", "state", "shard", "address", "zone", "position");
+            TextTable table =
+                    TextTable.ofWords().row("node", "state", "shard", "address", "zone", "position", "machine");
             report.topology()
                     .shards()
                     .forEach(shard -> report.members(shard).forEach(node -> add(node, shard.id(), report, table)));
@@ -150,7 +152,8 @@ public final class ClusterCommand extends CommandGroup {
                     shard,
                     ClusterText.address(node),
                     node.zone(),
-                    pulse == null ? "" : pulse.journalEpoch() + ":" + pulse.offset());
+                    pulse == null ? "" : pulse.journalEpoch() + ":" + pulse.offset(),
+                    report.places().of(node).machine());
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -22,14 +23,14 @@ final class ClusterText {
     }
 
     /**
-     * Returns the node with this address or id.
+     * Returns the node with this address or id. If several have had the address, it is the one that started last.
      *
      * @throws IOException if there is no such node
      */
     static Node node(ClusterReport report, String name) throws IOException {
         return report.topology().nodes().stream()
                 .filter(node -> node.id().equals(name) || address(node).equals(name))
-                .findFirst()
+                .max(Comparator.comparingLong(Node::start))
                 .orElseThrow(() -> new IOException("there is no node '" + name + "' (expected: one of "
                         + report.topology().nodes().stream()
                                 .map(ClusterText::address)

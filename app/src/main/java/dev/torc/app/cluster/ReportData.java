@@ -4,11 +4,14 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.topology.Node;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
+import dev.torc.topology.Size;
 import dev.torc.topology.Topology.SlotRange;
+import dev.torc.topology.placement.Separation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Converts a cluster's state to what {@code --json} prints. Fields may be added, but never renamed or removed. */
 final class ReportData {
@@ -36,6 +39,10 @@ final class ReportData {
         data.put("shards", shards());
         data.put("slotsToMove", new SlotsToMove(report.topology()).count());
         data.put("spares", report.spares().stream().map(this::node).toList());
+        Size size = report.size();
+        if (size != null && size.isWanted()) {
+            data.put("resizingTo", new TreeMap<>(Map.of("shards", size.shards(), "replicas", size.replicas())));
+        }
         return data;
     }
 
@@ -49,6 +56,10 @@ final class ReportData {
             data.put("weight", shard.weight());
             data.put("slots", slots(shard));
             data.put("nodes", report.members(shard).stream().map(this::node).toList());
+            data.put(
+                    "sharesMachine",
+                    !Separation.crowded(shard, report.topology(), report.places())
+                            .isEmpty());
             load.addTo(data, shard);
             if (report.requests().containsKey(shard.id())) {
                 data.put("request", report.requests().get(shard.id()).kind().name());
@@ -78,6 +89,7 @@ final class ReportData {
         data.put("port", node.port());
         data.put("tlsPort", node.tlsPort());
         data.put("zone", node.zone());
+        data.put("machine", report.places().of(node).machine());
         data.put("drained", report.topology().drained().contains(node.id()));
         Pulse pulse = report.pulses().get(node.id());
         if (pulse != null) {

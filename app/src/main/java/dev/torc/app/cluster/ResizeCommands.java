@@ -2,7 +2,6 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
-import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.nodes.LoadMeter;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
@@ -33,6 +32,15 @@ final class ResizeCommands {
 
     private ResizeCommands() {}
 
+    /** Returns the bytes a second that the option {@code --max-rate} names. */
+    static long rate(String option) throws IOException {
+        try {
+            return Quantity.bytes(option);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("--max-rate " + option + " (expected: bytes a second, 20mb for example)", e);
+        }
+    }
+
     /** A command after which slots move. */
     abstract static class Moving extends ClusterCommand.Looking {
         @Option(names = "--dry-run", description = "only print which slots would move")
@@ -51,11 +59,7 @@ final class ResizeCommands {
         private String maxRate = "0";
 
         long maxRate() throws IOException {
-            try {
-                return Quantity.bytes(maxRate);
-            } catch (IllegalArgumentException e) {
-                throw new IOException("--max-rate " + maxRate + " (expected: bytes a second, 20mb for example)", e);
-            }
+            return rate(maxRate);
         }
 
         @Override
@@ -173,16 +177,20 @@ final class ResizeCommands {
                             .mapToInt(shard -> shard.replicas().size())
                             .max()
                             .orElse(0);
-            List<Node> spares = report.spares().stream()
-                    .filter(node -> report.state(node) == NodeState.SPARE
-                            && !topology.drained().contains(node.id()))
-                    .toList();
+            List<Node> spares = report.idleSpares();
             long journalEpoch = report.pulses().values().stream()
                     .mapToLong(Pulse::journalEpoch)
                     .max()
                     .orElse(0);
             return Resizing.add(
-                    topology, count, each, spares, journalEpoch, Timing.of(observer.nodeTimeout()), maxRate);
+                    topology,
+                    count,
+                    each,
+                    spares,
+                    report.places(),
+                    journalEpoch,
+                    Timing.of(observer.nodeTimeout()),
+                    maxRate);
         }
     }
 

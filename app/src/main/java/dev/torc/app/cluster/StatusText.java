@@ -6,9 +6,14 @@ import dev.torc.manager.ClusterReport.ShardState;
 import dev.torc.terminal.TextTable;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
+import dev.torc.topology.Places;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
+import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
+import dev.torc.topology.Topology;
+import dev.torc.topology.operator.Resizing;
+import dev.torc.topology.placement.Separation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -83,10 +88,44 @@ final class StatusText {
             lines.add(ClusterText.count(toMove, "slot")
                     + " still to be moved. torc cluster rebalance shows how far it is.");
         }
+        Size size = report.size();
+        if (size != null && size.isWanted()) {
+            lines.add("");
+            lines.add("The cluster is on its way to " + SizeText.of(size) + ". Left to do: "
+                    + new SizeText(report, size).left() + ".");
+        }
         for (Shard shard : report.topology().shards()) {
             explain(shard, lines);
+            explainMachines(shard, lines);
         }
         return lines;
+    }
+
+    /**
+     * Names a machine that has two nodes of a shard. A cluster on the loopback address is a trial, and needs no hint.
+     */
+    private void explainMachines(Shard shard, List<String> lines) {
+        Topology topology = report.topology();
+        Places places = report.places();
+        List<Node> crowded = Separation.crowded(shard, topology, places);
+        if (crowded.isEmpty() || shard.weight() == 0) {
+            return;
+        }
+        String name = places.of(crowded.getFirst()).machine();
+        String machine = name.isEmpty() ? crowded.getFirst().host() : name;
+        if (machine.equals("127.0.0.1")) {
+            return;
+        }
+        Lease lease = report.leases().get(shard.id());
+        List<Shard> partners = Separation.mayExchange(shard, lease) ? Resizing.staying(topology) : List.of();
+        boolean isRepaired = shard.members().stream().anyMatch(topology::isLeaving)
+                || Separation.find(shard, topology, places, report.idleSpares(), partners)
+                        .isPresent();
+        lines.add("");
+        lines.add(shard.id() + " has more than one node on the machine " + machine + ". "
+                + (isRepaired
+                        ? "The managers separate them when the cluster is calm."
+                        : "No better placement is within reach: start a node on another machine."));
     }
 
     /** Returns the time after which a silent node is replaced. */

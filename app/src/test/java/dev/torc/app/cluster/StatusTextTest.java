@@ -7,9 +7,12 @@ import dev.torc.terminal.Json;
 import dev.torc.topology.Health;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
+import dev.torc.topology.Place;
+import dev.torc.topology.Places;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
 import dev.torc.topology.ShardControl.Upstream;
+import dev.torc.topology.Size;
 import dev.torc.topology.SlotTransfers.Progress;
 import dev.torc.topology.Topology;
 import java.util.List;
@@ -72,12 +75,46 @@ class StatusTextTest {
         Pulse loading = new Pulse("b.2", 0, 4, 5_100, true, Upstream.HEARD, "", Progress.NONE, new Health(34, true));
         ClusterReport report = report(Shard.State.SERVED, Map.of("a", pulse("a.1", 4, 5_100), "b", loading));
         assertThat(text(new ClusterReport(
-                        report.topology(), report.leases(), report.pulses(), Map.of(), List.of("m2:2181"))))
+                        report.topology(),
+                        report.leases(),
+                        report.pulses(),
+                        Map.of(),
+                        List.of("m2:2181"),
+                        Places.NONE,
+                        null)))
                 .contains("10.0.0.2:6379 loads its data (34 %)")
                 .doesNotContain("10.0.0.2:6379 does not answer")
                 .contains("Manager m2:2181 does not answer. Start it");
         assertThat(text(report(Shard.State.SERVED, Map.of("b", loading))))
                 .contains("torc cluster continue shard-1 goes on without it");
+    }
+
+    @Test
+    void saysWhetherNodesOnOneMachineCanBeSeparated() {
+        Node spare = new Node("c", 1, "10.0.0.3", 6379, 0, "", "");
+        ClusterReport two = report(Shard.State.SERVED, Map.of());
+        Topology topology = two.topology().withNodes(List.of(A, B, spare));
+        Map<String, Pulse> pulses = Map.of("a", pulse("a.1", 4, 0), "b", pulse("b.1", 0, 0), "c", pulse("c.1", 0, 0));
+        Places together = node -> new Place("rack-7", Place.NO_NUMBER);
+        Places spareApart = node -> node.equals(spare) ? new Place("rack-8", Place.NO_NUMBER) : together.of(node);
+
+        assertThat(text(new ClusterReport(topology, two.leases(), pulses, Map.of(), List.of(), together, null)))
+                .contains("shard-1 has more than one node on the machine rack-7. No better placement");
+        assertThat(text(new ClusterReport(topology, two.leases(), pulses, Map.of(), List.of(), spareApart, null)))
+                .contains("on the machine rack-7. The managers separate them");
+        assertThat(text(new ClusterReport(topology, two.leases(), pulses, Map.of())))
+                .doesNotContain("machine");
+    }
+
+    @Test
+    void saysWhatASizeWaitsFor() {
+        ClusterReport two = report(Shard.State.SERVED, Map.of("a", pulse("a.1", 4, 0), "b", pulse("b.1", 0, 0)));
+        Size size = new Size(2, 2, Size.ALL_NODES, 0, Size.State.WANTED);
+
+        assertThat(text(new ClusterReport(
+                        two.topology(), two.leases(), two.pulses(), Map.of(), List.of(), Places.NONE, size)))
+                .contains("on its way to 2 shards with 2 replicas")
+                .contains("1 shard to add, 1 replica to fill, 4 more nodes to start.");
     }
 
     @Test

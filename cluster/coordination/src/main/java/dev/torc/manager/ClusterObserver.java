@@ -7,14 +7,18 @@ import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
+import dev.torc.topology.NodeFormats;
 import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Peers;
+import dev.torc.topology.Place;
+import dev.torc.topology.Places;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Question;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import dev.torc.topology.SharedSettings;
+import dev.torc.topology.Size;
 import dev.torc.topology.Topology;
 import dev.torc.topology.TopologyFormat;
 import dev.torc.topology.operator.Resizing;
@@ -52,6 +56,9 @@ public final class ClusterObserver implements AutoCloseable {
     private final PatchingCoordination tree;
     private final NodeConnections nodes;
     private volatile boolean wasAnswered;
+
+    /** The places of the last look, by process. */
+    private volatile Map<String, Place> places = Map.of();
 
     /**
      * Connects in the background.
@@ -94,11 +101,65 @@ public final class ClusterObserver implements AutoCloseable {
                 requests.put(shard.id(), Request.decode(request.value()));
             }
         }
-        return new ClusterReport(topology, leases, pulses(topology), requests, settings.missingServers());
+        Versioned size = read(Paths.SIZE);
+        return new ClusterReport(
+                topology,
+                leases,
+                pulses(topology),
+                requests,
+                settings.missingServers(),
+                places(topology),
+                size == null ? null : Size.decode(size.value()));
+    }
+
+    /** Returns the places of a topology's processes. A place never changes, so each is read once. */
+    private Places places(Topology topology) throws IOException {
+        Map<String, Place> current = new HashMap<>();
+        for (Node node : topology.nodes()) {
+            Place known = places.get(node.process());
+            Versioned found = known == null ? read(Paths.place(node.process())) : null;
+            current.put(
+                    node.process(), found != null ? Place.decode(found.value()) : known != null ? known : Place.NONE);
+        }
+        places = current;
+        return node -> current.getOrDefault(node.process(), Place.NONE);
+    }
+
+    /** Returns the nodes' format levels, or null if the managers are too old to tell them. */
+    public @Nullable NodeFormats formats() throws IOException {
+        Versioned found = read(Paths.FORMATS);
+        return found == null ? null : NodeFormats.decode(found.value());
     }
 
     /**
-     * Changes the topology that the managers work towards.
+     * Stores the size that the managers work towards. The topology gets a new version in the same commit, so that no
+     * decision by the last size can follow.
+     *
+     * @throws IOException if the managers do not answer; the message tells what to do
+     */
+    public void resize(Size size) throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Versioned found = read(Paths.TOPOLOGY);
+            if (found == null) {
+                throw new IOException("no manager has become active yet: see torc cluster status");
+            }
+            Topology topology = TopologyFormat.decode(found.value());
+            Versioned last = read(Paths.SIZE);
+            if (isCommitted(List.of(
+                    last == null
+                            ? new Change.Create(Paths.SIZE, size.encode())
+                            : new Change.Put(Paths.SIZE, size.encode(), last.version()),
+                    new Change.Put(
+                            Paths.TOPOLOGY, TopologyFormat.encode(topology.after(topology)), found.version())))) {
+                return;
+            }
+        }
+        throw new IOException("the cluster changes all the time: try again");
+    }
+
+    /**
+     * Changes the topology that the managers work towards. A change in the number of shards ends the work on a
+     * {@link Size}, which would undo it.
      *
      * @param step makes the change; called again if somebody else has changed the cluster meanwhile; an exception ends
      *     the attempt
@@ -117,15 +178,27 @@ public final class ClusterObserver implements AutoCloseable {
             List<Change> changes = new ArrayList<>();
             growth.shards().forEach(shard -> changes.add(shard.grant()));
             changes.add(new Change.Put(Paths.TOPOLOGY, TopologyFormat.encode(next), found.version()));
-            Outcome outcome = commit(changes);
-            if (outcome == Outcome.DONE) {
-                return next;
+            Versioned size = read(Paths.SIZE);
+            if (size != null
+                    && Resizing.staying(next).size()
+                            != Resizing.staying(report.topology()).size()) {
+                byte[] ended = Size.decode(size.value()).in(Size.State.ENDED).encode();
+                changes.add(new Change.Put(Paths.SIZE, ended, size.version()));
             }
-            if (outcome != Outcome.CONFLICT) {
-                throw new IOException("the managers did not answer: torc cluster status shows whether they know of it");
+            if (isCommitted(changes)) {
+                return next;
             }
         }
         throw new IOException("the cluster changes all the time: try again");
+    }
+
+    /** Commits changes. Returns false if somebody else was faster. */
+    private boolean isCommitted(List<Change> changes) throws IOException {
+        Outcome outcome = commit(changes);
+        if (outcome != Outcome.DONE && outcome != Outcome.CONFLICT) {
+            throw new IOException("the managers did not answer: torc cluster status shows whether they know of it");
+        }
+        return outcome == Outcome.DONE;
     }
 
     /**

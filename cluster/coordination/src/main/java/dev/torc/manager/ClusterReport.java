@@ -2,12 +2,13 @@ package dev.torc.manager;
 
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
+import dev.torc.topology.Places;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import dev.torc.topology.ShardControl.Upstream;
+import dev.torc.topology.Size;
 import dev.torc.topology.Topology;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,17 +21,21 @@ import org.jspecify.annotations.Nullable;
  * @param pulses answers by node; a missing node has not answered
  * @param requests operators' requests by shard that the managers still have to carry out
  * @param missingManagers addresses at which no manager listens
+ * @param places where the nodes run
+ * @param size the size that an operator has asked for last, or null if nobody has
  */
 public record ClusterReport(
         Topology topology,
         Map<String, Lease> leases,
         Map<String, Pulse> pulses,
         Map<String, Request> requests,
-        List<String> missingManagers) {
+        List<String> missingManagers,
+        Places places,
+        @Nullable Size size) {
     /** Creates a report in which all managers run. */
     public ClusterReport(
             Topology topology, Map<String, Lease> leases, Map<String, Pulse> pulses, Map<String, Request> requests) {
-        this(topology, leases, pulses, requests, List.of());
+        this(topology, leases, pulses, requests, List.of(), Places.NONE, null);
     }
 
     /** The state of a node. Lists are in this order. */
@@ -117,14 +122,7 @@ public record ClusterReport(
 
     /** Returns a shard's nodes, the primary first. */
     public List<Node> members(Shard shard) {
-        List<Node> members = new ArrayList<>();
-        for (String id : shard.members()) {
-            Node node = topology.node(id);
-            if (node != null) {
-                members.add(node);
-            }
-        }
-        return members;
+        return topology.members(shard);
     }
 
     /** Returns the nodes that are in no shard. */
@@ -132,6 +130,14 @@ public record ClusterReport(
         return topology.nodes().stream()
                 .filter(node -> topology.shardOf(node.id()) == null)
                 .sorted(Comparator.comparing(Node::host).thenComparingInt(Node::port))
+                .toList();
+    }
+
+    /** Returns the spares that run and are not drained. */
+    public List<Node> idleSpares() {
+        return spares().stream()
+                .filter(node ->
+                        state(node) == NodeState.SPARE && !topology.drained().contains(node.id()))
                 .toList();
     }
 

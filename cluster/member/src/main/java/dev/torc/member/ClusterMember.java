@@ -34,6 +34,7 @@ import dev.torc.topology.MalformedException;
 import dev.torc.topology.Node;
 import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Place;
 import dev.torc.topology.Question;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
@@ -131,7 +132,7 @@ public final class ClusterMember implements ServerCluster {
     /** Joins the cluster, or tries again later if a host name is unknown. This happens after a power failure. */
     private void join(String id, long startMs, CoordinationSettings service) throws IOException {
         try {
-            join(id, startMs, announced(id, startMs), service);
+            join(id, startMs, announced(id, startMs), configuredPlace(), service);
         } catch (AnnouncedAddress.NotYetKnownException e) {
             log.warn("This node cannot join its cluster yet, and tries again: {}", e.getMessage());
             decisions.after(RETRY_NANOS, () -> {
@@ -144,7 +145,7 @@ public final class ClusterMember implements ServerCluster {
         }
     }
 
-    private void join(String id, long startMs, Node announced, CoordinationSettings settings) {
+    private void join(String id, long startMs, Node announced, Place where, CoordinationSettings settings) {
         boolean encrypted = server.settings().tls.replication.isOn();
         ServerClocks clocks = new ServerClocks(server);
         shown.self(announced);
@@ -165,6 +166,7 @@ public final class ClusterMember implements ServerCluster {
                 server.settings().replication.minReplicasToAck.intValue(),
                 this::adopt,
                 log::info);
+        started.runsAt(where);
         Consumer<Runnable> later = action -> decisions.after(Timing.TICK_NANOS, action);
         decisions.submit(() -> Origin.find(last, id, service, later, isForeign -> {
             if (isForeign) {
@@ -238,6 +240,15 @@ public final class ClusterMember implements ServerCluster {
         ClusterSettings settings = server.settings().cluster;
         return AnnouncedAddress.of(settings, server.settings().tls, torc.port())
                 .node(id, startMs, settings.zone.value(), settings.announceHostname.value());
+    }
+
+    private Place configuredPlace() throws IOException {
+        ClusterSettings settings = server.settings().cluster;
+        try {
+            return new Place(settings.machine.value(), settings.nodeNumber.intValue());
+        } catch (MalformedException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private void followSettings(String id, long startMs) {

@@ -46,7 +46,11 @@ final class Fields {
     }
 
     static String checkedHost(String host) {
-        return checked("host", host, HOST);
+        return checkedHost("host", host);
+    }
+
+    static String checkedHost(String what, String host) {
+        return checked(what, host, HOST);
     }
 
     private static String checked(String what, String text, Pattern pattern) {

@@ -9,6 +9,8 @@ public final class Paths {
     public static final String MANAGER = "/manager";
     public static final String FAILED = "/failed";
     public static final String FORMATS = "/formats";
+    public static final String SIZE = "/size";
+    public static final String PLACES = "/places";
     public static final String DEFINITIONS = "/definitions";
     public static final String FOLLOWERS = "/followers";
     public static final String NODES = "/nodes";
@@ -39,6 +41,10 @@ public final class Paths {
 
     public static String node(String id) {
         return NODES + "/" + id;
+    }
+
+    public static String place(String process) {
+        return PLACES + "/" + process;
     }
 
     public static String follower(String node) {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -127,6 +128,11 @@ public final class Topology {
         return nodes.get(id);
     }
 
+    /** Returns a shard's nodes, the primary first. */
+    public List<Node> members(Shard shard) {
+        return shard.members().stream().map(nodes::get).filter(Objects::nonNull).toList();
+    }
+
     public Collection<Node> nodes() {
         return nodes.values();
     }
@@ -137,8 +143,8 @@ public final class Topology {
     }
 
     /**
-     * Returns the nodes that were drained and may be used again. They leave their shard if it has enough replicas
-     * without them, and are spares then.
+     * Returns the nodes that leave their shard if it has enough replicas without them, and are spares then. A manager
+     * has released them, or they were drained and may be used again.
      */
     public Set<String> replaced() {
         return marks.replaced();

@@ -21,7 +21,7 @@ public final class TopologyFormat {
     static final int MAX_BYTES = 1_000_000;
 
     private static final int MAX_NODES = 5_000;
-    private static final int MAX_SHARDS = 1_000;
+    static final int MAX_SHARDS = 1_000;
 
     private TopologyFormat() {}
 

@@ -57,6 +57,17 @@ class StoredFormatsTest {
     }
 
     @Test
+    void sizesAndPlacesAreReadAsWritten() {
+        Size size = new Size(3, 1, 7, 500, Size.State.WANTED);
+        assertThat(size.encode()).asString().isEqualTo("torc-size 1 3 1 7 500 wanted");
+        assertThat(Size.decode(size.encode())).isEqualTo(size);
+        Place place = new Place("ip-10-0-0-1.eu-west-1.compute.internal", 0);
+        assertThat(place.encode()).asString().isEqualTo("torc-place 1 ip-10-0-0-1.eu-west-1.compute.internal 0");
+        assertThat(Place.decode(place.encode())).isEqualTo(place);
+        assertThat(Place.decode(Place.NONE.encode())).isEqualTo(Place.NONE);
+    }
+
+    @Test
     void nodesThatFailedAreReadAsWritten() {
         FailedNodes failed = new FailedNodes(Set.of("b", "a"));
         assertThat(new String(failed.encode(), StandardCharsets.US_ASCII)).isEqualTo("torc-failed 1\na\nb\n");

@@ -14,6 +14,8 @@ public final class ClusterSettings extends SettingGroup {
     public final TextSetting tlsKeys;
     public final TextSetting tlsTrusted;
     public final TextSetting zone;
+    public final TextSetting machine;
+    public final NumberSetting nodeNumber;
     public final NumberSetting databases;
     public final NumberSetting nodeTimeout;
     public final TextSetting announceIp;
@@ -46,6 +48,16 @@ public final class ClusterSettings extends SettingGroup {
                                 + " clients may read nearby")
                 .alsoNamed("availability-zone")
                 .asImmutable());
+        machine = text(own(
+                        "machine",
+                        "Name of the machine that this node runs on; replicas go to others. Empty: its address tells")
+                .asImmutable());
+        nodeNumber = number(
+                own("cluster-node-number", "Number of this node from 0, for torc cluster resize --keep-nodes; -1: none")
+                        .asImmutable(),
+                -1,
+                -1,
+                INT_MAX);
         enabled = flag(
                 notNeeded("cluster-enabled", "Redis's switch; here cluster-managers makes a server a node of a cluster")
                         .asImmutable(),

@@ -43,6 +43,7 @@ public final class Manager {
     private Probes probes;
     private FormatCensus census;
     private ReplicaPlacement replicaPlacement;
+    private MachineRepair repair;
 
     /** What the active manager knows of the tree; null while another manager is active. */
     private @Nullable View view;
@@ -79,7 +80,8 @@ public final class Manager {
         this.election = new Election(coordination, clocks, timing, id);
         this.census = new FormatCensus(peers);
         this.probes = new Probes(peers, clocks, timing);
-        this.replicaPlacement = new ReplicaPlacement(probes, clocks, timing, plan);
+        this.replicaPlacement = new ReplicaPlacement(probes, clocks, timing);
+        this.repair = new MachineRepair(timing);
     }
 
     /** Adopts another node timeout. Everything that measured time by the old one begins anew. */
@@ -93,7 +95,7 @@ public final class Manager {
         timing = next;
         election = new Election(coordination, clocks, timing, id);
         probes = new Probes(peers, clocks, timing);
-        replicaPlacement = new ReplicaPlacement(probes, clocks, timing, plan);
+        replicaPlacement = new ReplicaPlacement(probes, clocks, timing);
     }
 
     /** Must be called every {@link Timing#TICK_NANOS}. */
@@ -116,6 +118,7 @@ public final class Manager {
         if (view == null) {
             log.accept("this manager is active");
             census = new FormatCensus(peers);
+            repair = new MachineRepair(timing);
             view = new View(coordination, clocks, timing, log);
         }
         view.tick(now);
@@ -166,7 +169,10 @@ public final class Manager {
                         .tick(election.steadySinceNanos(), view.requests.get(shard), draft);
             }
         }
-        replicaPlacement.tick(view.nodes, view.leases, draft);
+        Roster roster = new Roster(view, probes, timing, plan, now);
+        repair.tick(roster, draft, now);
+        replicaPlacement.tick(view, roster, repair.busyShards(), draft);
+        Sizing.tick(view.size, roster, timing, draft);
         Balancer.tick(view.leases, draft);
         SilentNodes.tick(probes, timing, view.failed, draft);
         census.tick(probes, timing, view.formats, topology, draft, now);
@@ -178,6 +184,9 @@ public final class Manager {
     private void commit(View view, Draft draft) {
         List<Change> changes = new ArrayList<>(draft.changes());
         if (draft.changesTopology()) {
+            if (view.size.version() >= 0) { // nobody may give a shard a node that a newer size excludes
+                changes.addFirst(new Change.Check(Paths.SIZE, view.size.version()));
+            }
             byte[] next = TopologyFormat.encode(draft.topology());
             changes.add(new Change.Put(Paths.TOPOLOGY, next, view.topology.version()));
         }

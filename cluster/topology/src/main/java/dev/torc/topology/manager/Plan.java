@@ -1,7 +1,7 @@
 package dev.torc.topology.manager;
 
 /**
- * The cluster that the operator wants.
+ * The cluster that the operator wants. A stored {@link dev.torc.topology.Size} overrides the two numbers.
  *
  * @param shards number of shards in a new cluster
  * @param replicas number of replicas for each shard

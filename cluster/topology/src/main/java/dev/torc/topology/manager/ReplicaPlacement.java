@@ -5,6 +5,7 @@ import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Place;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Timing;
@@ -14,7 +15,6 @@ import dev.torc.topology.placement.MemberPlacement;
 import dev.torc.topology.placement.SlotPlacement;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -30,36 +30,36 @@ final class ReplicaPlacement {
     private final Probes probes;
     private final Clocks clocks;
     private final Timing timing;
-    private final Plan plan;
     private int lastCount;
     private long lastJoinNanos;
 
-    ReplicaPlacement(Probes probes, Clocks clocks, Timing timing, Plan plan) {
+    ReplicaPlacement(Probes probes, Clocks clocks, Timing timing) {
         this.probes = probes;
         this.clocks = clocks;
         this.timing = timing;
-        this.plan = plan;
     }
 
-    void tick(MirrorFolder<Node> registered, MirrorFolder<Lease> leases, Draft draft) {
+    /** @param busy ids of the shards whose members must stay as they are */
+    void tick(View view, Roster roster, Set<String> busy, Draft draft) {
         if (draft.isFull()) {
             return;
         }
-        List<Node> nodes = registered.all().values().stream()
+        List<Node> nodes = view.nodes.all().values().stream()
                 .map(Mirror::value)
                 .filter(Objects::nonNull)
                 .toList();
-        adoptRegistrations(nodes, registered, draft);
+        adoptRegistrations(nodes, view, roster, draft);
+        dropOldPlaces(view, draft);
         if (draft.topology().isFormed()) {
-            keepReplaced(draft);
-            fillShards(leases, draft);
-            welcome(leases, draft);
+            keepReplaced(roster, busy, draft);
+            fillShards(roster, busy, draft);
+            welcome(roster, draft);
         } else {
-            form(draft);
+            form(roster, draft);
         }
     }
 
-    private void adoptRegistrations(List<Node> nodes, MirrorFolder<Node> registered, Draft draft) {
+    private void adoptRegistrations(List<Node> nodes, View view, Roster roster, Draft draft) {
         Topology topology = draft.topology();
         List<Node> next = new ArrayList<>(nodes);
         Set<String> ids = nodes.stream().map(Node::id).collect(Collectors.toSet());
@@ -70,14 +70,20 @@ final class ReplicaPlacement {
             }
         }
         for (Node node : nodes) {
-            Mirror<Node> mirror = registered.get(node.id());
+            Mirror<Node> mirror = view.nodes.get(node.id());
+            // A node beyond the size's limit was stopped on purpose.
+            long patienceNanos = roster.admits(node) ? 10 * timing.replacementNanos() : timing.nodeTimeoutNanos();
             if (mirror != null
                     && topology.shardOf(node.id()) == null
-                    && probes.silentNanos(node.id()) > 10 * timing.replacementNanos()) {
+                    && probes.silentNanos(node.id()) > patienceNanos) {
                 next.remove(node);
-                draft.add(
-                        "spare " + node.id() + " is forgotten",
-                        new Change.Delete(Paths.node(node.id()), mirror.version()));
+                List<Change> changes = new ArrayList<>();
+                changes.add(new Change.Delete(Paths.node(node.id()), mirror.version()));
+                Mirror<Place> place = view.places.get(node.process());
+                if (place != null && place.version() >= 0) {
+                    changes.add(new Change.Delete(Paths.place(node.process()), place.version()));
+                }
+                draft.add("spare " + node.id() + " is forgotten", changes.toArray(Change[]::new));
             }
         }
         if (!new HashSet<>(next).equals(new HashSet<>(topology.nodes()))) {
@@ -85,27 +91,35 @@ final class ReplicaPlacement {
         }
     }
 
+    /** Deletes the places of processes that have a successor. */
+    private static void dropOldPlaces(View view, Draft draft) {
+        view.places.all().forEach((process, place) -> {
+            Node node = draft.topology().node(Node.idOf(process));
+            if (!draft.isFull() && place.version() >= 0 && node != null && node.start() > Node.startOf(process)) {
+                draft.add(process + " has ended", new Change.Delete(Paths.place(process), place.version()));
+            }
+        });
+    }
+
     /**
      * Forms the cluster when all nodes that the plan needs have loaded their files. After a while without another one
      * it begins with fewer replicas.
      */
-    private void form(Draft draft) {
+    private void form(Roster roster, Draft draft) {
         long now = clocks.nanos();
-        List<Node> running =
-                draft.topology().nodes().stream().filter(this::isRunning).toList();
-        if (running.size() != lastCount || draft.topology().nodes().stream().anyMatch(this::isLoading)) {
+        List<Node> running = roster.spares(draft.topology());
+        if (running.size() != lastCount || draft.topology().nodes().stream().anyMatch(roster::isLoading)) {
             lastCount = running.size();
             lastJoinNanos = now;
         }
-        boolean isComplete = running.size() >= plan.shards() * (1 + plan.replicas());
-        if (running.size() < plan.shards() || !isComplete && now - lastJoinNanos < 3 * timing.nodeTimeoutNanos()) {
+        boolean isComplete = running.size() >= roster.shards() * (1 + roster.replicas());
+        if (running.size() < roster.shards() || !isComplete && now - lastJoinNanos < 3 * timing.nodeTimeoutNanos()) {
             return;
         }
         List<Shard> shards = new ArrayList<>();
         List<Change> leases = new ArrayList<>();
-        for (List<Node> group : MemberPlacement.form(running, plan.shards(), plan.replicas())) {
-            long journalEpoch =
-                    group.stream().mapToLong(this::journalEpoch).max().orElse(0);
+        for (List<Node> group : MemberPlacement.form(running, roster.shards(), roster.replicas(), roster)) {
+            long journalEpoch = roster.journalEpoch(group);
             NewShard formed =
                     NewShard.of("shard-" + (shards.size() + 1), group, journalEpoch, Lease.State.HELD, timing);
             shards.add(formed.shard());
@@ -122,8 +136,8 @@ final class ReplicaPlacement {
                 leases.toArray(Change[]::new));
     }
 
-    /** Lets nodes that were drained stay where their shard has not enough replicas without them. */
-    private void keepReplaced(Draft draft) {
+    /** Lets released nodes stay where their shard has not enough replicas without them. */
+    private void keepReplaced(Roster roster, Set<String> busy, Draft draft) {
         Topology topology = draft.topology();
         List<String> replaced = new ArrayList<>(topology.replaced());
         replaced.removeIf(node -> {
@@ -131,10 +145,10 @@ final class ReplicaPlacement {
             long others = shard.members().stream()
                     .filter(other -> !topology.isLeaving(other))
                     .count();
-            return others < 1 + plan.replicas();
+            return others < 1 + roster.replicas() && !busy.contains(shard.id());
         });
         if (!draft.isFull() && replaced.size() < topology.replaced().size()) {
-            draft.add("nodes that were drained stay where they are", topology.withReplaced(replaced));
+            draft.add("nodes that were released stay where they are", topology.withReplaced(replaced));
         }
     }
 
@@ -143,11 +157,10 @@ final class ReplicaPlacement {
      * when nobody counts on it any more: until the new one is in sync, the shard has one node more. A lost replica
      * keeps its place until there is a spare, also while a drained one is about to leave.
      */
-    private void fillShards(MirrorFolder<Lease> leases, Draft draft) {
+    private void fillShards(Roster roster, Set<String> busy, Draft draft) {
         for (Shard shard : draft.topology().shards()) {
-            Mirror<Lease> mirror = leases.get(shard.id());
-            Lease lease = mirror == null ? null : mirror.value();
-            if (draft.isFull() || lease == null || shard.weight() == 0) {
+            Lease lease = roster.lease(shard);
+            if (draft.isFull() || lease == null || shard.weight() == 0 || busy.contains(shard.id())) {
                 continue;
             }
             Set<String> drained =
@@ -158,18 +171,19 @@ final class ReplicaPlacement {
                             drained.contains(replica) || probes.silentNanos(replica) > timing.replacementNanos())
                     .toList();
             // A drained primary becomes a replica, and leaves as one.
-            int wanted = plan.replicas() + (drained.contains(shard.primary()) ? 1 : 0);
+            int wanted = roster.replicas() + (drained.contains(shard.primary()) ? 1 : 0);
             Optional<Node> spare = replicas.size() - leaving.size() < wanted
-                    ? MemberPlacement.best(present(shard, leaving, draft.topology()), spares(draft.topology()))
+                    ? MemberPlacement.best(
+                            present(shard, leaving, draft.topology()), roster.spares(draft.topology()), roster)
                     : Optional.empty();
             spare.ifPresent(node -> replicas.add(node.id()));
             for (String replica : leaving) {
-                long staying = replicas.stream()
+                List<String> staying = replicas.stream()
                         .filter(other -> !drained.contains(other))
-                        .count();
+                        .toList();
                 boolean suffices =
-                        drained.contains(replica) ? othersSuffice(replicas, drained, lease) : staying > plan.replicas();
-                if (suffices && !isNeeded(replica, lease)) {
+                        drained.contains(replica) ? roster.suffice(staying, lease) : staying.size() > roster.replicas();
+                if (suffices && !Roster.isNeeded(replica, lease)) {
                     replicas.remove(replica);
                 }
             }
@@ -185,12 +199,11 @@ final class ReplicaPlacement {
     }
 
     /** Notes which replicas have joined: those in sync, and those that say that they have had all data. */
-    private void welcome(MirrorFolder<Lease> leases, Draft draft) {
+    private void welcome(Roster roster, Draft draft) {
         Set<String> joining = new HashSet<>(draft.topology().joining());
         for (Shard shard :
                 joining.isEmpty() ? List.<Shard>of() : draft.topology().shards()) {
-            Mirror<Lease> mirror = leases.get(shard.id());
-            Lease lease = mirror == null ? null : mirror.value();
+            Lease lease = roster.lease(shard);
             if (lease != null && lease.epoch() == shard.epoch()) {
                 lease.inSync().forEach(process -> joining.remove(Node.idOf(process)));
             }
@@ -206,56 +219,9 @@ final class ReplicaPlacement {
         return pulse != null && shard.members().contains(node) && pulse.dataOf().equals(shard.id());
     }
 
-    /**
-     * Returns whether all remaining replicas are in sync, and enough for writes that wait for replicas. The list of a
-     * new primary still contains the replicas of the last one, so each replica must also answer.
-     */
-    private boolean othersSuffice(List<String> replicas, Set<String> drained, Lease lease) {
-        List<String> inSync = lease.inSync().stream().map(Node::idOf).toList();
-        List<String> others =
-                replicas.stream().filter(other -> !drained.contains(other)).toList();
-        return lease.isHeld()
-                && inSync.containsAll(others)
-                && others.size() >= lease.acks()
-                && others.stream().allMatch(other -> probes.silentNanos(other) < timing.probeNanos());
-    }
-
     private static List<Node> present(Shard shard, List<String> lost, Topology topology) {
-        return shard.members().stream()
-                .filter(member -> !lost.contains(member))
-                .map(topology::node)
-                .filter(Objects::nonNull)
+        return topology.members(shard).stream()
+                .filter(member -> !lost.contains(member.id()))
                 .toList();
-    }
-
-    private static boolean isNeeded(String node, Lease lease) {
-        return Node.idOf(lease.primary()).equals(node)
-                || lease.inSync().stream()
-                        .anyMatch(process -> Node.idOf(process).equals(node));
-    }
-
-    private Collection<Node> spares(Topology topology) {
-        return topology.nodes().stream()
-                .filter(node -> topology.shardOf(node.id()) == null
-                        && !topology.drained().contains(node.id())
-                        && isRunning(node))
-                .toList();
-    }
-
-    private boolean isRunning(Node node) {
-        Pulse pulse = probes.pulseSince(node.id(), clocks.nanos() - 2 * timing.renewalNanos());
-        return pulse != null
-                && pulse.process().equals(node.process())
-                && !pulse.health().isLoading();
-    }
-
-    private boolean isLoading(Node node) {
-        Pulse pulse = probes.pulseSince(node.id(), clocks.nanos() - 2 * timing.renewalNanos());
-        return pulse != null && pulse.health().isLoading();
-    }
-
-    private long journalEpoch(Node node) {
-        Pulse pulse = probes.pulseSince(node.id(), 0);
-        return pulse == null ? 0 : pulse.journalEpoch();
     }
 }

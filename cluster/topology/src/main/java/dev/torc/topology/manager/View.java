@@ -8,7 +8,9 @@ import dev.torc.topology.Node;
 import dev.torc.topology.NodeFormats;
 import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Place;
 import dev.torc.topology.Request;
+import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import dev.torc.topology.TopologyFormat;
@@ -22,7 +24,9 @@ final class View {
     final Mirror<Topology> topology;
     final Mirror<FailedNodes> failed;
     final Mirror<NodeFormats> formats;
+    final Mirror<Size> size;
     final MirrorFolder<Node> nodes;
+    final MirrorFolder<Place> places;
     final MirrorFolder<Lease> leases;
     final MirrorFolder<Request> requests;
     private final OldPatches oldPatches;
@@ -38,6 +42,8 @@ final class View {
         failed = new Mirror<>(coordination, clocks, Paths.FAILED, FailedNodes::decode, later, log);
         formats = new Mirror<>(coordination, clocks, Paths.FORMATS, NodeFormats::decode, later, log);
         nodes = new MirrorFolder<>(coordination, clocks, Paths.NODES, Node::decode, later, log);
+        size = new Mirror<>(coordination, clocks, Paths.SIZE, Size::decode, later, log);
+        places = new MirrorFolder<>(coordination, clocks, Paths.PLACES, Place::decode, Long.MAX_VALUE, log);
         leases = new MirrorFolder<>(coordination, clocks, Paths.LEASES, Lease::decode, soon, log);
         requests = new MirrorFolder<>(coordination, clocks, Paths.REQUESTS, Request::decode, later, log);
     }
@@ -46,7 +52,9 @@ final class View {
         topology.tick(now);
         failed.tick(now);
         formats.tick(now);
+        size.tick(now);
         nodes.tick(now);
+        places.tick(now);
         leases.tick(now);
         requests.tick(now);
         oldPatches.tick(topology.version());
@@ -57,6 +65,7 @@ final class View {
         topology.refresh();
         failed.refresh();
         formats.refresh();
+        size.refresh();
         requests.refresh();
     }
 
@@ -65,7 +74,9 @@ final class View {
                 && failed.isFresh()
                 && formats.isFresh()
                 && requests.isFresh()
+                && size.isFresh()
                 && nodes.isLoaded()
+                && places.isLoaded()
                 && leases.isLoaded();
     }
 
@@ -73,7 +84,9 @@ final class View {
         topology.close();
         failed.close();
         formats.close();
+        size.close();
         nodes.close();
+        places.close();
         leases.close();
         requests.close();
     }

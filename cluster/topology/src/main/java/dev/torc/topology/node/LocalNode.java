@@ -6,6 +6,7 @@ import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Place;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Question;
 import dev.torc.topology.Shard;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>any</td><td>the topology names another node as primary, in a newer epoch</td><td>replica</td></tr>
  * <tr><td>standby, loading</td><td>its files are loaded</td><td>standby, spare</td></tr>
  * <tr><td>start</td><td>the topology names this node as primary, but the lease its former process</td><td>standby, undecided</td></tr>
- * <tr><td>any</td><td>the topology has this node in no shard</td><td>standby, spare</td></tr>
+ * <tr><td>any</td><td>the topology has this node in no shard, or in another one than before</td><td>standby, spare</td></tr>
  * <tr><td>any</td><td>a newer process registered under this node's id</td><td>standby, superseded, for good</td></tr>
  * </table>
  */
@@ -50,6 +51,10 @@ public final class LocalNode {
     private final Registration registration;
     private final KnownTopology known;
     private Role role;
+
+    /** The shard that the role belongs to, or an empty string. */
+    private String roleShard = "";
+
     private @Nullable Lease lease;
     private int leaseVersion;
     private String leaseShard = "";
@@ -102,6 +107,11 @@ public final class LocalNode {
      */
     public void readTopologiesBy(Function<byte[], Topology> decoder) {
         known.readBy(decoder);
+    }
+
+    /** Tells where this process runs. Must be called before {@link #start}. */
+    public void runsAt(Place place) {
+        registration.runsAt(place);
     }
 
     public void start() {
@@ -283,12 +293,22 @@ public final class LocalNode {
         decide();
     }
 
-    /** Gives this process the role that follows from topology and lease. No other method changes the role. */
+    /** Gives this process the role that follows from topology and lease. */
     private void decide() {
         if (isLoading()) {
             return;
         }
-        Role next = next();
+        Shard shard = topology().shardOf(id());
+        String current = shard == null ? "" : shard.id();
+        if (!current.equals(roleShard) && registration.problem() == null) {
+            // The epochs of two shards cannot be compared, so the old role ends before the new one is chosen.
+            roleShard = current;
+            become(standby(Reason.SPARE, 0));
+        }
+        become(next());
+    }
+
+    private void become(Role next) {
         if (!next.equals(role)) {
             log.accept(process() + " is " + next + ", was " + role);
             role = next;

@@ -7,6 +7,7 @@ import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Place;
 import dev.torc.topology.Timing;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,6 +26,7 @@ final class Registration {
     private final Coordination coordination;
     private final Clocks clocks;
     private final Consumer<String> log;
+    private Place place = Place.NONE;
     private Node wanted;
     private @Nullable Node written;
     private boolean busy;
@@ -50,6 +52,10 @@ final class Registration {
     /** Returns why this process must not run as its node, as a text for logs, or null if it may. */
     @Nullable String problem() {
         return problem;
+    }
+
+    void runsAt(Place where) {
+        place = where;
     }
 
     /** Changes the address that is registered for this process. */
@@ -121,10 +127,31 @@ final class Registration {
     /** @param registered this process if the change registers it, otherwise null */
     private void write(Change change, @Nullable Node registered) {
         busy = true;
-        coordination.commit(List.of(change), outcome -> {
+        if (registered == null || place.equals(Place.NONE)) {
+            commit(List.of(change), registered);
+            return;
+        }
+        // The place is in the same commit, so that no manager puts the node into a shard without knowing it.
+        String path = Paths.place(registered.process());
+        coordination.commit(
+                List.of(new Change.Create(Paths.PLACES, new byte[0])),
+                folder -> coordination.version(path, (outcome, found) -> {
+                    if (outcome != Outcome.DONE) {
+                        busy = false;
+                    } else if (found >= 0) {
+                        commit(List.of(change, new Change.Check(path, found)), registered);
+                    } else {
+                        commit(List.of(change, new Change.Create(path, place.encode())), registered);
+                    }
+                }));
+    }
+
+    /** @param changes the change of the registration first */
+    private void commit(List<Change> changes, @Nullable Node registered) {
+        coordination.commit(changes, outcome -> {
             busy = false;
             if (outcome == Outcome.DONE) {
-                version = change instanceof Change.Put put ? put.expectedVersion() + 1 : 0;
+                version = changes.getFirst() instanceof Change.Put put ? put.expectedVersion() + 1 : 0;
                 if (registered != null) {
                     written = registered;
                 }

@@ -40,9 +40,23 @@ public final class Draining {
         if (!drained.remove(node)) {
             throw new IllegalArgumentException("this node is not drained");
         }
+        return release(topology.withDrained(drained), node);
+    }
+
+    /** Lets a node leave its shard if that has enough replicas without it. The node is a spare then. */
+    public static Topology release(Topology topology, String node) {
         Set<String> replaced = new HashSet<>(topology.replaced());
         replaced.add(node);
-        return topology.withDrained(drained).withReplaced(replaced); // this drops nodes that are in no shard
+        return topology.withReplaced(replaced); // this drops nodes that are in no shard
+    }
+
+    /** Makes a spare a replica of a shard. */
+    public static Topology join(Topology topology, Shard shard, String spare) {
+        List<String> replicas = new ArrayList<>(shard.replicas());
+        replicas.add(spare);
+        Set<String> joining = new HashSet<>(topology.joining());
+        joining.add(spare);
+        return topology.with(shard.withReplicas(replicas)).withJoining(joining);
     }
 
     /** Replaces a node by a spare. */
@@ -57,12 +71,8 @@ public final class Draining {
         if (topology.shardOf(next) != null) {
             throw new IllegalArgumentException("the new node is no spare. torc cluster nodes shows those");
         }
-        List<String> replicas = new ArrayList<>(shard.replicas());
-        replicas.add(next);
         Set<String> drained = new HashSet<>(topology.drained());
         drained.add(old);
-        Set<String> joining = new HashSet<>(topology.joining());
-        joining.add(next);
-        return topology.with(shard.withReplicas(replicas)).withDrained(drained).withJoining(joining);
+        return join(topology, shard, next).withDrained(drained);
     }
 }

@@ -2,13 +2,16 @@ package dev.torc.topology.operator;
 
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
+import dev.torc.topology.Places;
 import dev.torc.topology.Shard;
+import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import dev.torc.topology.placement.MemberPlacement;
 import dev.torc.topology.placement.SlotPlacement;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -76,6 +79,34 @@ public final class Resizing {
         return rebalance(topology.with(leaving.withWeight(0)).withDrained(drained), maxRate);
     }
 
+    /** Returns the shards that are not about to leave the cluster. */
+    public static List<Shard> staying(Topology topology) {
+        return topology.shards().stream().filter(shard -> shard.weight() > 0).toList();
+    }
+
+    /**
+     * Keeps as many of the shards as a size has, and gives the slots of the others to them. The nodes of those become
+     * spares. Shards that are leaving already go first, then those with the most nodes beyond the size's limit.
+     */
+    public static Topology keep(Topology topology, Size size, Places places) {
+        List<Shard> ranked = new ArrayList<>(topology.shards());
+        ranked.sort(Comparator.<Shard, Boolean>comparing(shard -> shard.weight() == 0)
+                .thenComparingInt(
+                        shard -> size.beyondLimit(shard, topology, places).size()));
+        Topology next = topology;
+        Set<String> drained = new HashSet<>(topology.drained());
+        for (int rank = 0; rank < ranked.size(); rank++) {
+            Shard shard = ranked.get(rank);
+            if (rank >= size.shards()) {
+                next = next.with(shard.withWeight(0));
+            } else if (shard.weight() == 0) {
+                next = next.with(shard.withWeight(1));
+                shard.members().forEach(drained::remove);
+            }
+        }
+        return rebalance(next.withDrained(drained), size.maxRate());
+    }
+
     /** New shards, and the topology that contains them and gives them their slots. Both must be committed together. */
     public record Growth(Topology topology, List<NewShard> shards) {}
 
@@ -90,6 +121,7 @@ public final class Resizing {
             int shards,
             int replicas,
             Collection<Node> spares,
+            Places places,
             long journalEpoch,
             Timing timing,
             long maxRate) {
@@ -105,7 +137,7 @@ public final class Resizing {
         long newest = Math.max(journalEpoch, topology.epoch());
         Topology next = topology;
         Set<String> joining = new HashSet<>(topology.joining());
-        for (List<Node> group : MemberPlacement.form(spares, shards, replicas)) {
+        for (List<Node> group : MemberPlacement.form(spares, shards, replicas, places)) {
             NewShard shard = NewShard.of(freeName(next), group, newest, Lease.State.HELD_EMPTY, timing);
             added.add(shard);
             next = next.withNew(shard.shard());

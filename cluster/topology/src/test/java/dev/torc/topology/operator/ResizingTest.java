@@ -3,6 +3,7 @@ package dev.torc.topology.operator;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.topology.Node;
+import dev.torc.topology.Places;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
@@ -19,7 +20,7 @@ class ResizingTest {
                 .withNodes(List.of(A, B))
                 .with(List.of(new Shard("shard-1", 1, 1, "a", List.of(), Shard.State.SERVED)), new int[Topology.SLOTS])
                 .withDrained(List.of("b"));
-        assertThatThrownBy(() -> Resizing.add(topology, 1, 0, List.of(), 1, Timing.DEFAULT, 0))
+        assertThatThrownBy(() -> Resizing.add(topology, 1, 0, List.of(), Places.NONE, 1, Timing.DEFAULT, 0))
                 .hasMessageContaining("this needs 1 spare node")
                 .hasMessageEndingWith("torc cluster drain --undo: 10.0.0.2:6379");
     }

@@ -3,6 +3,7 @@ package dev.torc.topology.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.topology.Node;
+import dev.torc.topology.Places;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +29,7 @@ class MemberPlacementTest {
                 }
             }
             Collections.shuffle(nodes, random);
-            List<List<Node>> groups = MemberPlacement.form(nodes, perZone, replicas);
+            List<List<Node>> groups = MemberPlacement.form(nodes, perZone, replicas, Places.NONE);
             assertThat(groups).as("seed %d", seed).hasSize(perZone).allSatisfy(group -> {
                 assertThat(group).hasSize(1 + replicas);
                 assertThat(group.stream().map(Node::zone)).doesNotHaveDuplicates();
@@ -41,13 +42,15 @@ class MemberPlacementTest {
     @Test
     void oneMachineMayHaveAllCopies() {
         List<Node> nodes = List.of(node(1, "here", ""), node(2, "here", ""), node(3, "here", ""));
-        assertThat(MemberPlacement.form(nodes, 2, 1)).extracting(List::size).containsExactly(2, 1);
+        assertThat(MemberPlacement.form(nodes, 2, 1, Places.NONE))
+                .extracting(List::size)
+                .containsExactly(2, 1);
     }
 
     @Test
     void theBestSpareSharesNeitherHostNorZone() {
         List<Node> members = List.of(node(1, "a", "x"), node(2, "b", "y"));
         List<Node> spares = List.of(node(3, "a", "z"), node(4, "c", "x"), node(5, "d", "z"));
-        assertThat(MemberPlacement.best(members, spares)).contains(spares.get(2));
+        assertThat(MemberPlacement.best(members, spares, Places.NONE)).contains(spares.get(2));
     }
 }

@@ -32,7 +32,7 @@ final class Chaos {
     private final World world;
     private final Random random;
 
-    private Chaos(World world) {
+    Chaos(World world) {
         this.world = world;
         this.random = world.random;
     }
@@ -131,7 +131,8 @@ final class Chaos {
         world.events.after(duration(), end);
     }
 
-    private void fault() {
+    /** Causes one fault. Most faults end by themselves after a while. */
+    void fault() {
         String node = anyNode();
         switch (random.nextInt(16)) {
             case 0, 1 -> killAndRestart(node);

@@ -2,6 +2,7 @@ package dev.torc.topology.simulation;
 
 import dev.torc.topology.Node;
 import dev.torc.topology.PatchingCoordination;
+import dev.torc.topology.Place;
 import dev.torc.topology.Question;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
@@ -35,6 +36,7 @@ final class SimulatedNode extends SimulatedProcess {
                 topology -> view = topology,
                 text -> world.trace(id, text));
         local.readTopologiesBy(world.reads::decode);
+        local.runsAt(world.places.getOrDefault(id, Place.NONE));
         local.start();
         startTicking(local::tick);
     }

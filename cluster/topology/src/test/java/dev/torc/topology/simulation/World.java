@@ -8,9 +8,12 @@ import dev.torc.topology.ModelCoordination;
 import dev.torc.topology.Node;
 import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Place;
+import dev.torc.topology.Places;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import dev.torc.topology.SharedSettings;
+import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import dev.torc.topology.TopologyFormat;
@@ -26,6 +29,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -61,6 +65,9 @@ final class World {
     private final List<String> trace;
     private int writes;
 
+    /** Changes of operators that have no answer yet. */
+    private int openChanges;
+
     /** How long a source takes to copy one slot, without the time of messages. */
     long slotCopyNanos;
 
@@ -69,6 +76,12 @@ final class World {
 
     /** Chooses the nodes that start as an older version, which neither reads nor writes patches. */
     Predicate<String> isOldVersion = id -> false;
+
+    /** The places of the nodes that start from now on, by id. */
+    final Map<String, Place> places = new HashMap<>();
+
+    /** The number of replicas that an operator has asked for last. */
+    private int replicas;
 
     /** When the last node will have loaded its files. */
     private long loadedNanos;
@@ -95,6 +108,19 @@ final class World {
     }
 
     World(long seed, Plan plan, int acks, Timing timing, @Nullable List<String> trace, IntFunction<String> names) {
+        this(seed, plan, acks, timing, trace, names, number -> Place.NONE);
+    }
+
+    /** @param placed places of the first nodes, which are numbered from 1 */
+    World(
+            long seed,
+            Plan plan,
+            int acks,
+            Timing timing,
+            @Nullable List<String> trace,
+            IntFunction<String> names,
+            IntFunction<Place> placed) {
+        this.replicas = plan.replicas();
         this.timing = timing;
         this.random = new Random(seed);
         this.acks = acks;
@@ -105,6 +131,7 @@ final class World {
         this.network = new Network(events, random);
         this.invariants = new Invariants(this);
         for (int i = 1; i <= plan.shards() * (1 + plan.replicas()); i++) {
+            places.put(names.apply(i), placed.apply(i));
             start(names.apply(i), new Journal());
         }
         for (int i = 1; i <= 2; i++) {
@@ -340,10 +367,13 @@ final class World {
             Topology next = growth.topology().after(TopologyFormat.decode(found.value()));
             changes.add(new Change.Put(Paths.TOPOLOGY, TopologyFormat.encode(next), found.version()));
             Coordination operator = new PatchingCoordination(coordination.connect(Runnable::run));
+            openChanges++;
             operator.read(
                     Paths.TOPOLOGY,
-                    (read, same) ->
-                            operator.commit(changes, outcome -> trace("world", "operator: " + what + ": " + outcome)));
+                    (read, same) -> operator.commit(changes, outcome -> {
+                        openChanges--;
+                        trace("world", "operator: " + what + ": " + outcome);
+                    }));
         } catch (IllegalArgumentException e) {
             trace("world", "operator: " + what + " is refused: " + e.getMessage());
         }
@@ -365,8 +395,45 @@ final class World {
                     .mapToLong(node -> running(node.id()).replication.epoch())
                     .max()
                     .orElse(0);
-            return Resizing.add(topology, count, plan.replicas(), spares, epoch, timing, 0);
+            return Resizing.add(topology, count, plan.replicas(), spares, currentPlaces(), epoch, timing, 0);
         });
+    }
+
+    Places currentPlaces() {
+        return node -> places.getOrDefault(node.id(), Place.NONE);
+    }
+
+    /** Stores a size like {@code torc cluster resize}, and returns when it is stored. */
+    void wantSize(Size size) {
+        trace("world", "operator: " + size);
+        replicas = size.replicas();
+        boolean[] isStored = {false};
+        insist(
+                "store " + size,
+                () -> {
+                    Versioned last = coordination.newest(Paths.SIZE);
+                    Versioned found = Objects.requireNonNull(coordination.newest(Paths.TOPOLOGY));
+                    Topology topology = TopologyFormat.decode(found.value());
+                    coordination
+                            .connect(Runnable::run)
+                            .commit(
+                                    List.of(
+                                            last == null
+                                                    ? new Change.Create(Paths.SIZE, size.encode())
+                                                    : new Change.Put(Paths.SIZE, size.encode(), last.version()),
+                                            new Change.Put(
+                                                    Paths.TOPOLOGY,
+                                                    TopologyFormat.encode(topology.after(topology)),
+                                                    found.version())),
+                                    outcome -> isStored[0] |= outcome == Coordination.Outcome.DONE);
+                },
+                () -> isStored[0]);
+    }
+
+    /** Ends a node for good, and returns its disk. */
+    Journal remove(String id) {
+        kill(id);
+        return Objects.requireNonNull(disks.remove(id));
     }
 
     /** Changes the timing like {@code torc cluster node-timeout}. */
@@ -423,7 +490,7 @@ final class World {
             SimulatedNode primary = nodes.get(shard.primary());
             if (primary == null
                     || !primary.replication.isOpen()
-                    || shard.replicas().size() < plan.replicas()) {
+                    || shard.replicas().size() < replicas) {
                 return false;
             }
             List<String> inSync = invariants.lease(shard.id()).inSync();
@@ -458,6 +525,7 @@ final class World {
     }
 
     void useAllNodes() {
+        await("earlier changes have their answers", 30 * SECOND, () -> openChanges == 0);
         insist(
                 "use all nodes",
                 topology -> {

@@ -115,8 +115,8 @@ final class GrowingCluster implements AutoCloseable {
 
     void addShard() throws IOException {
         Timing timing = Timing.of(observer.nodeTimeout());
-        observer.change(
-                report -> Resizing.add(report.topology(), 1, 0, spares(report), newestEpoch(report), timing, 0));
+        observer.change(report ->
+                Resizing.add(report.topology(), 1, 0, spares(report), report.places(), newestEpoch(report), timing, 0));
     }
 
     private static List<Node> spares(ClusterReport report) {

@@ -1,0 +1,213 @@
+package dev.torc.app.cluster;
+
+import dev.torc.manager.ClusterObserver;
+import dev.torc.manager.ClusterReport;
+import dev.torc.nodes.LoadMeter;
+import dev.torc.nodes.LoadMeter.Reading;
+import dev.torc.terminal.Quantity;
+import dev.torc.topology.Node;
+import dev.torc.topology.NodeFormats;
+import dev.torc.topology.Place;
+import dev.torc.topology.Shard;
+import dev.torc.topology.Size;
+import dev.torc.topology.Topology;
+import dev.torc.topology.load.Room;
+import dev.torc.topology.load.ShardLoad;
+import dev.torc.topology.operator.Resizing;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code torc cluster resize}: checks a size, stores it for the managers, and shows how they reach it. */
+@Command(
+        name = "resize",
+        description = "Grow or shrink the cluster to so many shards and replicas, while it serves. No key is lost.",
+        footer = {
+            "",
+            "New shards and replicas are made of spare nodes, and nodes that are not needed any more become spares.",
+            "The same command shows the progress again. Another size may be given at any time. Example:",
+            "  torc cluster resize --shards 4 --replicas 2",
+            "",
+            "Exit code: 0 if it is done; 1 if it is refused, or if somebody has asked for another size meanwhile."
+        })
+final class SizeCommand extends ClusterCommand.Looking {
+    @Option(names = "--shards", paramLabel = "N", description = "of the cluster (default: as it is)")
+    private @Nullable Integer shards;
+
+    @Option(names = "--replicas", paramLabel = "N", description = "of each shard (default: as it is)")
+    private @Nullable Integer replicas;
+
+    @Option(
+            names = "--keep-nodes",
+            paramLabel = "N",
+            description =
+                    "use only the nodes whose cluster-node-number is below N, and end as soon as the others can be"
+                            + " stopped. The managers do the rest")
+    private int keptNodes = Size.ALL_NODES;
+
+    @Option(names = "--evict", description = "shrink even if the data does not fit, so that keys are evicted")
+    private boolean mayEvict;
+
+    @Option(
+            names = "--max-rate",
+            paramLabel = "BYTES",
+            description = "a second that each shard may send, 20mb for example (default: no limit)")
+    private String maxRate = "0";
+
+    @Option(names = "--dry-run", description = "only check the size, and print what would change")
+    private boolean isDryRun;
+
+    @Option(names = "--no-wait", description = "do not wait until the cluster has the size")
+    private boolean isImpatient;
+
+    @Override
+    int run(ClusterObserver observer, ClusterReport report) throws IOException {
+        Size size = wanted(report);
+        checkVersions(observer, report, size);
+        checkReplicas(report, size);
+        checkRoom(report, size);
+        PrintWriter out = terminal.out();
+        out.println("The cluster is to have " + SizeText.of(size) + ".");
+        if (isDryRun) {
+            out.println("Left to do: " + new SizeText(report, size).left() + ". Nothing was changed.");
+            return ExitCode.OK;
+        }
+        observer.resize(size);
+        out.flush();
+        if (isImpatient) {
+            return ExitCode.OK;
+        }
+        ClusterReport after = new Waiting(observer, terminal, "torc cluster resize with the old size goes back.")
+                .until(now -> !isCurrent(size, now) || isDone(size, now), now -> new SizeText(now, size).left());
+        if (!isCurrent(size, after)) {
+            throw new IOException("somebody has changed the cluster's size meanwhile: see torc cluster status");
+        }
+        if (keptNodes != Size.ALL_NODES) {
+            out.println("Done: no shard has a node with the number " + keptNodes + " or a higher one.");
+        } else if (after.spares().isEmpty()) {
+            out.println("Done.");
+        } else {
+            out.println("Done. These nodes are in no shard, and can be stopped: "
+                    + after.spares().stream().map(ClusterText::address).collect(Collectors.joining(", ")));
+        }
+        return ExitCode.OK;
+    }
+
+    private Size wanted(ClusterReport report) throws IOException {
+        List<Shard> staying = Resizing.staying(report.topology());
+        if (shards == null && replicas == null || staying.isEmpty() && (shards == null || replicas == null)) {
+            throw terminal.wrongOption(
+                    "no size (expected: --shards N " + (staying.isEmpty() ? "and" : "or") + " --replicas N)");
+        }
+        Size last = report.size();
+        int shardsNow = last != null && last.isWanted() ? last.shards() : staying.size();
+        int replicasNow = last != null
+                ? last.replicas()
+                : staying.stream()
+                        .mapToInt(shard -> shard.replicas().size())
+                        .max()
+                        .orElse(0);
+        return new Size(
+                shards == null ? shardsNow : shards,
+                replicas == null ? replicasNow : replicas,
+                keptNodes,
+                ResizeCommands.rate(maxRate),
+                Size.State.WANTED);
+    }
+
+    /** Refuses a size that this command would wait for in vain. */
+    private void checkVersions(ClusterObserver observer, ClusterReport report, Size size) throws IOException {
+        if (isDone(size, report)) {
+            return;
+        }
+        NodeFormats formats = observer.formats();
+        if (formats == null || formats.tooOldToChangeShards(report.topology()).isPresent()) {
+            throw new IOException("some managers or nodes run an older version of Torc, so nothing was changed."
+                    + " Upgrade all of them with the size that the cluster has, and change the size afterwards");
+        }
+        Optional<Node> unnumbered = unnumbered(report, size);
+        if (unnumbered.isPresent()) {
+            throw new IOException(ClusterText.address(unnumbered.get()) + " has no number, so nothing was changed"
+                    + " (expected with --keep-nodes: the setting cluster-node-number on every node)");
+        }
+    }
+
+    private static void checkReplicas(ClusterReport report, Size size) throws IOException {
+        int acks = report.leases().values().stream()
+                .mapToInt(lease -> lease.acks())
+                .max()
+                .orElse(0);
+        if (size.replicas() < acks) {
+            throw new IOException(ClusterText.count(size.replicas(), "replica") + " (expected: at least " + acks
+                    + ", as writes wait for so many). Lower min-replicas-to-ack first. Nothing was changed");
+        }
+    }
+
+    private void checkRoom(ClusterReport report, Size size) throws IOException {
+        Topology topology = report.topology();
+        if (mayEvict || size.shards() >= Resizing.staying(topology).size()) {
+            return;
+        }
+        List<ShardLoad> loads = new ArrayList<>();
+        for (Reading reading : new LoadMeter(access.nodes()).look(ShownLoad.sources(report))) {
+            ShardLoad load = reading.load();
+            if (load == null) {
+                throw new IOException(
+                        "the memory of " + reading.source().shard().id() + " is not known (" + reading.problem()
+                                + "), so nothing was changed. See torc cluster status");
+            }
+            loads.add(load);
+        }
+        List<String> leaving = Resizing.keep(topology, size, report.places()).shards().stream()
+                .filter(shard -> shard.weight() == 0)
+                .map(Shard::id)
+                .toList();
+        ShardLoad full = Room.lacking(loads, leaving).orElse(null);
+        if (full != null) {
+            throw new IOException("the data does not fit into " + ClusterText.count(size.shards(), "shard") + ": "
+                    + full.shard() + " would hold " + Quantity.written(full.usedBytes()) + " (expected: up to "
+                    + Math.round(100 * Room.USABLE) + " % of its maxmemory, " + Quantity.written(full.maxBytes())
+                    + "). Nothing was changed. Give the nodes more memory first, or let them evict keys: --evict");
+        }
+    }
+
+    private static boolean isCurrent(Size size, ClusterReport report) {
+        Size stored = report.size();
+        return stored != null
+                && stored.state() != Size.State.ENDED
+                && stored.in(size.state()).equals(size);
+    }
+
+    private static boolean isDone(Size size, ClusterReport report) {
+        Topology topology = report.topology();
+        if (size.nodes() == Size.ALL_NODES) {
+            return size.isSizeOf(topology, report.places());
+        }
+        return unnumbered(report, size).isEmpty()
+                && topology.shards().stream()
+                        .allMatch(shard -> size.beyondLimit(shard, topology, report.places())
+                                .isEmpty());
+    }
+
+    /** Returns a shard's node that may be beyond the limit, because it has no number and there are too many nodes. */
+    private static Optional<Node> unnumbered(ClusterReport report, Size size) {
+        Topology topology = report.topology();
+        long present = topology.nodes().stream()
+                .filter(node ->
+                        topology.shardOf(node.id()) != null || report.pulses().containsKey(node.id()))
+                .count();
+        return size.nodes() == Size.ALL_NODES || present <= size.nodes()
+                ? Optional.empty()
+                : topology.nodes().stream()
+                        .filter(node -> topology.shardOf(node.id()) != null
+                                && report.places().of(node).number() == Place.NO_NUMBER)
+                        .findFirst();
+    }
+}
