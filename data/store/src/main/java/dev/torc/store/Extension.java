@@ -87,10 +87,6 @@ public final class Extension {
         return this;
     }
 
-    public boolean isEmpty() {
-        return has == 0;
-    }
-
     /** Sets until when the value is fresh, in Unix milliseconds. {@link #ALWAYS} means for ever. */
     public Extension freshUntilMs(long ms) {
         freshUntilMs = ms;

@@ -14,7 +14,6 @@ public final class TierStats {
 
     final LongAdder reads = new LongAdder();
     final LongAdder readBytes = new LongAdder();
-    final LongAdder missing = new LongAdder();
     final LongAdder damaged = new LongAdder();
     private final LongAdder errors = new LongAdder();
     private volatile @Nullable IOException firstError;
@@ -55,11 +54,6 @@ public final class TierStats {
 
     public long readBytes() {
         return readBytes.sum();
-    }
-
-    /** Values that could not be read, for any reason. */
-    public long missing() {
-        return missing.sum();
     }
 
     /** Values that the drive returned with other bytes than were written. */

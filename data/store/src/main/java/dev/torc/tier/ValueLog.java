@@ -306,7 +306,6 @@ public final class ValueLog implements AutoCloseable {
         if (entry != 0 && !isOver(position)) {
             stats.damaged.increment();
         }
-        stats.missing.increment();
         return 0;
     }
 

@@ -90,11 +90,6 @@ public final class FakeProcess implements ServerProcess {
     }
 
     @Override
-    public long peakResidentBytes() {
-        return 300 << 20;
-    }
-
-    @Override
     public long userCpuMicros() {
         return 3_000_000;
     }

@@ -16,25 +16,17 @@ final class ProcessFacts {
     private ProcessFacts() {}
 
     static long residentBytes() {
-        return statusKilobytes("VmRSS:") * 1024;
-    }
-
-    static long peakResidentBytes() {
-        return statusKilobytes("VmHWM:") * 1024;
-    }
-
-    private static long statusKilobytes(String field) {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
-                if (line.startsWith(field)) {
+                if (line.startsWith("VmRSS:")) {
                     String digits = line.replaceAll("[^0-9]", "");
-                    return digits.isEmpty() ? 0 : Long.parseLong(digits);
+                    return digits.isEmpty() ? 0 : Long.parseLong(digits) * 1024;
                 }
             }
         } catch (IOException e) {
             // Not Linux.
         }
-        return Runtime.getRuntime().totalMemory() / 1024;
+        return Runtime.getRuntime().totalMemory();
     }
 
     static long userCpuMicros() {

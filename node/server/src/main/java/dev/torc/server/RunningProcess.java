@@ -64,11 +64,6 @@ final class RunningProcess implements ServerProcess {
     }
 
     @Override
-    public long peakResidentBytes() {
-        return ProcessFacts.peakResidentBytes();
-    }
-
-    @Override
     public long userCpuMicros() {
         return ProcessFacts.userCpuMicros();
     }

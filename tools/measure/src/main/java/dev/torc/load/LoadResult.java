@@ -8,9 +8,6 @@ package dev.torc.load;
  * @param unsent requests that became due but were never sent, because the server was slower than the rate
  */
 record LoadResult(Tally tally, long elapsedNanos, long clientCpuNanos, long unsent) {
-    long requests() {
-        return tally.totalLatency().count();
-    }
 
     double perSecond(long requests) {
         return elapsedNanos == 0 ? 0 : requests * 1e9 / elapsedNanos;

@@ -211,9 +211,4 @@ final class HotKeys {
             return late || value.askedNs == 0 && now - value.readNs >= AGE_MAX_NS;
         });
     }
-
-    /** Returns the number of keys whose values are kept. */
-    int size() {
-        return values.size();
-    }
 }

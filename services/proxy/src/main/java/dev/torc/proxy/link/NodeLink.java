@@ -249,10 +249,6 @@ public final class NodeLink implements ConnectionHandler {
         waiting.add(action);
     }
 
-    boolean isIdle() {
-        return unanswered == 0 && log.unsent() == 0;
-    }
-
     /**
      * Sends a request after the earlier ones.
      *

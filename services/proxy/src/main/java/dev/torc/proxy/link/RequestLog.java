@@ -18,7 +18,6 @@ final class RequestLog {
     private @Nullable Chunk head;
 
     private @Nullable Chunk tail;
-    private long unsent;
 
     RequestLog(BufferPool pool) {
         this(pool, CHUNK_BYTES);
@@ -46,7 +45,6 @@ final class RequestLog {
         to.use();
         request.stored(to, to.end, length);
         to.end += length;
-        unsent += length;
         return true;
     }
 
@@ -93,14 +91,8 @@ final class RequestLog {
         Chunk first = head;
         if (first != null) {
             first.sent += bytes;
-            unsent -= bytes;
             advance();
         }
-    }
-
-    /** Returns how many bytes are still to be sent. */
-    long unsent() {
-        return unsent;
     }
 
     /** Frees memory that holds no requests. */

@@ -227,10 +227,4 @@ public final class ReplyScanner {
     public String lastError() {
         return new String(error, 0, errorLength, StandardCharsets.ISO_8859_1);
     }
-
-    /** Forgets a reply that has arrived only in part. */
-    public void clear() {
-        state = State.TYPE;
-        valuesLeft = 0;
-    }
 }

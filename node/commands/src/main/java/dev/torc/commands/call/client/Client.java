@@ -51,7 +51,10 @@ public final class Client {
     private boolean postponed;
     private ReplyMode replyMode = ReplyMode.ON;
     private long lastActiveMs;
+
+    /** How many commands it has run, failed ones included. */
     private long commands;
+
     private long fetchedFor = -1;
     private int fetches;
     private long lastWrite;
@@ -314,11 +317,6 @@ public final class Client {
     /** Unix milliseconds of its last command. */
     public long lastActiveMs() {
         return lastActiveMs;
-    }
-
-    /** Returns how many commands it has run, failed ones included. */
-    public long commands() {
-        return commands;
     }
 
     /** Returns the last command that it sent; null before the first, and after an unknown one. */

@@ -26,9 +26,6 @@ public interface ServerProcess {
     /** Returns the resident bytes of pages for data and network buffers, idle pages included. */
     long pageBytesResident();
 
-    /** Returns the most resident bytes that the process has had. */
-    long peakResidentBytes();
-
     /**
      * Returns the processor time of the process in microseconds, in user mode; {@link #systemCpuMicros} has that in
      * kernel mode.

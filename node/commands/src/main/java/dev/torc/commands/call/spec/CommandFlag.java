@@ -48,12 +48,8 @@ public enum CommandFlag {
 
     private static final CommandFlag[] VALUES = values();
 
+    /** The name in COMMAND INFO and in spec files. */
     private final String wireName = name().toLowerCase(Locale.ROOT);
-
-    /** Returns the flag's name in COMMAND INFO and in spec files. */
-    public String wireName() {
-        return wireName;
-    }
 
     @SuppressWarnings("EnumOrdinal") // The bits never leave the process.
     long bit() {
@@ -72,11 +68,6 @@ public enum CommandFlag {
 
     /** Returns the {@link #bit} of the flag with a name. */
     static long bitOf(String wireName) {
-        for (CommandFlag flag : VALUES) {
-            if (flag.wireName.equals(wireName)) {
-                return flag.bit();
-            }
-        }
-        throw new IllegalArgumentException("unknown command flag " + wireName);
+        return valueOf(wireName.toUpperCase(Locale.ROOT)).bit();
     }
 }

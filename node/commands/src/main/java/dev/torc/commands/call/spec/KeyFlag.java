@@ -2,6 +2,7 @@ package dev.torc.commands.call.spec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** What a command does to the keys of a key spec, in the order of COMMAND INFO. */
 public enum KeyFlag {
@@ -36,10 +37,6 @@ public enum KeyFlag {
         this.wireName = wireName;
     }
 
-    public String wireName() {
-        return wireName;
-    }
-
     @SuppressWarnings("EnumOrdinal") // The bits never leave the process.
     int bit() {
         return 1 << ordinal();
@@ -64,11 +61,6 @@ public enum KeyFlag {
     }
 
     static int bitOf(String wireName) {
-        for (KeyFlag flag : VALUES) {
-            if (flag.wireName.equals(wireName)) {
-                return flag.bit();
-            }
-        }
-        throw new IllegalArgumentException("unknown key flag " + wireName);
+        return valueOf(wireName.toUpperCase(Locale.ROOT)).bit();
     }
 }

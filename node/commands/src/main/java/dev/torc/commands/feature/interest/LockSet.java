@@ -18,11 +18,6 @@ public final class LockSet {
         Arrays.fill(bits, 0);
     }
 
-    /** Returns how many partitions the keyspace has. */
-    int partitions() {
-        return keyspace.partitions();
-    }
-
     /**
      * Adds the partition of a key.
      *
