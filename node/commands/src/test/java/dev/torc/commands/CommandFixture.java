@@ -72,6 +72,7 @@ public final class CommandFixture implements AutoCloseable {
         keyspace = new Keyspace(PARTITIONS, DATABASES, pages, random::nextLong, nowMs);
         server = new ServerState(
                 keyspace, registry, new Settings("/"), world(random), LoggerFactory.getLogger(CommandFixture.class));
+        server.persistence(new NoPersistence(nowMs));
         stats = LoopStats.of(server).add();
         reply = new Reply(stats);
         call = new Call(server, reply);

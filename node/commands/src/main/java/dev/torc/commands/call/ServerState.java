@@ -62,7 +62,7 @@ public final class ServerState {
     private @Nullable ServerProcess process;
     private volatile boolean activeExpiry = true;
     private volatile boolean requiresLogin;
-    private Persistence persistence;
+    private @Nullable Persistence persistence;
     private Replication replication = Replication.none();
     private @Nullable Cluster cluster;
 
@@ -73,7 +73,6 @@ public final class ServerState {
         this.world = world;
         this.log = log;
         this.random = world::random;
-        this.persistence = Persistence.none(world.wallMs());
     }
 
     public Keyspace keyspace() {
@@ -108,7 +107,7 @@ public final class ServerState {
     }
 
     public Persistence persistence() {
-        return persistence;
+        return Objects.requireNonNull(persistence);
     }
 
     /** Set once, before the first client connects. */

@@ -109,9 +109,4 @@ public interface Persistence {
     long loadedExpired();
 
     long loadedKeys();
-
-    /** Returns the persistence of a server that saves nothing. */
-    static Persistence none(long startedMs) {
-        return new NoPersistence(startedMs);
-    }
 }

@@ -1,10 +1,11 @@
-package dev.torc.commands.call.environment;
+package dev.torc.commands;
 
 import dev.torc.commands.call.client.ClientConnection;
+import dev.torc.commands.call.environment.Persistence;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** For servers that save nothing. */
+/** The persistence of a {@link CommandFixture}, which saves nothing. */
 record NoPersistence(long startedMs) implements Persistence {
     private static final String NOTHING = "ERR this server keeps nothing on disk";
     private static final Job NEVER = new Job(false, 0, false, -1, 0);
