@@ -6,12 +6,12 @@ import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
 import dev.torc.links.Login;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.replication.KnownReplicas.Address;
 import dev.torc.settings.ReplicationSettings;
 import java.io.IOException;
 import java.net.Socket;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class LostWrites {
     private static final int ANSWER_MS = 2_000;
     private static final int ANSWER_MAX = 1 << 20;
-    private static final String OFFSET = "master_repl_offset:";
 
     /** A replica with more data, and its offset. */
     record Source(Address address, long offset) {}
@@ -70,17 +69,11 @@ final class LostWrites {
             RespClient client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, ANSWER_MAX);
             Login.authenticate(
                     client.input(), socket.getOutputStream(), settings.user.value(), settings.password.value());
-            List<String> info =
-                    client.call("INFO", "replication").text().lines().toList();
-            boolean follows = info.contains("role:slave")
-                    && !info.contains("master_sync_in_progress:1")
-                    && info.contains("master_replid:" + ReplicationFigures.id(epoch));
-            for (String line : info) {
-                if (follows && line.startsWith(OFFSET)) {
-                    return Long.parseLong(line.substring(OFFSET.length())) - 1;
-                }
-            }
-            return -1;
+            InfoReply info = InfoReply.parse(client.call("INFO", "replication").text());
+            boolean follows = info.text("role").equals("slave")
+                    && info.number("master_sync_in_progress") == 0
+                    && info.text("master_replid").equals(ReplicationFigures.id(epoch));
+            return follows ? info.number("master_repl_offset") - 1 : -1;
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.nodes;
 
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
@@ -7,9 +8,7 @@ import dev.torc.topology.Topology;
 import dev.torc.topology.load.ShardLoad;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -88,15 +87,14 @@ public final class LoadMeter {
         }
     }
 
-    private static ShardLoad load(
-            Source source, Map<String, String> info, double operations, boolean isFullWhenEvicting) {
-        boolean counts = isFullWhenEvicting || "noeviction".equals(info.get("maxmemory_policy"));
+    private static ShardLoad load(Source source, InfoReply info, double operations, boolean isFullWhenEvicting) {
+        boolean counts = isFullWhenEvicting || info.text("maxmemory_policy").equals("noeviction");
         return new ShardLoad(
                 source.shard().id(),
                 source.shard().weight(),
                 operations,
-                number(info, "used_memory"),
-                counts ? number(info, "maxmemory") : 0);
+                info.number("used_memory"),
+                counts ? info.number("maxmemory") : 0);
     }
 
     /** Returns how many commands on data the node has run since its start. */
@@ -111,19 +109,8 @@ public final class LoadMeter {
         return calls;
     }
 
-    private static long number(Map<String, String> info, String field) {
-        return Long.parseLong(info.getOrDefault(field, "0"));
-    }
-
-    private static Map<String, String> info(NodeClient client) throws IOException {
-        Map<String, String> info = new HashMap<>();
-        client.call("INFO").text().lines().forEach(line -> {
-            int colon = line.indexOf(':');
-            if (colon > 0) {
-                info.put(line.substring(0, colon), line.substring(colon + 1).strip());
-            }
-        });
-        return info;
+    private static InfoReply info(NodeClient client) throws IOException {
+        return InfoReply.parse(client.call("INFO").text());
     }
 
     // ---- by slot
@@ -162,8 +149,8 @@ public final class LoadMeter {
                 bySlot[slot] = Math.max(0, bySlot[slot] / elapsed); // the count begins anew if a node has restarted
             }
             for (int i = 0; i < shards.size(); i++) {
-                Map<String, String> info = info(clients.get(i));
-                loads.add(load(shards.get(i), info, number(info, "instantaneous_ops_per_sec"), false));
+                InfoReply info = info(clients.get(i));
+                loads.add(load(shards.get(i), info, info.number("instantaneous_ops_per_sec"), false));
             }
             return new Measured(loads, bySlot);
         } finally {

@@ -4,16 +4,16 @@ import dev.torc.load.wire.Conversation;
 import dev.torc.load.wire.Endpoint;
 import dev.torc.load.wire.Protocol;
 import dev.torc.protocol.client.ErrorReplyException;
+import dev.torc.protocol.client.InfoReply;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.Map;
 
 /** A server's own figures, from INFO or memcached's statistics. Missing figures are 0 or empty. */
 final class ServerFigures {
     private final boolean memcached;
-    private final Map<String, String> figures;
+    private final InfoReply figures;
 
-    private ServerFigures(boolean memcached, Map<String, String> figures) {
+    private ServerFigures(boolean memcached, InfoReply figures) {
         this.memcached = memcached;
         this.figures = figures;
     }
@@ -21,16 +21,16 @@ final class ServerFigures {
     /** Reads the figures on a new connection. If the server refuses, all figures are 0. */
     static ServerFigures ask(Endpoint endpoint) throws IOException {
         boolean memcached = endpoint.protocol() == Protocol.MEMCACHED;
-        Map<String, String> figures = new HashMap<>();
+        InfoReply figures = new InfoReply(Map.of());
         try (Conversation conversation = endpoint.converse()) {
             if (memcached) {
-                parse(conversation.askLine("stats").replace("STAT ", ""), " ", figures);
+                figures = InfoReply.parse(conversation.askLine("stats").replace("STAT ", ""), ' ');
             } else {
-                parse(conversation.ask("INFO"), ":", figures);
-                figures.put("keys", conversation.ask("DBSIZE"));
+                figures = InfoReply.parse(conversation.ask("INFO"));
+                figures.fields().put("keys", conversation.ask("DBSIZE"));
             }
         } catch (ErrorReplyException e) {
-            return new ServerFigures(memcached, figures);
+            // What the server has not told is 0.
         }
         return new ServerFigures(memcached, figures);
     }
@@ -46,42 +46,25 @@ final class ServerFigures {
         }
     }
 
-    private static void parse(String text, String separator, Map<String, String> figures) {
-        text.lines().forEach(line -> {
-            int at = line.indexOf(separator);
-            if (at > 0) {
-                figures.put(line.substring(0, at), line.substring(at + 1).strip());
-            }
-        });
-    }
-
     long keys() {
-        return number(memcached ? "curr_items" : "keys");
+        return figures.number(memcached ? "curr_items" : "keys");
     }
 
     long evicted() {
-        return number(memcached ? "evictions" : "evicted_keys");
+        return figures.number(memcached ? "evictions" : "evicted_keys");
     }
 
     /** Returns the size of the data in bytes, as the server counts it. */
     long usedBytes() {
-        return number(memcached ? "bytes" : "used_memory");
+        return figures.number(memcached ? "bytes" : "used_memory");
     }
 
     /** Returns the memory limit in bytes, or 0 for none. */
     long maxBytes() {
-        return number(memcached ? "limit_maxbytes" : "maxmemory");
+        return figures.number(memcached ? "limit_maxbytes" : "maxmemory");
     }
 
     String policy() {
-        return figures.getOrDefault("maxmemory_policy", "");
-    }
-
-    private long number(String name) {
-        try {
-            return Long.parseLong(figures.getOrDefault(name, "0"));
-        } catch (NumberFormatException e) {
-            return 0;
-        }
+        return figures.text("maxmemory_policy");
     }
 }

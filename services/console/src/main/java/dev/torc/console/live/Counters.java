@@ -1,9 +1,9 @@
 package dev.torc.console.live;
 
 import dev.torc.nodes.LoadMeter;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -17,13 +17,7 @@ import java.util.TreeMap;
 record Counters(long nanos, Map<String, String> info, long calls, TreeMap<Long, Long> latencies) {
     /** @param histogram reply to LATENCY HISTOGRAM, or an error from a server that does not have it */
     static Counters read(long nanos, RespValue info, RespValue histogram) throws IOException {
-        Map<String, String> fields = new HashMap<>();
-        info.text().lines().forEach(line -> {
-            int colon = line.indexOf(':');
-            if (colon > 0) {
-                fields.put(line.substring(0, colon), line.substring(colon + 1).strip());
-            }
-        });
+        Map<String, String> fields = InfoReply.parse(info.text()).fields();
         long calls = 0;
         TreeMap<Long, Long> byBound = new TreeMap<>();
         if (histogram.isError()) {

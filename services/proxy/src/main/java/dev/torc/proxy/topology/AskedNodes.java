@@ -3,6 +3,7 @@ package dev.torc.proxy.topology;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.ErrorReplyException;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -39,8 +40,6 @@ public final class AskedNodes implements TopologySource {
     private static final int ASKED_MAX = 8;
 
     private static final int ENOUGH = 3;
-
-    private static final String EPOCH = "cluster_current_epoch:";
 
     private final List<NodeAddress> seeds;
     private final NodeLogin login;
@@ -154,12 +153,7 @@ public final class AskedNodes implements TopologySource {
     }
 
     private static long epoch(String info) {
-        for (String line : info.split("\r\n", -1)) {
-            if (line.startsWith(EPOCH)) {
-                return Long.parseLong(line.substring(EPOCH.length()));
-            }
-        }
-        return 0;
+        return InfoReply.parse(info).number("cluster_current_epoch");
     }
 
     private static Placement placement(NodeAddress asked, RespClient client) throws IOException {
