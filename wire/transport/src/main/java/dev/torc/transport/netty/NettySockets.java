@@ -7,6 +7,13 @@ import io.netty.channel.IoEvent;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollIoEvent;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollIoOps;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoEvent;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.nio.NioIoOps;
@@ -15,6 +22,7 @@ import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.spi.SelectorProvider;
@@ -27,37 +35,39 @@ public enum NettySockets {
     EPOLL {
         @Override
         IoHandlerFactory ioHandler() {
-            return NativeSockets.ioHandler();
+            return AlwaysPolling.around(EpollIoHandler.newFactory());
         }
 
         @Override
         ServerChannel tcp(SocketProtocolFamily family) {
-            return NativeSockets.tcp(family);
+            return new EpollServerSocketChannel(family);
         }
 
         @Override
         Channel client() {
-            return NativeSockets.client();
+            return new EpollSocketChannel();
         }
 
         @Override
         ServerChannel unix() {
-            return NativeSockets.unix();
+            return new EpollServerDomainSocketChannel();
         }
 
         @Override
         IoEvent input() {
-            return NativeSockets.input();
+            return (EpollIoEvent) () -> EpollIoOps.EPOLLIN;
         }
 
         @Override
         SocketAddress address(Path unix) {
-            return NativeSockets.address(unix);
+            return new DomainSocketAddress(unix.toString());
         }
 
         @Override
         void keepAlive(ChannelConfig config, KeepAlive wanted) {
-            NativeSockets.keepAlive(config, wanted);
+            config.setOption(EpollChannelOption.TCP_KEEPIDLE, wanted.idleSeconds());
+            config.setOption(EpollChannelOption.TCP_KEEPINTVL, wanted.intervalSeconds());
+            config.setOption(EpollChannelOption.TCP_KEEPCNT, KeepAlive.PROBES);
         }
     },
     /** Sockets of the JDK, on every platform. */
