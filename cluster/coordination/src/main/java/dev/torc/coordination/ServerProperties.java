@@ -56,6 +56,8 @@ final class ServerProperties {
                 "org.apache.zookeeper.server." + (tls == null ? "NIOServerCnxnFactory" : "NettyServerCnxnFactory"));
         if (tls != null) {
             put(properties, "sslQuorum", true);
+            // The caller checks the other manager's name. A certificate cannot name the address that a pod calls from.
+            put(properties, "ssl.quorum.clientHostnameVerification", false);
             put(properties, "sslQuorumReloadCertFiles", true);
             put(properties, "client.certReload", true); // also reload the certificates for clients
             properties.putAll(tls.properties("ssl."));
