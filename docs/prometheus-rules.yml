@@ -1,30 +1,59 @@
 # Alerts for Torc, for Prometheus: rule_files: [prometheus-rules.yml]. docs/operations.md says what to do about each.
 #
-# Each node serves its metrics on admin-port (docs/monitoring.md). Give all nodes of a cluster one job in scrape_configs.
-# Managers have --admin-port too. Their job is torc-manager.
+# Each process serves its metrics on its admin port (docs/monitoring.md). Give all nodes of a cluster one job in
+# scrape_configs, and its managers another. The alerts know a silent process by its job's name: torc, torc-manager,
+# torc-proxy, or a name that the chart for Kubernetes gives. In other jobs they know nodes and managers by what these
+# served in the last day.
 groups:
   - name: torc
     rules:
       - alert: TorcNodeDown
-        expr: up{job="torc"} == 0
+        expr: |
+          up{job=~"torc|.*torc.*-nodes"} == 0
+            or (up == 0 and on (job, instance) last_over_time(torc_writes_refused[1d]))
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
 
+      - alert: TorcProxyDown
+        expr: up{job=~".*torc.*-proxy"} == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Proxy {{ $labels.instance }} does not answer"
+
       - alert: TorcManagerMissing
-        expr: up{job="torc-manager"} == 0 or torc_manager_cut_off == 1
+        expr: |
+          up{job=~".*torc.*-managers?"} == 0
+            or (up == 0 and on (job, instance) last_over_time(torc_manager_active[1d]))
+            or torc_manager_cut_off == 1
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "Manager {{ $labels.instance }} takes no part: without a majority of managers all writes stop"
 
+      # Managers that are down serve no 0, and pods that are gone have no "up" either. So this lists the jobs that
+      # should have an active manager, and takes away those that have one.
       - alert: TorcNoActiveManager
-        expr: sum by (job) (torc_manager_active) == 0
+        expr: |
+          group by (job) (
+            up{job=~".*torc.*-managers?"}
+              or (up and on (job, instance) last_over_time(torc_manager_active[1d]))
+              or last_over_time(torc_manager_active[1h])
+              or label_replace(up{job=~".+/.*torc.*-nodes"}, "job", "$1-managers", "job", "(.*)-nodes")
+          ) unless on (job) torc_manager_active == 1
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "No manager decides: a failed primary is not replaced"
+
+      - alert: TorcSlotsWithoutPrimary
+        expr: max by (job) (redis_cluster_slots_fail) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} slots of {{ $labels.job }} have no primary: their keys cannot be used"
 
       - alert: TorcWritesRefused
         expr: torc_writes_refused == 1

@@ -1,9 +1,11 @@
-# The settings of the chart. docs/install.md says how to begin.
+# The settings of the chart. docs/kubernetes.md says how to begin. values.schema.json refuses names that are not here.
 
 # Made by `./torc package --image`, and pushed to where your cluster finds it. An empty tag is the chart's appVersion.
 image:
   repository: torc
   tag: ""
+  # sha256:..., to pin the image.
+  digest: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
@@ -37,6 +39,8 @@ managers:
 # One address for clients that know no Redis Cluster. 0: none; clients then use the service of the nodes.
 proxy:
   count: 2
+  # Takes type, labels and annotations. So does console.service.
+  service: {}
   resources:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 1Gi}
@@ -45,6 +49,7 @@ console:
   enabled: false
   # Names by which browsers reach it, beside localhost and its service's name: that of your ingress, for example.
   hosts: []
+  service: {}
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 512Mi}
@@ -57,14 +62,60 @@ backup:
   # A secret whose entries become variables: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION, AWS_ENDPOINT_URL_S3.
   # Without one, the pod's service account has to give the rights.
   credentials: ""
+  # An account for the backups and the console alone, written like serviceAccount below. Example:
+  #   serviceAccount: {annotations: {eks.amazonaws.com/role-arn: "arn:aws:iam::111122223333:role/backups"}}
+  serviceAccount:
+  # Empty: 100m of a processor and 1Gi of memory.
+  resources: {}
 
-# An existing secret. Without one, the chart makes passwords at random and keeps them at upgrades. Its entries:
+# An existing secret. Without one, the chart makes passwords at random, once, and never deletes them. Its entries:
 #   password           of clients
 #   cluster-password   of managers and nodes
 #   nodes.conf         both as settings: requirepass, masterauth (the same) and cluster-password, each on a line
 secret: ""
 
-serviceAccount: ""
+# Users beside the default one. Each has rules as for ACL SETUSER, and an existing secret with its password. Example:
+#   shop: {rules: "~shop:* &shop:* +@all -@dangerous", secret: shop-cache, key: password}
+users: {}
+
+# TLS for clients, replicas and managers, at the same ports. Metrics and the console's page stay plain HTTP.
+tls:
+  enabled: false
+  # An existing secret with tls.crt, tls.key and ca.crt. docs/kubernetes.md lists the names that it must have.
+  secret: ""
+  # Or an issuer of cert-manager, which then makes that secret. Example: {kind: ClusterIssuer, name: internal}
+  issuerRef: {}
+  # For that issuer: more names, such as a load balancer's, and how long a certificate lasts, such as 8760h.
+  dnsNames: []
+  duration: ""
+  # Whether clients must show a certificate of the same authority.
+  authClients: false
+
+# The pods' service account: the name of an existing one, or {create, name, annotations}. With annotations, or with
+# create: true, the chart makes it.
+serviceAccount:
+
+# For the Prometheus operator. Choose one monitor. `labels` are those by which your Prometheus selects such objects.
+metrics:
+  podMonitor:
+    enabled: false
+    labels: {}
+    interval: ""
+    relabelings: []
+    metricRelabelings: []
+  serviceMonitor:
+    enabled: false
+    labels: {}
+    interval: ""
+    relabelings: []
+    metricRelabelings: []
+  prometheusRule:
+    enabled: false
+    labels: {}
+    # Added to every alert, for example {team: shop}.
+    alertLabels: {}
+    # Alerts to leave out, for example [TorcHitRateLow].
+    disabled: []
 
 networkPolicy:
   enabled: true
@@ -73,7 +124,29 @@ networkPolicy:
     - podSelector: {}
   # Who may read metrics at port 9121, which asks for no password. Example:
   #   - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
+  # Empty: nobody, or with a monitor the pods of any namespace with the label app.kubernetes.io/name: prometheus.
   monitoring: []
 
+# On all objects. nodes, managers, proxy, console and backup take `labels` and `annotations` for their workload alone.
+commonLabels: {}
+commonAnnotations: {}
+
+# Replaces the pods' security context, which has the user and group 10001. For OpenShift:
+#   {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+podSecurityContext: {}
+
+# The rest is for all pods. nodes, managers, proxy, console and backup take the same names for their own pods: their
+# lists are added to these, and their other values win.
+podLabels: {}
+podAnnotations: {}
+priorityClassName: ""
 nodeSelector: {}
 tolerations: []
+# Added to the chart's wish that pods of one part avoid each other's machines and zones.
+affinity: {}
+# Replaces the even spread over machines. A constraint without a labelSelector counts the pods of its own part.
+topologySpreadConstraints: []
+extraEnv: []
+extraEnvFrom: []
+extraVolumes: []
+extraVolumeMounts: []

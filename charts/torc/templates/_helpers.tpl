@@ -1,94 +1,96 @@
+{{- /*
+Names and labels. A template for one part of the release takes (list $ "nodes").
+
+`helm upgrade --reuse-values` gives the templates an older chart's values, so they also work where newer values are
+missing: (.Values.tls).enabled, not .Values.tls.enabled.
+*/}}
+
 {{- define "torc.name" -}}
-{{- if contains "torc" .Release.Name }}{{ .Release.Name | trunc 40 | trimSuffix "-" }}{{ else }}{{ printf "%s-torc" .Release.Name | trunc 40 | trimSuffix "-" }}{{ end }}
+{{- ternary .Release.Name (printf "%s-torc" .Release.Name) (contains "torc" .Release.Name) | trunc 40 | trimSuffix "-" }}
 {{- end }}
 
-{{- /* The labels by which a part's pods are found: (list $ "nodes") */}}
-{{- define "torc.selector" -}}
+{{- /* The labels that all pods of the release have. */}}
+{{- define "torc.release" -}}
 app.kubernetes.io/name: torc
-app.kubernetes.io/instance: {{ (index . 0).Release.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- /* The labels by which a part's pods are found. */}}
+{{- define "torc.selector" -}}
+{{ include "torc.release" (index . 0) }}
 app.kubernetes.io/component: {{ index . 1 }}
 {{- end }}
 
-{{- define "torc.labels" -}}
-{{ include "torc.selector" . }}
-app.kubernetes.io/version: {{ (index . 0).Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ (index . 0).Release.Service }}
-helm.sh/chart: {{ (index . 0).Chart.Name }}-{{ (index . 0).Chart.Version }}
+{{- /* An object's metadata: (list $ "nodes" NAME), and perhaps a fourth item with more labels and annotations. */}}
+{{- define "torc.metadata" -}}
+{{- $root := index . 0 }}
+{{- $more := index (append . dict) 3 | default dict }}
+{{- $labels := dict
+      "app.kubernetes.io/version" $root.Chart.AppVersion
+      "app.kubernetes.io/managed-by" $root.Release.Service
+      "helm.sh/chart" (printf "%s-%s" $root.Chart.Name $root.Chart.Version | replace "+" "_") }}
+{{- $labels = merge (include "torc.selector" . | fromYaml) $labels ($more.labels | default dict) -}}
+name: {{ index . 2 | quote }}
+namespace: {{ $root.Release.Namespace | quote }}
+labels: {{- merge $labels ($root.Values.commonLabels | default dict) | toYaml | nindent 2 }}
+{{- with merge dict ($more.annotations | default dict) ($root.Values.commonAnnotations | default dict) }}
+annotations: {{- toYaml . | nindent 2 }}
+{{- end }}
 {{- end }}
 
 {{- define "torc.secret" -}}
 {{ .Values.secret | default (include "torc.name" .) }}
 {{- end }}
 
+{{- /*
+Is "true" if a job has to make the passwords. That is so where the chart cannot look into the cluster, as under
+`helm template` and Argo CD: passwords that it made there would change each time. Each namespace has kube-root-ca.crt.
+*/}}
+{{- define "torc.passwordsByJob" -}}
+{{- if not .Values.secret }}
+{{- if not (lookup "v1" "ConfigMap" .Release.Namespace "kube-root-ca.crt") }}
+{{- if not (lookup "v1" "Namespace" "" "kube-system") }}true{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "torc.tlsSecret" -}}
+{{- if not (or .Values.tls.secret .Values.tls.issuerRef) }}
+{{- fail "tls.enabled without a certificate (expected: tls.secret, a secret with tls.crt, tls.key and ca.crt, or tls.issuerRef, an issuer of cert-manager)" }}
+{{- end }}
+{{- .Values.tls.secret | default (printf "%s-tls" (include "torc.name" .)) }}
+{{- end }}
+
+{{- /* The managers' host names, with commas between them. */}}
+{{- define "torc.managerHosts" -}}
+{{- $name := printf "%s-managers" (include "torc.name" .) }}
+{{- range $i := until (int .Values.managers.count) }}{{ if $i }},{{ end }}{{ $name }}-{{ add1 $i }}.{{ $name }}{{ end }}
+{{- end }}
+
 {{- define "torc.managers" -}}
-{{- $name := include "torc.name" . }}
-{{- range $i := untilStep 1 (int (add1 .Values.managers.count)) 1 }}{{ if gt $i 1 }},{{ end }}{{ $name }}-managers-{{ $i }}.{{ $name }}-managers:2181{{ end }}
+{{ include "torc.managerHosts" . | replace "," ":2181," }}:2181
 {{- end }}
 
 {{- define "torc.nodes" -}}
 {{ add (mul .Values.nodes.shards (add1 .Values.nodes.replicas)) .Values.nodes.spares }}
 {{- end }}
 
-{{- /* What all pods have in common: (list $ "nodes" spread-over-zones) */}}
-{{- define "torc.pod" -}}
-{{- $root := index . 0 }}
-{{- with $root.Values.image.pullSecrets }}
-imagePullSecrets: {{- toYaml . | nindent 2 }}
+{{- /* A service account as {name, create, annotations}: (list VALUE DEFAULT-NAME). The value may be just a name. */}}
+{{- define "torc.account" -}}
+{{- $account := index . 0 | default dict }}
+{{- if not (kindIs "map" $account) }}{{ $account = dict "name" (toString $account) }}{{ end }}
+{{- $create := dig "create" (not (empty $account.annotations)) $account }}
+{{- if and $account.annotations (not $create) }}
+{{- fail "serviceAccount has annotations and create: false (expected: create: true, or annotate your own account)" }}
 {{- end }}
-{{- with $root.Values.serviceAccount }}
-serviceAccountName: {{ . }}
-{{- end }}
-automountServiceAccountToken: false
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile: {type: RuntimeDefault}
-{{- with $root.Values.nodeSelector }}
-nodeSelector: {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with $root.Values.tolerations }}
-tolerations: {{- toYaml . | nindent 2 }}
-{{- end }}
-topologySpreadConstraints:
-  {{- range $key := list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
-  - maxSkew: 1
-    topologyKey: {{ $key }}
-    whenUnsatisfiable: ScheduleAnyway
-    labelSelector:
-      matchLabels: {{- include "torc.selector" (list $root (index $ 1)) | nindent 8 }}
-  {{- end }}
+{{- $name := $account.name | default (ternary (index . 1) "" $create) }}
+{{- dict "name" $name "create" $create "annotations" $account.annotations | toYaml }}
 {{- end }}
 
-{{- define "torc.container" -}}
-image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
-imagePullPolicy: {{ .Values.image.pullPolicy }}
-command: [torc]
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities: {drop: [ALL]}
+{{- define "torc.podsAccount" -}}
+{{ include "torc.account" (list .Values.serviceAccount (include "torc.name" .)) }}
 {{- end }}
 
-{{- define "torc.mounts" -}}
-- {name: config, mountPath: /etc/torc/config, readOnly: true}
-- {name: secret, mountPath: /etc/torc/secret, readOnly: true}
-- {name: tmp, mountPath: /tmp}
-{{- end }}
-
-{{- define "torc.volumes" -}}
-- name: config
-  configMap: {name: {{ include "torc.name" . }}}
-- name: secret
-  secret: {secretName: {{ include "torc.secret" . }}}
-- name: tmp
-  emptyDir: {}
-{{- end }}
-
-{{- /* Kubernetes gives pods the label of their zone from 1.35 on. Before that it is empty, and replicas go to other hosts only. */}}
-{{- define "torc.zone" -}}
-- name: ZONE
-  valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+{{- define "torc.backupAccount" -}}
+{{ include "torc.account" (list .Values.backup.serviceAccount (printf "%s-backup" (include "torc.name" .))) }}
 {{- end }}

@@ -1,9 +1,8 @@
 {{- if .Values.backup.to }}
+{{- $name := printf "%s-backup" (include "torc.name" .) }}
 apiVersion: batch/v1
 kind: CronJob
-metadata:
-  name: {{ include "torc.name" . }}-backup
-  labels: {{- include "torc.labels" (list . "backup") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "backup" $name .Values.backup) | nindent 2 }}
 spec:
   schedule: {{ .Values.backup.schedule | quote }}
   concurrencyPolicy: Forbid
@@ -11,14 +10,13 @@ spec:
     spec:
       backoffLimit: 3
       template:
-        metadata:
-          labels: {{- include "torc.selector" (list . "backup") | nindent 12 }}
+        metadata: {{- include "torc.podMetadata" (list . "backup") | nindent 10 }}
         spec:
           {{- include "torc.pod" (list . "backup") | nindent 10 }}
           restartPolicy: Never
           containers:
             - name: torc
-              {{- include "torc.container" . | nindent 14 }}
+              {{- include "torc.container" (list . "backup") | nindent 14 }}
               args:
                 - backup
                 - --server
@@ -29,13 +27,8 @@ spec:
                 - {{ .Values.backup.to | quote }}
                 - --keep
                 - {{ .Values.backup.keep | quote }}
-              {{- with .Values.backup.credentials }}
-              envFrom:
-                - secretRef: {name: {{ . }}}
-              {{- end }}
-              resources:
-                requests: {cpu: 100m, memory: 1Gi}
-                limits: {memory: 1Gi}
-              volumeMounts: {{- include "torc.mounts" . | nindent 16 }}
-          volumes: {{- include "torc.volumes" . | nindent 12 }}
+                {{- if (.Values.tls).enabled }}
+                - --tls-trusted=/etc/torc/tls/ca.crt
+                - --tls-keys=/etc/torc/prepared/keys.pem
+                {{- end }}
 {{- end }}

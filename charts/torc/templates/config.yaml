@@ -1,8 +1,6 @@
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: {{ include "torc.name" . }}
-  labels: {{- include "torc.labels" (list . "config") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "config" (include "torc.name" .)) | nindent 2 }}
 data:
   torc.conf: |
     include /etc/torc/secret/nodes.conf
@@ -10,27 +8,34 @@ data:
     admin-port 9121
     admin-bind 0.0.0.0
     cluster-managers {{ include "torc.managers" . }}
-    {{- .Values.nodes.settings | trim | nindent 4 }}
+    {{- if (.Values.tls).enabled }}
+    port 0
+    tls-port 6379
+    tls-cert-file /etc/torc/tls/tls.crt
+    tls-key-file /etc/torc/tls/tls.key
+    tls-ca-cert-file /etc/torc/tls/ca.crt
+    tls-auth-clients {{ if .Values.tls.authClients }}yes{{ else }}no{{ end }}
+    tls-replication yes
+    cluster-tls-keys /etc/torc/prepared/keys.pem
+    cluster-tls-trusted /etc/torc/tls/ca.crt
+    cluster-preferred-endpoint-type hostname
+    {{- end }}
+    {{- if .Values.users }}
+    include /etc/torc/prepared/users.conf
+    {{- end }}
+    {{- .Values.nodes.settings | default "" | trim | nindent 4 }}
+  {{- with .Values.users }}
+  users: |
+    {{- range $name, $user := . }}
+    {{ $name }} {{ regexReplaceAll `[\r\n]+` $user.rules " " | trim }}
+    {{- end }}
+  {{- end }}
   # For torc cluster, in any pod: torc cluster status @/etc/torc/config/cluster.options
   cluster.options: |
     --managers {{ include "torc.managers" . }}
     --password-file /etc/torc/secret/cluster-password
     --node-password-file /etc/torc/secret/password
-{{- if not .Values.secret }}
-{{- $old := (lookup "v1" "Secret" .Release.Namespace (include "torc.name" .)).data | default dict }}
-{{- $password := get $old "password" | b64dec | default (randAlphaNum 32) }}
-{{- $cluster := get $old "cluster-password" | b64dec | default (randAlphaNum 32) }}
----
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ include "torc.name" . }}
-  labels: {{- include "torc.labels" (list . "config") | nindent 4 }}
-stringData:
-  password: {{ $password }}
-  cluster-password: {{ $cluster }}
-  nodes.conf: |
-    requirepass {{ $password }}
-    masterauth {{ $password }}
-    cluster-password {{ $cluster }}
-{{- end }}
+    {{- if (.Values.tls).enabled }}
+    --tls-keys /etc/torc/prepared/keys.pem
+    --tls-trusted /etc/torc/tls/ca.crt
+    {{- end }}

@@ -3,30 +3,28 @@
 {{- $selector := include "torc.selector" (list . "console") }}
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "console") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "console" $name .Values.console.service) | nindent 2 }}
 spec:
+  {{- with (.Values.console.service).type }}
+  type: {{ . }}
+  {{- end }}
   selector: {{- $selector | nindent 4 }}
   ports:
     - {name: http, port: 8080}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "console") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "console" $name .Values.console) | nindent 2 }}
 spec:
   selector:
     matchLabels: {{- $selector | nindent 6 }}
   template:
-    metadata:
-      labels: {{- $selector | nindent 8 }}
+    metadata: {{- include "torc.podMetadata" (list . "console") | nindent 6 }}
     spec:
       {{- include "torc.pod" (list . "console") | nindent 6 }}
       containers:
         - name: torc
-          {{- include "torc.container" . | nindent 10 }}
+          {{- include "torc.container" (list . "console") | nindent 10 }}
           args:
             - console
             - --nodes
@@ -36,20 +34,17 @@ spec:
             - --port
             - "8080"
             - --host
-            - {{ prepend .Values.console.hosts $name | join "," | quote }}
+            - {{ prepend (.Values.console.hosts | default list) $name | join "," | quote }}
             {{- with .Values.backup.to }}
             - --backups
             - {{ . | quote }}
             {{- end }}
-          {{- with .Values.backup.credentials }}
-          envFrom:
-            - secretRef: {name: {{ . }}}
-          {{- end }}
+            {{- if (.Values.tls).enabled }}
+            - --tls-trusted=/etc/torc/tls/ca.crt
+            - --tls-keys=/etc/torc/prepared/keys.pem
+            {{- end }}
           ports:
             - {name: http, containerPort: 8080}
           readinessProbe:
             tcpSocket: {port: http}
-          resources: {{- toYaml .Values.console.resources | nindent 12 }}
-          volumeMounts: {{- include "torc.mounts" . | nindent 12 }}
-      volumes: {{- include "torc.volumes" . | nindent 8 }}
 {{- end }}

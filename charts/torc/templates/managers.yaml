@@ -2,9 +2,7 @@
 {{- $selector := include "torc.selector" (list . "managers") }}
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "managers") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "managers" $name) | nindent 2 }}
 spec:
   clusterIP: None
   # Managers have to find each other before any of them can serve.
@@ -15,9 +13,7 @@ spec:
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "managers") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "managers" $name) | nindent 2 }}
 spec:
   maxUnavailable: 1
   selector:
@@ -25,9 +21,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "managers") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "managers" $name .Values.managers) | nindent 2 }}
 spec:
   serviceName: {{ $name }}
   replicas: {{ .Values.managers.count }}
@@ -37,16 +31,13 @@ spec:
   selector:
     matchLabels: {{- $selector | nindent 6 }}
   template:
-    metadata:
-      labels: {{- $selector | nindent 8 }}
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9121"
+    metadata: {{- include "torc.podMetadata" (list . "managers" (include "torc.scrape" . | fromYaml)) | nindent 6 }}
     spec:
       {{- include "torc.pod" (list . "managers") | nindent 6 }}
       containers:
         - name: torc
-          {{- include "torc.container" . | nindent 10 }}
+          {{- $fields := dict "ID" "metadata.labels['apps.kubernetes.io/pod-index']" }}
+          {{- include "torc.container" (list . "managers" $fields) | nindent 10 }}
           args:
             - manager
             - --id
@@ -62,20 +53,12 @@ spec:
             - --admin-bind
             - 0.0.0.0
             - '@/etc/torc/config/cluster.options'
-          env:
-            - name: ID
-              valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
           ports:
             - {name: managers, containerPort: 2181}
             - {name: admin, containerPort: 9121}
           readinessProbe:
             httpGet: {path: /health/ready, port: admin}
             periodSeconds: 5
-          resources: {{- toYaml .Values.managers.resources | nindent 12 }}
-          volumeMounts:
-            {{- include "torc.mounts" . | nindent 12 }}
-            - {name: data, mountPath: /var/lib/torc}
-      volumes: {{- include "torc.volumes" . | nindent 8 }}
   volumeClaimTemplates:
     - metadata:
         name: data

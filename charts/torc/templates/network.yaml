@@ -1,11 +1,9 @@
 {{- if .Values.networkPolicy.enabled }}
-{{- $instance := dict "app.kubernetes.io/name" "torc" "app.kubernetes.io/instance" .Release.Name }}
+{{- $instance := include "torc.release" . | fromYaml }}
 # Managers, nodes, proxies, console and backups of this release reach each other at all ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata:
-  name: {{ include "torc.name" . }}
-  labels: {{- include "torc.labels" (list . "network") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "network" (include "torc.name" .)) | nindent 2 }}
 spec:
   podSelector:
     matchLabels: {{- toYaml $instance | nindent 6 }}
@@ -24,5 +22,14 @@ spec:
     - from: {{- toYaml . | nindent 8 }}
       ports:
         - port: 9121
+    {{- else }}
+    {{- if include "torc.isMonitored" . }}
+    - from:
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels: {app.kubernetes.io/name: prometheus}
+      ports:
+        - port: 9121
+    {{- end }}
     {{- end }}
 {{- end }}

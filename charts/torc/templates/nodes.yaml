@@ -2,9 +2,7 @@
 {{- $selector := include "torc.selector" (list . "nodes") }}
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "nodes") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "nodes" $name) | nindent 2 }}
 spec:
   clusterIP: None
   selector: {{- $selector | nindent 4 }}
@@ -13,9 +11,7 @@ spec:
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "nodes") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "nodes" $name) | nindent 2 }}
 spec:
   maxUnavailable: 1
   selector:
@@ -23,35 +19,44 @@ spec:
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "nodes") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "nodes" $name .Values.nodes) | nindent 2 }}
 spec:
   serviceName: {{ $name }}
   replicas: {{ include "torc.nodes" . }}
   # All start together, because the cluster begins with all of them. Upgrades still go from one node to the next.
   podManagementPolicy: Parallel
+  {{- if (.Values.tls).enabled }}
+  # Clients reach nodes by name. Their caches must have a new pod's address before the next pod hands over to it.
+  minReadySeconds: 30
+  {{- end }}
   selector:
     matchLabels: {{- $selector | nindent 6 }}
   template:
-    metadata:
-      labels: {{- $selector | nindent 8 }}
-      annotations:
-        checksum/settings: {{ .Values.nodes.settings | sha256sum }}
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9121"
+    {{- $annotations := include "torc.scrape" . | fromYaml }}
+    {{- $_ := set $annotations "checksum/settings" (.Values.nodes.settings | default "" | sha256sum) }}
+    {{- with .Values.users }}{{ $_ := set $annotations "checksum/users" (toJson . | sha256sum) }}{{ end }}
+    metadata: {{- include "torc.podMetadata" (list . "nodes" $annotations) | nindent 6 }}
     spec:
       {{- include "torc.pod" (list . "nodes") | nindent 6 }}
       # For the planned failover before the node ends, and for writing what is still in memory.
       terminationGracePeriodSeconds: 180
       containers:
         - name: torc
-          {{- include "torc.container" . | nindent 10 }}
-          args: [server, /etc/torc/config/torc.conf, --zone, $(ZONE)]
-          env:
-            {{- include "torc.zone" . | nindent 12 }}
-            - name: POD_IP
-              valueFrom: {fieldRef: {fieldPath: status.podIP}}
+          {{- /* Pods get their zone's label from Kubernetes 1.35 on. Before that, ZONE is empty. */}}
+          {{- $fields := dict
+                "ZONE" "metadata.labels['topology.kubernetes.io/zone']"
+                "POD_IP" "status.podIP"
+                "POD_NAME" "metadata.name" }}
+          {{- include "torc.container" (list . "nodes" $fields) | nindent 10 }}
+          args:
+            - server
+            - /etc/torc/config/torc.conf
+            - --zone
+            - $(ZONE)
+            {{- if (.Values.tls).enabled }}
+            - --cluster-announce-hostname
+            - $(POD_NAME).{{ $name }}.{{ .Release.Namespace }}.svc
+            {{- end }}
           ports:
             - {name: redis, containerPort: 6379}
             - {name: admin, containerPort: 9121}
@@ -73,11 +78,6 @@ spec:
             preStop:
               exec:
                 command: [sh, -c, 'TORC_JAVA_OPTS=-Xmx64m exec torc cluster hand-over "$POD_IP:6379" --patience 90 @/etc/torc/config/cluster.options']
-          resources: {{- toYaml .Values.nodes.resources | nindent 12 }}
-          volumeMounts:
-            {{- include "torc.mounts" . | nindent 12 }}
-            - {name: data, mountPath: /var/lib/torc}
-      volumes: {{- include "torc.volumes" . | nindent 8 }}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,21 +1,20 @@
-{{- if .Values.proxy.count }}
+{{- if int .Values.proxy.count }}
 {{- $name := printf "%s-proxy" (include "torc.name" .) }}
 {{- $selector := include "torc.selector" (list . "proxy") }}
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ include "torc.name" . }}
-  labels: {{- include "torc.labels" (list . "proxy") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "proxy" (include "torc.name" .) .Values.proxy.service) | nindent 2 }}
 spec:
+  {{- with (.Values.proxy.service).type }}
+  type: {{ . }}
+  {{- end }}
   selector: {{- $selector | nindent 4 }}
   ports:
     - {name: redis, port: 6379}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "proxy") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "proxy" $name) | nindent 2 }}
 spec:
   maxUnavailable: 1
   selector:
@@ -23,30 +22,40 @@ spec:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata:
-  name: {{ $name }}
-  labels: {{- include "torc.labels" (list . "proxy") | nindent 4 }}
+metadata: {{- include "torc.metadata" (list . "proxy" $name .Values.proxy) | nindent 2 }}
 spec:
   replicas: {{ .Values.proxy.count }}
   selector:
     matchLabels: {{- $selector | nindent 6 }}
   template:
-    metadata:
-      labels: {{- $selector | nindent 8 }}
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9121"
+    metadata: {{- include "torc.podMetadata" (list . "proxy" (include "torc.scrape" . | fromYaml)) | nindent 6 }}
     spec:
       {{- include "torc.pod" (list . "proxy") | nindent 6 }}
       containers:
         - name: torc
-          {{- include "torc.container" . | nindent 10 }}
+          {{- include "torc.container" (list . "proxy") | nindent 10 }}
           args:
             - proxy
             - --bind
             - '*'
+            {{- if (.Values.tls).enabled }}
+            - --port
+            - "0"
+            - --tls-port
+            - "6379"
+            - --tls-cert-file=/etc/torc/tls/tls.crt
+            - --tls-key-file=/etc/torc/tls/tls.key
+            - --tls-ca-cert-file=/etc/torc/tls/ca.crt
+            {{- if .Values.tls.authClients }}
+            - --tls-auth-clients
+            {{- end }}
+            - --node-tls
+            - --cluster-tls-keys=/etc/torc/prepared/keys.pem
+            - --cluster-tls-trusted=/etc/torc/tls/ca.crt
+            {{- else }}
             - --port
             - "6379"
+            {{- end }}
             - --admin-port
             - "9121"
             - --cluster-managers
@@ -71,7 +80,4 @@ spec:
             preStop:
               # Until no new client is sent here. Then SIGTERM lets clients finish what they have asked for.
               exec: {command: [sleep, "5"]}
-          resources: {{- toYaml .Values.proxy.resources | nindent 12 }}
-          volumeMounts: {{- include "torc.mounts" . | nindent 12 }}
-      volumes: {{- include "torc.volumes" . | nindent 8 }}
 {{- end }}

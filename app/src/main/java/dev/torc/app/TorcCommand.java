@@ -3,6 +3,7 @@ package dev.torc.app;
 import dev.torc.app.cache.CacheCommand;
 import dev.torc.app.cluster.ClusterCommand;
 import dev.torc.app.console.ConsoleCommand;
+import dev.torc.app.kubernetes.KubernetesCommand;
 import dev.torc.app.process.ArgumentFiles;
 import dev.torc.app.process.Version;
 import dev.torc.app.proxy.ProxyCommand;
@@ -47,6 +48,7 @@ import picocli.CommandLine.Model.OptionSpec;
             RelayCommand.class,
             RegionsCommand.class,
             PlanCommand.class,
+            KubernetesCommand.class,
             LauncherCommand.Test.class,
             LauncherCommand.Package.class,
             LauncherCommand.Train.class,

@@ -1,183 +1,230 @@
 package dev.torc.packaging;
 
-import static dev.torc.packaging.Pod.map;
+import static dev.torc.packaging.Chart.at;
+import static dev.torc.packaging.Chart.map;
+import static dev.torc.packaging.Chart.maps;
+import static dev.torc.packaging.Chart.render;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
-import dev.torc.peers.RespConnection;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.yaml.snakeyaml.Yaml;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The chart for Kubernetes. What its pods run is played by processes of this machine. */
+/** What the chart for Kubernetes renders. */
 class ChartTest {
-    private static final String CHART = Commands.ROOT.resolve("charts/torc").toString();
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final String ALL_PARTS = "backup.to=s3://backups/shop,console.enabled=true";
+    private static final String NODES = "StatefulSet shop-torc-nodes";
+    private static final String MANAGERS = "StatefulSet shop-torc-managers";
+    private static final String BACKUP = "CronJob shop-torc-backup";
+    private static final String CONSOLE = "Deployment shop-torc-console";
 
     @BeforeAll
     static void needHelm() {
         Programs.requireFromConda("helm", "kubernetes-helm");
     }
 
-    /** Returns the objects by kind and name. */
-    private static Map<String, Map<String, Object>> render(String... settings) throws Exception {
-        List<String> command = new ArrayList<>(List.of("helm", "template", "shop", CHART));
-        Arrays.stream(settings).forEach(setting -> command.addAll(List.of("--set", setting)));
-        Map<String, Map<String, Object>> objects = new HashMap<>();
-        for (Object each : new Yaml().loadAll(Commands.run(Map.of(), command))) {
-            Map<String, Object> object = map(each);
-            objects.put(object.get("kind") + " " + map(object.get("metadata")).get("name"), object);
-        }
-        return objects;
-    }
-
-    private static Map<String, Object> pod(Map<String, Map<String, Object>> objects, String name) {
-        Map<String, Object> spec =
-                map(Objects.requireNonNull(objects.get(name), name).get("spec"));
-        if (spec.containsKey("jobTemplate")) {
-            spec = map(map(spec.get("jobTemplate")).get("spec"));
-        }
-        return map(map(spec.get("template")).get("spec"));
-    }
-
-    private static Map<String, Object> container(Map<String, Map<String, Object>> objects, String name) {
-        return map(((List<?>) Objects.requireNonNull(pod(objects, name).get("containers"))).getFirst());
-    }
-
     @Test
     void helmFindsNoFault() throws Exception {
-        Commands.run("helm", "lint", "--strict", CHART);
+        Commands.run(Map.of(), Chart.helm("lint", "--strict", Chart.FOLDER.toString()));
     }
 
     @Test
     void podsHaveNoMoreRightsThanTheyNeed() throws Exception {
-        Map<String, Map<String, Object>> objects = render("backup.to=s3://backups/shop", "console.enabled=true");
-        List<String> pods = objects.keySet().stream()
-                .filter(name -> name.matches("(StatefulSet|Deployment|CronJob) .*"))
-                .toList();
-        assertThat(pods).hasSize(5);
-        for (String name : pods) {
-            assertThat(map(pod(objects, name).get("securityContext"))).as(name).containsEntry("runAsNonRoot", true);
-            assertThat(pod(objects, name)).as(name).containsEntry("automountServiceAccountToken", false);
-            Map<String, Object> container = container(objects, name);
-            assertThat(map(container.get("securityContext"))).as(name).containsEntry("readOnlyRootFilesystem", true);
-            assertThat(map(map(container.get("resources")).get("limits")))
+        Chart chart = render(ALL_PARTS);
+        assertThat(chart.workloads()).hasSizeGreaterThan(5);
+        for (String name : chart.workloads()) {
+            assertThat(at(chart.pod(name), "securityContext", "runAsNonRoot"))
                     .as(name)
-                    .containsKey("memory");
+                    .isEqualTo(true);
+            assertThat(chart.pod(name)).as(name).containsEntry("automountServiceAccountToken", false);
+            Map<String, Object> container = chart.container(name);
+            assertThat(map(container.get("securityContext"))).as(name).containsEntry("readOnlyRootFilesystem", true);
+            assertThat(map(at(container, "resources", "limits"))).as(name).containsKey("memory");
         }
-        assertThat(objects)
+        assertThat(chart.objects)
                 .containsKeys(
                         "PodDisruptionBudget shop-torc-nodes",
                         "PodDisruptionBudget shop-torc-managers",
-                        "NetworkPolicy shop-torc",
-                        "Secret shop-torc");
-        assertThat(render("secret=mine")).doesNotContainKey("Secret shop-torc");
+                        "NetworkPolicy shop-torc");
+        assertThat(maps(chart.object("Role shop-torc-passwords").get("rules")))
+                .singleElement()
+                .satisfies(rule -> assertThat(rule).containsEntry("resourceNames", List.of("shop-torc")));
     }
 
     @Test
-    void whatThePodsRunIsAClusterThatHandsOverBeforeANodeEnds(@TempDir Path folder) throws Exception {
-        Map<String, Map<String, Object>> objects = render(
-                "managers.count=1",
-                "nodes.shards=1",
-                "nodes.replicas=1",
-                "proxy.count=1",
-                "console.enabled=true",
-                "backup.to=" + folder.resolve("backups"));
-        Map<String, String> files = new HashMap<>();
-        map(Objects.requireNonNull(objects.get("ConfigMap shop-torc")).get("data"))
-                .forEach((name, text) -> files.put("config/" + name, text.toString()));
-        map(Objects.requireNonNull(objects.get("Secret shop-torc")).get("stringData"))
-                .forEach((name, text) -> files.put("secret/" + name, text.toString()));
-        String password = Objects.requireNonNull(files.get("secret/password"));
-        assertThat(password).hasSize(32);
-        Map<String, String> hosts =
-                Map.of("shop-torc-managers-1.shop-torc-managers:2181", "127.0.0.1:" + FreePort.find());
+    void twoRenderingsAreTheSameAndContainNoPassword() throws Exception {
+        Chart chart = render(ALL_PARTS);
 
-        List<String> local = List.of("--port", "PORT", "--bind", "127.0.0.1");
-        Map<String, Object> node = container(objects, "StatefulSet shop-torc-nodes");
-        try (Pod manager = new Pod(
-                        folder.resolve("manager"),
-                        container(objects, "StatefulSet shop-torc-managers"),
-                        files,
-                        hosts,
-                        List.of());
-                Pod first = new Pod(folder.resolve("first"), node, files, hosts, local);
-                Pod second = new Pod(folder.resolve("second"), node, files, hosts, local);
-                Pod proxy = new Pod(
-                        folder.resolve("proxy"),
-                        container(objects, "Deployment shop-torc-proxy"),
-                        files,
-                        hosts,
-                        List.of())) {
-            for (Pod pod : List.of(manager, first, second, proxy)) {
-                await().atMost(PATIENCE)
-                        .untilAsserted(() -> assertThat(pod.passes("readinessProbe"))
-                                .as(() -> logs(manager, pod))
-                                .isTrue());
-            }
-            await().atMost(PATIENCE)
-                    .until(() -> ask(proxy, password, "SET", "a", "1").equals("+OK\r\n"));
-            Pod primary = isPrimary(first, password) ? first : second;
-            Pod replica = primary == first ? second : first;
-            assertThat(primary.stop()).contains("127.0.0.1:" + primary.port + " is no primary: it can be stopped");
-            assertThat(isPrimary(replica, password)).isTrue();
-            assertThat(ask(proxy, password, "GET", "a")).isEqualTo("$1\r\n1\r\n");
+        assertThat(render(ALL_PARTS).objects).isEqualTo(chart.objects);
+        assertThat(chart.object("Secret shop-torc")).doesNotContainKeys("data", "stringData");
+    }
 
-            Map<String, String> service = Map.of("shop-torc-nodes:6379", "127.0.0.1:" + replica.port);
-            Map<String, Object> job = container(objects, "CronJob shop-torc-backup");
-            Map<String, Object> page = container(objects, "Deployment shop-torc-console");
-            try (Pod backup = new Pod(folder.resolve("backup"), job, files, service, List.of());
-                    Pod console = new Pod(folder.resolve("console"), page, files, service, List.of())) {
-                assertThat(backup.awaitEnd()).as(() -> logs(backup)).isZero();
-                assertThat(folder.resolve("backups")).isDirectoryRecursivelyContaining("glob:**.entries");
-                await().atMost(PATIENCE)
-                        .untilAsserted(() -> assertThat(console.log()).contains("The console is at"));
-            }
+    @Test
+    void anExistingSecretNeedsNoJobAndNoRights() throws Exception {
+        Chart chart = render("secret=mine");
+
+        assertThat(chart.objects.keySet()).noneMatch(name -> name.matches("Secret .*|Role.*|.*-passwords.*"));
+        assertThat(maps(chart.pod(NODES).get("volumes")))
+                .contains(Map.of("name", "secret", "secret", Map.of("secretName", "mine")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodes.shard=5                            | shard
+            nodes.shards=three                       | /nodes/shards
+            nodes.shards=0                           | /nodes/shards
+            nodes.replicas=-1                        | /nodes/replicas
+            nodes.resources.limits.memory=2GB        | /nodes/resources/limits/memory
+            tsl.enabled=true                         | tsl
+            tls.enabled=true                         | expected: tls.secret
+            users.shop.rules=+@all                   | secret
+            users.default.rules=on,users.default.secret=a | default
+            serviceAccount.create=false,serviceAccount.annotations.a=b | expected: create: true
+            metrics.prometheusRule.enabled=true      | without a monitor
+            metrics.podMonitor.enabled=true,metrics.serviceMonitor.enabled=true | expected: one of them
+            metrics.podMonitor.enabled=true,metrics.prometheusRule.enabled=true,metrics.prometheusRule.disabled={Torc} | one of TorcNodeDown
+            """)
+    void wrongValuesAreRefused(String setting, String said) throws Exception {
+        assertThat(Chart.refusal(setting)).contains(said);
+    }
+
+    @Test
+    void allValuesOfTheReleasedChartStillWork() throws Exception {
+        Chart chart = Chart.renderValues("""
+                global: {anything: {of: a parent}}
+                image: {repository: r.example/torc, tag: 7, pullPolicy: Always, pullSecrets: [{name: pull}]}
+                nodes:
+                  {shards: "2", replicas: 0, spares: 1, storage: 20G, storageClass: fast, settings: "maxmemory 1gb",
+                   resources: {requests: {cpu: 1.5, memory: 4Gi}, limits: {cpu: 2, hugepages-2Mi: 100Mi}}}
+                managers: {count: 5, resources: {requests: {cpu: 1}}, storage: 2000000000, storageClass: small}
+                proxy: {count: 0, resources: {}}
+                console: {enabled: true, hosts: [cache.example], resources: {limits: {memory: 1Gi}}}
+                backup: {to: "s3://b/f", schedule: "@daily", keep: 3d, credentials: aws}
+                secret: mine
+                serviceAccount: ours
+                networkPolicy: {enabled: true, clients: [], monitoring: [{namespaceSelector: {}}]}
+                nodeSelector: {disk: ssd}
+                tolerations: [{operator: Exists}]
+                """);
+
+        assertThat(at(chart.object(NODES), "spec", "replicas")).isEqualTo(3);
+        assertThat(chart.objects).doesNotContainKeys("Deployment shop-torc-proxy", "ServiceAccount ours");
+        for (String name : List.of(NODES, MANAGERS, BACKUP, CONSOLE)) {
+            assertThat(chart.container(name)).containsEntry("image", "r.example/torc:7");
+            assertThat(chart.pod(name))
+                    .containsEntry("serviceAccountName", "ours")
+                    .containsEntry("imagePullSecrets", List.of(Map.of("name", "pull")))
+                    .containsEntry("nodeSelector", Map.of("disk", "ssd"))
+                    .containsEntry("tolerations", List.of(Map.of("operator", "Exists")));
         }
-    }
-
-    @Test
-    void theConsoleListensWhereItsServiceAndItsProbeLook() throws Exception {
-        Map<String, Object> console = container(
-                render("console.enabled=true", "console.hosts={cache.example}"), "Deployment shop-torc-console");
-
-        assertThat(console.get("args"))
+        assertThat(chart.container(BACKUP).get("envFrom")).hasToString("[{secretRef={name=aws}}]");
+        assertThat(chart.container(CONSOLE).get("args"))
+                .as("the console listens where its service and its probe look")
                 .asString()
                 .contains("--bind, 0.0.0.0", "--host, shop-torc-console,cache.example");
     }
 
-    private static String logs(Pod... pods) {
-        StringBuilder text = new StringBuilder();
-        for (Pod pod : pods) {
-            try {
-                text.append(pod.log()).append("\n\n");
-            } catch (IOException e) {
-                text.append(e);
-            }
-        }
-        return text.toString();
+    @Test
+    void aPartsValuesAreAddedToThoseOfAllPods() throws Exception {
+        Chart chart = Chart.renderValues("""
+                commonLabels: {team: shop, app.kubernetes.io/name: other}
+                commonAnnotations: {owner: ann}
+                podAnnotations: {mesh: "on"}
+                priorityClassName: usual
+                tolerations: [{key: all}]
+                extraEnv: [{name: ALL, value: "1"}]
+                podSecurityContext: {runAsNonRoot: true}
+                affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: []}}
+                nodes:
+                  annotations: {reload: "true"}
+                  podLabels: {tier: data, app.kubernetes.io/component: other}
+                  podAnnotations: {mesh: "off"}
+                  priorityClassName: high
+                  tolerations: [{key: nodes}]
+                  extraEnv: [{name: OWN, value: "2"}]
+                  extraEnvFrom: [{configMapRef: {name: more}}]
+                  extraVolumes: [{name: ssd, emptyDir: {}}]
+                  extraVolumeMounts: [{name: ssd, mountPath: /ssd}]
+                  affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 7}]}}
+                  topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]
+                proxy: {service: {type: LoadBalancer, annotations: {internal: "true"}}}
+                """);
+
+        chart.objects.forEach((name, object) -> {
+            assertThat(map(at(object, "metadata", "labels")))
+                    .as(name)
+                    .containsEntry("team", "shop")
+                    .containsEntry("app.kubernetes.io/name", "torc");
+            assertThat(at(object, "metadata", "annotations", "owner")).isEqualTo("ann");
+        });
+        assertThat(at(chart.object(NODES), "metadata", "annotations", "reload")).isEqualTo("true");
+        Object selector = at(chart.object(NODES), "spec", "selector");
+        assertThat(map(at(chart.podTemplate(NODES), "metadata", "labels")))
+                .containsAllEntriesOf(map(at(selector, "matchLabels")))
+                .containsKeys("team", "tier");
+        assertThat(at(chart.podTemplate(NODES), "metadata", "annotations", "mesh"))
+                .isEqualTo("off");
+        Map<String, Object> node = chart.pod(NODES);
+        assertThat(node).containsEntry("priorityClassName", "high");
+        assertThat(node).containsEntry("securityContext", Map.of("runAsNonRoot", true));
+        assertThat(node.get("tolerations")).hasToString("[{key=all}, {key=nodes}]");
+        assertThat(node.get("affinity")).asString().contains("nodeAffinity", "weight=7", "kubernetes.io/hostname");
+        assertThat(maps(node.get("topologySpreadConstraints")))
+                .singleElement()
+                .satisfies(rule ->
+                        assertThat(rule).containsEntry("topologyKey", "rack").containsEntry("labelSelector", selector));
+        assertThat(names(node.get("volumes"))).contains("ssd", "config");
+        assertThat(names(chart.container(NODES).get("volumeMounts"))).contains("ssd", "data");
+        assertThat(names(chart.container(NODES).get("env"))).contains("ZONE", "ALL", "OWN");
+        assertThat(chart.container(NODES)).containsKey("envFrom");
+
+        assertThat(at(chart.podTemplate(MANAGERS), "metadata", "annotations", "mesh"))
+                .isEqualTo("on");
+        assertThat(chart.pod(MANAGERS)).containsEntry("priorityClassName", "usual");
+        assertThat(chart.pod(MANAGERS).toString()).contains("ALL").doesNotContain("OWN", "ssd", "weight=7", "rack");
+        assertThat(at(chart.object("Service shop-torc"), "spec", "type")).isEqualTo("LoadBalancer");
+        assertThat(at(chart.object("Service shop-torc"), "metadata", "annotations", "internal"))
+                .isEqualTo("true");
     }
 
-    private static boolean isPrimary(Pod node, String password) throws IOException {
-        return ask(node, password, "ROLE").contains("master");
+    @Test
+    void onlyThoseWhoWriteBackupsGetTheirAccount() throws Exception {
+        Chart chart = render(ALL_PARTS, "serviceAccount.create=true", "backup.serviceAccount.annotations.role=s3");
+
+        assertThat(at(chart.object("ServiceAccount shop-torc-backup"), "metadata", "annotations"))
+                .isEqualTo(Map.of("role", "s3"));
+        assertThat(chart.pod(BACKUP)).containsEntry("serviceAccountName", "shop-torc-backup");
+        assertThat(chart.pod(CONSOLE)).containsEntry("serviceAccountName", "shop-torc-backup");
+        assertThat(chart.pod(NODES)).containsEntry("serviceAccountName", "shop-torc");
+        assertThat(chart.objects).containsKey("ServiceAccount shop-torc");
     }
 
-    private static String ask(Pod pod, String password, String... command) throws IOException {
-        try (RespConnection connection = new RespConnection("127.0.0.1", pod.port)) {
-            connection.call("AUTH", password);
-            return connection.call(command).wire();
+    @Test
+    void aMonitorFindsTheAdminPortsAndMayReachThem() throws Exception {
+        Chart chart = render("metrics.serviceMonitor.enabled=true,metrics.serviceMonitor.labels.release=prometheus");
+        Map<String, Object> monitor = chart.object("ServiceMonitor shop-torc");
+        Map<String, Object> service = chart.object("Service shop-torc-metrics");
+
+        assertThat(at(monitor, "metadata", "labels", "release")).isEqualTo("prometheus");
+        assertThat(map(at(service, "metadata", "labels")))
+                .containsAllEntriesOf(map(at(monitor, "spec", "selector", "matchLabels")));
+        for (String name : List.of(NODES, MANAGERS, "Deployment shop-torc-proxy")) {
+            assertThat(map(at(chart.podTemplate(name), "metadata", "labels")))
+                    .containsAllEntriesOf(map(at(service, "spec", "selector")));
+            assertThat(names(chart.container(name).get("ports"))).contains("admin");
+            assertThat(chart.podTemplate(name).toString()).doesNotContain("prometheus.io/scrape");
         }
+        assertThat(at(monitor, "spec", "endpoints")).asString().contains("port=admin", "default/shop-torc-$1");
+        assertThat(chart.object("NetworkPolicy shop-torc").toString()).contains("9121");
+        assertThat(render().object("NetworkPolicy shop-torc").toString()).doesNotContain("9121");
+    }
+
+    private static List<Object> names(@Nullable Object list) {
+        return maps(list).stream().map(each -> at(each, "name")).toList();
     }
 }

@@ -31,13 +31,27 @@ final class Commands {
     }
 
     static String run(Map<String, String> environment, List<String> command) throws Exception {
+        return run(environment, command, true);
+    }
+
+    /** Returns what a program printed. Fails if it ended with 0. */
+    static String fail(List<String> command) throws Exception {
+        return run(Map.of(), command, false);
+    }
+
+    private static String run(Map<String, String> environment, List<String> command, boolean succeeds)
+            throws Exception {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        // Such variables would lead helm to a real cluster.
+        builder.environment().keySet().removeIf(name -> name.startsWith("KUBE") || name.startsWith("HELM_"));
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(PATIENCE_S, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).as("%s: %s", command, said).isZero();
+        assertThat(process.exitValue() == 0)
+                .as("%s ended with %d: %s", command, process.exitValue(), said)
+                .isEqualTo(succeeds);
         return said;
     }
 

@@ -1,6 +1,6 @@
 package dev.torc.packaging;
 
-import static dev.torc.packaging.Pod.map;
+import static dev.torc.packaging.Chart.map;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.peers.Programs;

@@ -1,95 +1,167 @@
 package dev.torc.packaging;
 
+import static dev.torc.packaging.Chart.at;
+import static dev.torc.packaging.Chart.map;
+import static dev.torc.packaging.Chart.maps;
+
 import dev.torc.peers.FreePort;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pod of the chart as a process: its command with its variables and files. What a pod has for itself and processes
- * share, ports and paths, is replaced.
+ * A pod of the chart as processes: its containers' commands with their variables and volumes. What a pod has for itself
+ * and processes share, ports and paths, is replaced.
  */
 final class Pod implements AutoCloseable {
+    static final String INDEX = "metadata.labels['apps.kubernetes.io/pod-index']";
+
+    /** The names that pods can resolve. Their address leads back to the first, which is in no certificate. */
+    private static final String HOSTS = "127.0.0.1 some-pod.example localhost"
+            + " shop-torc-nodes-0.shop-torc-nodes.default.svc shop-torc-nodes-1.shop-torc-nodes.default.svc\n";
+
     final int port = FreePort.find();
     final int adminPort = FreePort.find();
 
-    private final Map<String, Object> container;
-    private final Map<String, String> variables = new HashMap<>();
-    private final Map<String, String> replaced = new LinkedHashMap<>();
     private final Path folder;
+    private final Map<String, String> replaced = new HashMap<>();
+    private final Map<String, String> fields = new HashMap<>();
+    private final Map<String, String> variables = new HashMap<>();
+    private final List<Path> mounted = new ArrayList<>();
+    private Map<String, Object> container = Map.of();
     private @Nullable Process process;
 
     /**
-     * Starts a pod.
+     * Creates a pod that does not run yet.
      *
-     * @param files of the volumes {@code config} and {@code secret}, by path
-     * @param replaced names of hosts, and what they are on this machine
-     * @param more arguments, such as for ports
+     * @param hosts addresses in the cluster, and what they are on this machine
+     * @param fields what Kubernetes tells the pod about itself, by path, where it differs from the first node's
      */
-    Pod(
-            Path folder,
-            Map<String, Object> container,
-            Map<String, String> files,
-            Map<String, String> replaced,
-            List<String> more)
-            throws IOException {
+    Pod(Path folder, Map<String, String> hosts, Map<String, String> fields) throws IOException {
         this.folder = Files.createDirectories(folder);
-        this.container = container;
-        this.replaced.putAll(replaced);
-        this.replaced.put("/etc/torc/", folder + "/");
-        this.replaced.put(
-                "/var/lib/torc", Files.createDirectories(folder.resolve("data")).toString());
-        this.replaced.put(":6379", ":" + port);
-        this.replaced.put("9121", Integer.toString(adminPort));
-        this.replaced.put("0.0.0.0", "127.0.0.1");
-        for (Map.Entry<String, String> file : files.entrySet()) {
-            Path path = folder.resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, here(file.getValue()));
+        replaced.put("/etc/torc/", folder + "/etc/torc/");
+        replaced.put("/var/lib/torc", folder + "/var/lib/torc");
+        replaced.put("6379", Integer.toString(port));
+        replaced.put("8080", Integer.toString(port));
+        replaced.put("9121", Integer.toString(adminPort));
+        replaced.put("0.0.0.0", "127.0.0.1");
+        replaced.putAll(hosts);
+        this.fields.putAll(Map.of("status.podIP", "127.0.0.1", "metadata.name", "shop-torc-nodes-0", INDEX, "0"));
+        this.fields.putAll(fields);
+        variables.put("PATH", Commands.launcher(folder).getParent() + ":" + System.getenv("PATH"));
+        variables.put("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + Files.writeString(folder.resolve("hosts"), HOSTS));
+    }
+
+    /** Runs a workload's init containers, and starts its container. A pod that ran before keeps its ports and data. */
+    Pod start(Chart chart, String workload) throws Exception {
+        update(chart, workload);
+        for (Map<String, Object> first : maps(chart.pod(workload).get("initContainers"))) {
+            Commands.run(variables, enter(first));
         }
-        variables.put("ID", "1");
-        variables.put("ZONE", "");
-        variables.put("POD_IP", "127.0.0.1");
-        variables.put("PATH", Commands.launcher(this.folder).getParent() + ":" + System.getenv("PATH"));
-        List<String> command = words(container.get("command"));
-        command.addAll(words(container.get("args")));
-        for (String word : more) {
-            command.add(word.replace("PORT", Integer.toString(port)));
+        List<String> command = enter(chart.container(workload));
+        if (command.get(1).equals("server")) {
+            boolean hasTls = command.contains("--cluster-announce-hostname");
+            command.addAll(List.of("--bind", "127.0.0.1", hasTls ? "--tls-port" : "--port", Integer.toString(port)));
         }
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile());
-        command.set(0, folder.resolve(command.getFirst()).toString());
+                .redirectOutput(Redirect.appendTo(folder.resolve("log").toFile()));
         builder.environment().putAll(variables);
         process = builder.start();
+        return this;
     }
 
-    private String here(String text) {
-        String result = text;
-        for (Map.Entry<String, String> pair : replaced.entrySet()) {
-            result = result.replace(pair.getKey(), pair.getValue());
+    /** Writes config maps and secrets into the pod's volumes. Kubernetes also does that while a pod runs. */
+    void update(Chart chart, String workload) throws IOException {
+        for (Map<String, Object> volume : maps(chart.pod(workload).get("volumes"))) {
+            Object projected = volume.get("projected");
+            for (Map<String, Object> source : projected == null ? List.of(volume) : maps(at(projected, "sources"))) {
+                for (Map.Entry<String, String> file : files(chart, source).entrySet()) {
+                    Files.writeString(volume(at(volume, "name")).resolve(file.getKey()), file.getValue());
+                }
+            }
         }
-        return result;
+    }
+
+    private Map<String, String> files(Chart chart, Map<String, Object> source) {
+        if (source.containsKey("configMap")) {
+            Map<String, String> entries = chart.entries("ConfigMap " + at(source, "configMap", "name"));
+            entries.replaceAll((_, text) -> here(text));
+            return entries;
+        }
+        if (!source.containsKey("secret")) {
+            return Map.of();
+        }
+        Map<String, Object> secret = map(source.get("secret"));
+        Map<String, String> entries = chart.entries("Secret " + secret.getOrDefault("secretName", secret.get("name")));
+        Map<String, String> chosen = new HashMap<>();
+        for (Map<String, Object> item : maps(secret.get("items"))) {
+            chosen.put(
+                    at(item, "path").toString(),
+                    at(entries, at(item, "key").toString()).toString());
+        }
+        return chosen.isEmpty() ? entries : chosen;
+    }
+
+    /** Returns the folder of a volume. */
+    Path volume(Object name) throws IOException {
+        return Files.createDirectories(folder.resolve("volumes/" + name));
+    }
+
+    /** Mounts only what a container asks for, sets its variables, and returns its command. */
+    private List<String> enter(Map<String, Object> next) throws IOException {
+        container = next;
+        while (!mounted.isEmpty()) {
+            Files.delete(mounted.removeLast());
+        }
+        for (Map<String, Object> mount : maps(next.get("volumeMounts"))) {
+            Path path = Path.of(folder.toString(), at(mount, "mountPath").toString());
+            Files.createDirectories(path.getParent());
+            mounted.add(Files.createSymbolicLink(path, volume(at(mount, "name"))));
+        }
+        for (Map<String, Object> variable : maps(next.get("env"))) {
+            Object value = variable.containsKey("value")
+                    ? at(variable, "value")
+                    : fields.getOrDefault(
+                            at(variable, "valueFrom", "fieldRef", "fieldPath").toString(), "");
+            variables.put(at(variable, "name").toString(), value.toString());
+        }
+        List<String> command = words(next.get("command"));
+        command.addAll(words(next.get("args")));
+        command.set(0, folder.resolve(command.getFirst()).toString());
+        return command;
+    }
+
+    /** Replaces in one pass, because a port or a folder of this machine may contain a pod's port. */
+    private String here(String text) {
+        String any = replaced.keySet().stream()
+                .sorted(Comparator.comparing(String::length).reversed())
+                .map(old -> old.matches("\\d+") ? "\\b" + old + "\\b" : Pattern.quote(old))
+                .collect(Collectors.joining("|"));
+        return Pattern.compile(any)
+                .matcher(text)
+                .replaceAll(old -> Matcher.quoteReplacement(Objects.requireNonNull(replaced.get(old.group()))));
     }
 
     private List<String> words(@Nullable Object list) {
         List<String> words = new ArrayList<>();
         for (Object word : (List<?>) Objects.requireNonNull(list)) {
-            String text = switch (word.toString()) {
-                case "6379", "8080" -> Integer.toString(port);
-                case "*" -> "127.0.0.1";
-                default -> here(word.toString());
-            };
+            String text = word.equals("*") ? "127.0.0.1" : here(word.toString());
             for (Map.Entry<String, String> variable : variables.entrySet()) {
                 text = text.replace("$(" + variable.getKey() + ")", variable.getValue());
             }
@@ -98,16 +170,10 @@ final class Pod implements AutoCloseable {
         return words;
     }
 
-    @SuppressWarnings("unchecked")
-    static Map<String, Object> map(@Nullable Object value) {
-        return (Map<String, Object>) Objects.requireNonNull(value);
-    }
-
     /** Whether a probe of this name succeeds. */
     boolean passes(String probe) {
         try {
-            Map<String, Object> request = map(map(container.get(probe)).get("httpGet"));
-            URI uri = URI.create("http://127.0.0.1:" + adminPort + request.get("path"));
+            URI uri = URI.create("http://127.0.0.1:" + adminPort + at(container, probe, "httpGet", "path"));
             return ((HttpURLConnection) uri.toURL().openConnection()).getResponseCode() == 200;
         } catch (IOException notYet) {
             return false;
@@ -116,9 +182,7 @@ final class Pod implements AutoCloseable {
 
     /** Ends the pod as Kubernetes does: first its hook, then SIGTERM. Returns what the hook said. */
     String stop() throws Exception {
-        Map<String, Object> hook =
-                map(map(map(container.get("lifecycle")).get("preStop")).get("exec"));
-        String said = Commands.run(variables, words(hook.get("command")));
+        String said = Commands.run(variables, words(at(container, "lifecycle", "preStop", "exec", "command")));
         Process running = Objects.requireNonNull(process);
         running.destroy();
         if (running.waitFor() != 0) {
@@ -132,8 +196,12 @@ final class Pod implements AutoCloseable {
         return Objects.requireNonNull(process).onExit().get(2, TimeUnit.MINUTES).exitValue();
     }
 
-    String log() throws IOException {
-        return Files.readString(folder.resolve("log"));
+    String log() {
+        try {
+            return Files.readString(folder.resolve("log"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

@@ -1,0 +1,12 @@
+package dev.torc.app.kubernetes;
+
+import dev.torc.terminal.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** {@code torc kubernetes}. The list of commands hides it, because only the chart calls it. */
+@Command(
+        name = "kubernetes",
+        hidden = true,
+        description = "Steps that the pods of Torc's chart run. See docs/kubernetes.md.",
+        subcommands = {PasswordsCommand.class, PrepareCommand.class})
+public final class KubernetesCommand extends CommandGroup {}

@@ -1,0 +1,130 @@
+package dev.torc.app.kubernetes;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.torc.console.http.JsonReader;
+import dev.torc.protocol.text.QuotedWords;
+import dev.torc.terminal.Json;
+import dev.torc.terminal.Problem;
+import dev.torc.terminal.Terminal;
+import dev.torc.text.TextFile;
+import dev.torc.transport.netty.Pem;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code torc kubernetes passwords}: fills the chart's secret, where the chart is rendered without a cluster. */
+@Command(
+        name = "passwords",
+        description = "Add random passwords to a secret that lacks them. Entries that exist are never changed.",
+        footer = {"", "The entries are password, cluster-password, and nodes.conf with both as settings."})
+final class PasswordsCommand implements Callable<Integer> {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int RANDOM_BYTES = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    @Option(
+            names = "--secret",
+            required = true,
+            paramLabel = "URL",
+            description = "https://SERVER/api/v1/namespaces/NAMESPACE/secrets/NAME")
+    private URI secret = URI.create("");
+
+    @Option(
+            names = "--account",
+            required = true,
+            paramLabel = "DIR",
+            description = "has a service account's token, and the API server's ca.crt")
+    private Path account = Path.of("");
+
+    @Mixin
+    private Terminal terminal = new Terminal();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (!"https".equals(secret.getScheme()) || secret.getHost() == null) {
+            throw terminal.wrongOption("--secret " + secret + " (expected: an address that begins with https://)");
+        }
+        try (HttpClient client = HttpClient.newBuilder()
+                .sslContext(Pem.trusting(account.resolve("ca.crt")))
+                .build()) {
+            Map<?, ?> found = send(client, HttpRequest.newBuilder());
+            Map<String, String> added = missing(object(found.get("data")));
+            if (added.isEmpty()) {
+                terminal.out().println("The secret has its passwords already.");
+            } else {
+                // With the version, the server refuses the change if somebody else has filled the secret meanwhile.
+                String version = String.valueOf(object(found.get("metadata")).get("resourceVersion"));
+                String patch = Json.line(Map.of("metadata", Map.of("resourceVersion", version), "data", added));
+                send(
+                        client,
+                        HttpRequest.newBuilder()
+                                .header("Content-Type", "application/merge-patch+json")
+                                .method("PATCH", BodyPublishers.ofString(patch)));
+                terminal.out().println("The secret has its passwords now.");
+            }
+            terminal.out().flush();
+            return ExitCode.OK;
+        } catch (IOException e) {
+            terminal.fail(secret + ": " + Problem.of(e));
+            return ExitCode.SOFTWARE;
+        }
+    }
+
+    /** Returns the entries that a secret's data lacks. Both have their values in Base64. */
+    private static Map<String, String> missing(Map<?, ?> data) {
+        String password = password(data.get("password"));
+        String cluster = password(data.get("cluster-password"));
+        String settings = "requirepass %1$s\nmasterauth %1$s\ncluster-password %2$s\n"
+                .formatted(QuotedWords.quote(password), QuotedWords.quote(cluster));
+        Map<String, String> entries =
+                new HashMap<>(Map.of("password", password, "cluster-password", cluster, "nodes.conf", settings));
+        entries.keySet().removeIf(data::containsKey);
+        entries.replaceAll((_, text) -> Base64.getEncoder().encodeToString(text.getBytes(ISO_8859_1)));
+        return entries;
+    }
+
+    /** Returns the first line of an entry, with one character a byte, or a new password if there is no entry. */
+    private static String password(@Nullable Object base64) {
+        if (base64 != null) {
+            String text = new String(Base64.getDecoder().decode(base64.toString()), ISO_8859_1);
+            return text.lines().findFirst().orElse("");
+        }
+        byte[] bytes = new byte[RANDOM_BYTES];
+        RANDOM.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    private Map<?, ?> send(HttpClient client, HttpRequest.Builder request) throws IOException, InterruptedException {
+        request.uri(secret)
+                .timeout(PATIENCE)
+                .header("Authorization", "Bearer " + TextFile.password(account.resolve("token")));
+        HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
+        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+            throw new IOException("the API server answers " + response.statusCode() + ": " + response.body());
+        }
+        return object(JsonReader.read(response.body()));
+    }
+
+    private static Map<?, ?> object(@Nullable Object json) {
+        return json instanceof Map<?, ?> members ? members : Map.of();
+    }
+}
