@@ -15,6 +15,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -71,7 +72,7 @@ public final class Backup {
                 throw new IOException("slots have moved to other shards meanwhile: try again");
             }
             Manifest manifest = new Manifest(cluster, Instant.now(), files);
-            manifest.readAll(folder, progress, "checking", ShardFile::check)
+            manifest.readAll(folder, progress, "checking", (file, passed) -> file.check(_ -> {}, passed))
                     .forEach(notes -> keys.addAndGet(notes.dumpedKeys()));
             manifest.write(folder);
             done = true;
@@ -121,34 +122,19 @@ public final class Backup {
 
     private Manifest.Entry save(Source source, String ending, ObjectStore.Content content) throws IOException {
         String name = source.shard() + ending;
-        Counted counted = new Counted();
-        folder.write(name, out -> content.writeTo(counted.to(out)));
-        return new Manifest.Entry(
+        MessageDigest digest = ShardFile.sha256();
+        AtomicLong bytes = new AtomicLong();
+        folder.write(
                 name,
-                counted.bytes,
-                HexFormat.of().formatHex(counted.getMessageDigest().digest()),
-                source.slots());
-    }
-
-    /** Counts and hashes the bytes of a file. */
-    private final class Counted extends DigestOutputStream {
-        private long bytes;
-
-        Counted() {
-            super(OutputStream.nullOutputStream(), ShardFile.sha256());
-        }
-
-        Counted to(OutputStream file) {
-            out = file;
-            return this;
-        }
-
-        @Override
-        public void write(byte[] buffer, int offset, int length) throws IOException {
-            super.write(buffer, offset, length);
-            bytes += length;
-            saved.addAndGet(length);
-        }
+                file -> content.writeTo(new DigestOutputStream(file, digest) {
+                    @Override
+                    public void write(byte[] buffer, int offset, int length) throws IOException {
+                        super.write(buffer, offset, length);
+                        bytes.addAndGet(length);
+                        saved.addAndGet(length);
+                    }
+                }));
+        return new Manifest.Entry(name, bytes.get(), HexFormat.of().formatHex(digest.digest()), source.slots());
     }
 
     private void abandon() throws IOException {

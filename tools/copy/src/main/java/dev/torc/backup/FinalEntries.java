@@ -55,14 +55,15 @@ final class FinalEntries implements AutoCloseable {
     }
 
     /**
-     * Reads a file twice, and hands out its entries, also expired ones. The pieces of an entry follow its SET directly.
+     * Reads a file, and hands out its entries, also expired ones. The pieces of an entry follow its SET directly.
      *
-     * @param passed gets the number of bytes of the second reading, piece by piece
+     * @param later has seen all effects of the file
+     * @param passed gets the number of bytes read, piece by piece
      */
-    static void read(ShardFile file, long partBytes, LongConsumer passed, EntryPieces.Taker<IOException> to)
+    static void read(
+            ShardFile file, LaterChanges later, long partBytes, LongConsumer passed, EntryPieces.Taker<IOException> to)
             throws IOException {
-        LaterChanges later = new LaterChanges();
-        file.readEffects(later::add, _ -> {});
+
         int parts = (int) Math.min(later.bytes() / partBytes + 1, PARTS_MAX);
         try (FinalEntries changed = new FinalEntries(later.databases(), parts)) {
             file.readEffects(

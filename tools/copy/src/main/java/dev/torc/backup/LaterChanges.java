@@ -17,11 +17,13 @@ import java.util.Set;
  * never one too few.
  */
 final class LaterChanges {
-    private static final int MARKS = 1 << 27;
+    /** Bits for the marks of all files together. One file gets an eighth at most. */
+    private static final int MARKS = 1 << 30;
 
     /** Most keys of one slot that are remembered. Further ones count as changed. */
     private static final int SLOT_KEYS_MAX = 1 << 20;
 
+    private final int mask;
     private final BitSet marks = new BitSet();
     private final BitSet flushedOrSwapped = new BitSet();
     private final Extension extension = new Extension();
@@ -33,6 +35,11 @@ final class LaterChanges {
     private int slot;
 
     private Set<Integer> keysOfSlot = new HashSet<>();
+
+    /** @param files number of files in the backup */
+    LaterChanges(int files) {
+        mask = Integer.highestOneBit(MARKS / Math.max(8, files)) - 1;
+    }
 
     /** Takes the file's next effect. */
     void add(Change effect) {
@@ -57,7 +64,7 @@ final class LaterChanges {
                         .asIntBuffer();
                 areAllTagsInvalidated |= !tags.hasRemaining();
                 while (tags.hasRemaining()) {
-                    marks.set(tags.get() & (MARKS - 1));
+                    marks.set(tags.get() & mask);
                 }
             }
             case NOTE -> {}
@@ -72,8 +79,8 @@ final class LaterChanges {
         return set.slot() == slot && keysOfSlot.size() < SLOT_KEYS_MAX && keysOfSlot.add(mark(set));
     }
 
-    private static int mark(Change effect) {
-        return (int) (Xxh3.hash(effect.key(), effect.keyLength()) + effect.db()) & (MARKS - 1);
+    private int mark(Change effect) {
+        return (int) (Xxh3.hash(effect.key(), effect.keyLength()) + effect.db()) & mask;
     }
 
     /**
@@ -85,7 +92,7 @@ final class LaterChanges {
         }
         extension.read(effect.extension());
         for (int i = 0; i < extension.tagCount(); i++) {
-            if (areAllTagsInvalidated || marks.get(extension.tag(i) & (MARKS - 1))) {
+            if (areAllTagsInvalidated || marks.get(extension.tag(i) & mask)) {
                 return false;
             }
         }

@@ -79,15 +79,7 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
         String first = files.stream().allMatch(Entry::isDump) ? FIRST_OF_DUMPS : FIRST;
         StringBuilder text = new StringBuilder(first + "\ncluster " + cluster + "\ntaken " + taken + "\n");
         for (Entry entry : files) {
-            text.append("file ")
-                    .append(entry.file)
-                    .append(' ')
-                    .append(entry.bytes)
-                    .append(' ')
-                    .append(entry.sha256)
-                    .append(' ')
-                    .append(entry.slots)
-                    .append('\n');
+            text.append("file " + entry.file + " " + entry.bytes + " " + entry.sha256 + " " + entry.slots + "\n");
         }
         folder.write(NAME, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
@@ -114,6 +106,10 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
                     throw new IllegalArgumentException("'" + line + "'");
                 }
                 entries.add(new Entry(words[1], Long.parseLong(words[2]), words[3], SlotSet.parse(words[4])));
+            }
+            SlotSet missing = entries.stream().map(Entry::slots).reduce(SlotSet.ALL, SlotSet::without);
+            if (!missing.isEmpty()) {
+                throw new IllegalArgumentException("no file has slots " + missing);
             }
             return new Manifest(after("cluster ", lines.get(1)), Instant.parse(after("taken ", lines.get(2))), entries);
         } catch (IllegalArgumentException | DateTimeParseException e) {

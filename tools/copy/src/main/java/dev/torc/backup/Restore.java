@@ -2,9 +2,10 @@ package dev.torc.backup;
 
 import dev.torc.copy.Copier;
 import dev.torc.copy.DatabaseKey;
-import dev.torc.copy.Evictions;
+import dev.torc.copy.Definitions;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
+import dev.torc.copy.Watch;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.objects.ObjectStore;
@@ -16,12 +17,17 @@ import dev.torc.store.Change;
 import dev.torc.store.Notes;
 import dev.torc.store.SlotSet;
 import dev.torc.terminal.ProgressLine;
+import dev.torc.terminal.VisibleText;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
@@ -37,8 +43,7 @@ public final class Restore {
     private final ObjectStore folder;
     private final Manifest manifest;
     private final ProgressLine progress;
-    private final Losses losses = new Losses();
-    private final AtomicLong written = new AtomicLong();
+    private final Map<Manifest.Entry, LaterChanges> later = new ConcurrentHashMap<>();
     private final AtomicLong expired = new AtomicLong();
 
     /** @throws IOException if the folder has no complete backup */
@@ -67,41 +72,66 @@ public final class Restore {
                     target,
                     there));
         }
-        List<ShardNotes> notes = manifest.readAll(folder, progress, "checking", ShardFile::check);
+        List<ShardNotes> notes = manifest.readAll(folder, progress, "checking", (file, passed) -> {
+            LaterChanges changes = later.computeIfAbsent(
+                    file.entry(), _ -> new LaterChanges(manifest.files().size()));
+            return file.check(changes::add, passed);
+        });
+        List<String> remarks = new ArrayList<>();
+        return Watch.repeat(Watch.COPIES_MAX, remarks::add, _ -> write(notes, target, options, remarks));
+    }
+
+    private Result write(List<ShardNotes> notes, Cluster target, RestoreOptions options, List<String> remarks)
+            throws IOException {
+        Losses losses = new Losses();
+        expired.set(0);
         try (ClusterClient client = new ClusterClient(target, Copier.PATIENCE)) {
-            Evictions evictions = new Evictions();
-            evictions.count(client);
-            SavedDefinitions definitions = new SavedDefinitions(notes, client, losses);
-            definitions.loadLibraries();
-            manifest.readAll(folder, progress, "writing", (file, passed) -> {
-                copy(file, notes.get(manifest.files().indexOf(file.entry())), target, passed);
-                return file;
+            Watch watch = new Watch(client);
+            Definitions definitions = new Definitions(client, losses);
+            definitions.carryLibraries(ShardNotes.libraries(notes), true, false);
+            List<Long> written = manifest.readAll(folder, progress, "writing", (file, passed) -> {
+                try (Copier copier = new Copier(target, true, losses)) {
+                    return copy(file, notes.get(manifest.files().indexOf(file.entry())), copier, passed);
+                }
             });
-            List<String> remarks = new ArrayList<>(definitions.addUsers(!options.leavesUsers));
-            losses.set(Loss.EVICTED, evictions.count(client));
-            remarks.addAll(losses.lines());
+            Map<String, String> users = ShardNotes.users(notes);
+            if (options.leavesUsers) {
+                remark(remarks, "Users left out", users.keySet());
+            } else {
+                List<String> different = definitions.carryUsers(users, true, false);
+                remark(remarks, "Users created", definitions.created());
+                remark(remarks, "Users left as the target has them, although the backup's differ", different);
+            }
+            watch.check(losses);
+            losses.lines().forEach(line -> remarks.add(VisibleText.of(line)));
             Set<Loss> failures = losses.reasons();
             failures.removeAll(Set.of(Loss.USERS, Loss.ATTRIBUTES));
             if (options.replaces) {
                 failures.remove(Loss.EVICTED); // a cache in use evicts all the time
             }
-            return new Result(written.get(), expired.get(), remarks, failures.isEmpty());
+            return new Result(written.stream().reduce(0L, Long::sum), expired.get(), remarks, failures.isEmpty());
         }
     }
 
-    private void copy(ShardFile file, ShardNotes notes, Cluster target, LongConsumer passed) throws IOException {
-        try (Copier copier = new Copier(target, true, losses)) {
-            Keys keys = new Keys(copier, file.entry().slots(), notes.after(Notes.MATCH));
-            if (file.entry().isDump()) {
-                try (HeldValue held = new HeldValue()) {
-                    file.readDump(reader -> keys.restore(reader, held), passed);
-                }
-            } else {
-                FinalEntries.read(file, FinalEntries.PART_BYTES, passed, keys::take);
-            }
-            copier.finish();
-            written.addAndGet(copier.written());
+    private static void remark(List<String> remarks, String beginning, Collection<String> names) {
+        if (!names.isEmpty()) {
+            remarks.add(beginning + ": " + VisibleText.of(String.join(", ", names)));
         }
+    }
+
+    /** Returns how many keys were written. */
+    private long copy(ShardFile file, ShardNotes notes, Copier copier, LongConsumer passed) throws IOException {
+        Keys keys = new Keys(copier, file.entry().slots(), notes.after(Notes.MATCH));
+        if (file.entry().isDump()) {
+            try (HeldValue held = new HeldValue()) {
+                file.readDump(reader -> keys.restore(reader, held), passed);
+            }
+        } else {
+            FinalEntries.read(
+                    file, Objects.requireNonNull(later.get(file.entry())), FinalEntries.PART_BYTES, passed, keys::take);
+        }
+        copier.finish();
+        return copier.written();
     }
 
     /** Hands the living keys of one file to a copier. */

@@ -7,6 +7,7 @@ import dev.torc.snapshot.EntryFileReader;
 import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.SnapshotSource;
 import dev.torc.snapshot.rdb.RdbFormatException;
+import dev.torc.store.Change;
 import dev.torc.store.MisfitException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -38,13 +40,17 @@ record ShardFile(ObjectStore folder, Manifest.Entry entry) {
         read(passed, (pages, source) -> new RdbWalk(pages, Integer.MAX_VALUE).run(source, visitor));
     }
 
-    /** Proves that every byte is the one that was written and that every value is well-formed. */
-    ShardNotes check(LongConsumer passed) throws IOException {
+    /**
+     * Proves that every byte is the one that was written and that every value is well-formed.
+     *
+     * @param effects gets those of a file of entries
+     */
+    ShardNotes check(Consumer<Change> effects, LongConsumer passed) throws IOException {
         ShardNotes notes = new ShardNotes();
         if (entry.isDump()) {
             readDump(notes, passed);
         } else {
-            readEffects(notes::add, passed);
+            readEffects(effects.andThen(notes::add)::accept, passed);
         }
         return notes;
     }

@@ -8,7 +8,9 @@ import dev.torc.store.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -60,6 +62,27 @@ final class ShardNotes implements RdbWalk.Visitor {
                 .filter(note -> note.text().startsWith(word))
                 .map(note -> new Notes.Note(note.db(), note.text().substring(word.length()), note.number()))
                 .toList();
+    }
+
+    /** Returns the libraries' texts in Latin-1, by name. Each shard's file repeats them. */
+    static Map<String, String> libraries(List<ShardNotes> shards) {
+        Map<String, String> texts = new TreeMap<>();
+        for (ShardNotes shard : shards) {
+            shard.after(Notes.FUNCTION)
+                    .forEach(note -> texts.put(note.text().replaceFirst("(?si).*?name=(\\S+).*", "$1"), note.text()));
+        }
+        return texts;
+    }
+
+    /** Returns the users' lines of ACL LIST, by name. Release 10c41fa3 also notes users that are deleted. */
+    static Map<String, String> users(List<ShardNotes> shards) {
+        Map<String, String> lines = new TreeMap<>();
+        shards.stream()
+                .flatMap(shard -> shard.after(Notes.USER).stream())
+                .map(note -> new String(note.text().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
+                .filter(user -> user.matches("(?s)[^ ]+ (?!deleted$).*"))
+                .forEach(user -> lines.put(user.split(" ", 2)[0], Notes.USER + user));
+        return lines;
     }
 
     /** Returns the number of a dump's keys, or 0 for a file of entries. */

@@ -4,21 +4,20 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.SlotMap;
+import dev.torc.store.SlotSet;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Carries a source's functions and users to a target, and counts the losses that no write shows: functions, users and
- * scripts that stay behind, and keys that the target has evicted. It asks both sides, so it works for every kind of
- * source. Safe for use by several threads.
+ * scripts that stay behind, and keys that the target has evicted. It also notices when moving slots or a failing target
+ * spoil a copy. It asks both sides, so it works for every kind of source. Safe for use by several threads.
  */
 public final class Audit implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -29,41 +28,71 @@ public final class Audit implements AutoCloseable {
     private final boolean addsUsers;
     private final Losses losses;
 
-    /** The names of the source's libraries at the last run. */
-    private final Set<String> known = new HashSet<>();
-
-    /** The lines of ACL LIST that this audit has written to the target, by the users' names. */
-    private final Map<String, String> created = new TreeMap<>();
-
-    private final Evictions evictions = new Evictions();
+    private final Definitions definitions;
+    private final List<BitSet> slots;
+    final Watch watch;
+    private boolean hadDefinitions;
 
     /**
+     * Takes the first look at both sides, which must come before the copy.
+     *
      * @param replaces whether the source's library replaces one of the target with the same name
      * @param addsUsers whether to create the users that the target lacks, and to follow their changes. The target's own
      *     users never change
      */
-    public Audit(Cluster source, Cluster target, boolean replaces, boolean addsUsers, Losses losses) {
+    public Audit(Cluster source, Cluster target, boolean replaces, boolean addsUsers, Losses losses)
+            throws IOException {
         this.from = new ClusterClient(source, PATIENCE);
         this.to = new ClusterClient(target, PATIENCE);
         this.replaces = replaces;
         this.addsUsers = addsUsers;
         this.losses = losses;
+        this.definitions = new Definitions(to, losses);
+        this.slots = slots();
+        this.watch = new Watch(to);
     }
 
-    /** Evictions count from the first run on. */
+    /** Returns the slots of each primary of the source. */
+    private List<BitSet> slots() throws IOException {
+        if (!from.atAll(from::leavingSlots).stream().allMatch(BitSet::isEmpty)) {
+            throw new FatalException("slots of the source are moving. Start again when they rest");
+        }
+        SlotMap map = from.cluster().retry(PATIENCE, _ -> from.cluster().now());
+        return map.primaries().stream().map(map::slotsOf).toList();
+    }
+
+    /** Returns a text that stays the same until slots of the source move, or the target may have lost writes. */
+    String sides() {
+        return slots.stream().map(SlotSet::of).toList() + " " + watch.processes;
+    }
+
+    /** Returns a text that stays the same until a primary of the source restarts or fails over. */
+    public synchronized String sourceProcesses() throws IOException {
+        return Watch.processes(from).toString();
+    }
+
+    /**
+     * @throws FatalException if slots of the source move. One primary then deletes keys that another one writes, and a
+     *     scan may find them at neither
+     * @throws CopyAgainException if the target may have lost writes
+     */
     public synchronized void run() throws IOException {
-        carry(Loss.FUNCTIONS, this::carryFunctions);
-        carry(Loss.USERS, this::carryUsers);
+        if (!slots().equals(slots)) {
+            throw new FatalException("slots of the source have moved. Start again when they rest");
+        }
+        watch.check(losses);
+        carry(Loss.FUNCTIONS);
+        carry(Loss.USERS);
         countScripts();
-        losses.set(Loss.EVICTED, evictions.count(to));
     }
 
-    /** Counts what is certain to stay behind, and changes nothing. */
-    public synchronized void foresee() throws IOException {
+    /** Names what is certain to stay behind, and changes nothing. */
+    public synchronized List<String> foresee() throws IOException {
         if (!addsUsers) {
-            carry(Loss.USERS, this::carryUsers);
+            carry(Loss.USERS);
         }
         countScripts();
+        return losses.lines();
     }
 
     /** No server lists its scripts, so they cannot be copied. */
@@ -72,89 +101,29 @@ public final class Audit implements AutoCloseable {
         losses.set(Loss.SCRIPTS, Collections.max(scripts));
     }
 
-    /** Carries something, and adds the names of what stays behind to a list. */
-    private interface Carrier {
-        void carry(List<String> behind) throws IOException;
-    }
-
-    private void carry(Loss reason, Carrier carrier) throws IOException {
-        List<String> behind = new ArrayList<>();
+    /** @param what functions or users */
+    private void carry(Loss what) throws IOException {
+        Map<String, String> wanted = new TreeMap<>();
         try {
-            carrier.carry(behind);
+            (what == Loss.USERS ? Definitions.users(from) : Definitions.libraries(from)).forEach(wanted::putAll);
         } catch (RefusedException e) {
             if (e.isForTheMoment()) {
                 throw e;
             }
-            behind.add("any that there are (" + e.getMessage() + ")");
-        }
-        losses.set(reason, behind);
-    }
-
-    private void carryFunctions(List<String> behind) throws IOException {
-        Map<String, String> wanted = new TreeMap<>();
-        Definitions.libraries(from).forEach(wanted::putAll);
-        if (wanted.isEmpty() && known.isEmpty()) {
+            losses.set(what, List.of("any that there are (" + e.getMessage() + ")"));
             return;
         }
-        List<Map<String, String>> present = Definitions.libraries(to);
-        boolean deletes = followsDeletions(wanted);
-        for (String name : known) {
-            if (deletes && !wanted.containsKey(name)) {
-                // A primary that lacks the library answers with an error, which does no harm.
-                to.atAll(node -> {
-                    node.send(NodeClient.words("FUNCTION", "DELETE", name));
-                    return node.receive();
-                });
-            }
-        }
-        known.clear();
-        known.addAll(wanted.keySet());
-        for (Map.Entry<String, String> library : wanted.entrySet()) {
-            String name = library.getKey();
-            if (!present.stream()
-                    .allMatch(at -> replaces ? library.getValue().equals(at.get(name)) : at.containsKey(name))) {
-                note(name, Definitions.load(to, library.getValue().getBytes(StandardCharsets.ISO_8859_1)), behind);
-            }
-        }
-    }
-
-    /** A source that has lost everything by a restart must not empty the target. */
-    private boolean followsDeletions(Map<String, String> wanted) throws IOException {
-        return replaces
-                && (!wanted.isEmpty()
-                        || from.atAll(NodeClient::databases).stream().anyMatch(keys -> !keys.isEmpty()));
-    }
-
-    private void carryUsers(List<String> behind) throws IOException {
-        Map<String, String> wanted = new TreeMap<>();
-        Definitions.users(from).forEach(wanted::putAll);
-        wanted.remove("default"); // every server has it
-        for (String name : List.copyOf(created.keySet())) {
-            String line = wanted.get(name);
-            if (line == null ? followsDeletions(wanted) : !line.equals(created.get(name))) {
-                to.atAll(node -> node.ask("ACL", "DELUSER", name)); // a changed user is created anew below
-                created.remove(name);
-            }
-        }
-        List<Map<String, String>> present = wanted.isEmpty() ? List.of() : Definitions.users(to);
-        for (Map.Entry<String, String> user : wanted.entrySet()) {
-            String name = user.getKey();
-            long nodes = present.stream().filter(at -> at.containsKey(name)).count();
-            if (nodes == 0) {
-                String problem = addsUsers ? Definitions.addUser(to, user.getValue()) : "--users copies it";
-                note(name, problem, behind);
-                if (problem.isEmpty()) {
-                    created.put(name, user.getValue());
-                }
-            } else if (nodes < present.size()) {
-                note(name, "only some of the target's primaries have it", behind);
-            }
-        }
-    }
-
-    private static void note(String name, String problem, List<String> behind) {
-        if (!problem.isEmpty()) {
-            behind.add(name + " (" + problem + ")");
+        wanted.keySet().removeIf(name -> what == Loss.USERS && name.equals("default")); // every server has it
+        hadDefinitions |= !wanted.isEmpty();
+        // A source that has lost everything by a restart must not empty the target.
+        boolean deletes = replaces
+                && hadDefinitions
+                && !(wanted.isEmpty()
+                        && from.atAll(NodeClient::databases).stream().allMatch(Map::isEmpty));
+        if (what == Loss.USERS) {
+            definitions.carryUsers(wanted, addsUsers, deletes);
+        } else {
+            definitions.carryLibraries(wanted, replaces, deletes);
         }
     }
 

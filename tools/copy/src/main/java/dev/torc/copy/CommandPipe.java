@@ -60,7 +60,8 @@ final class CommandPipe implements AutoCloseable {
                 all.add(select(command.database()));
             }
             if (command.name().equals("PEXPIREAT")) {
-                all.add(probe(command));
+                byte[][] probe = NodeClient.words("PTTL", command.words().get(1));
+                all.add(new Command(command.database(), List.of(probe), command.keys()));
             }
             all.add(command);
         }
@@ -85,13 +86,6 @@ final class CommandPipe implements AutoCloseable {
             client.select(number);
             database = number;
         }
-    }
-
-    private static Command probe(Command command) {
-        return new Command(
-                command.database(),
-                List.of(NodeClient.words("PTTL", command.words().get(1))),
-                command.keys());
     }
 
     private Command select(int wanted) {

@@ -15,15 +15,12 @@ import java.util.function.BiConsumer;
 final class CommandWriter implements AutoCloseable {
     private final Cluster cluster;
     private final BiConsumer<Command, String> failed;
-    private final Runnable doubt;
+
     private final Map<Node, CommandPipe> pipes = new HashMap<>();
     private SlotMap map;
 
-    /**
-     * @param failed gets a command and the reason
-     * @param doubt runs when a connection has broken
-     */
-    CommandWriter(Cluster cluster, BiConsumer<Command, String> failed, Runnable doubt) throws IOException {
+    /** @param failed gets a command and the reason */
+    CommandWriter(Cluster cluster, BiConsumer<Command, String> failed) throws IOException {
         this.cluster = cluster;
         this.failed = (command, why) -> {
             if (RefusedException.isForTheMoment(why)) {
@@ -31,7 +28,6 @@ final class CommandWriter implements AutoCloseable {
             }
             failed.accept(command, why);
         };
-        this.doubt = doubt;
         this.map = cluster.map();
     }
 
@@ -77,7 +73,6 @@ final class CommandWriter implements AutoCloseable {
             pipe.abandon(Problem.of(why));
         }
         cluster.forget();
-        doubt.run();
     }
 
     @Override

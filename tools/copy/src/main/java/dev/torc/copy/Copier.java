@@ -11,17 +11,15 @@ import dev.torc.store.MisfitException;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a source's entries and changes to any server or cluster, and counts in {@link Losses} what the target cannot
- * take. One thread uses a copier. Nothing is certain to be written before {@link #finish} returns.
+ * take. One thread uses a copier. Nothing is certain to be written before {@link #finish} returns, and only a
+ * {@link Watch} tells whether the target has kept it.
  *
  * <p><b>Two lanes.</b> Whole values may be written twice, so they are sent again until the slot's primary has them
  * ({@link ValueWriter}). Commands that change a value must not run twice, so they are sent once
@@ -34,46 +32,29 @@ public final class Copier implements AutoCloseable {
     /** For how long a target may be without a primary. */
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private static final int RECENT_MAX = 100_000;
-
     private final Losses losses;
     private final @Nullable Set<DatabaseKey> stale;
     private final ClusterClient client;
     private final CommandWriter commands;
     private final ValueWriter values;
 
-    /** The keys that were written last. */
-    private final Deque<DatabaseKey> recent = new ArrayDeque<>();
-
-    private Consumer<DatabaseKey> listener = _ -> {};
-
-    /**
-     * Creates a copier for a source that cannot read keys again. It takes only whole values.
-     *
-     * @param replaces whether {@link #restore} overwrites keys that the target has
-     */
+    /** Creates a copier for a source that cannot read keys again. It takes only whole values. */
     public Copier(Cluster target, boolean replaces, Losses losses) throws IOException {
         this(target, replaces, losses, null);
     }
 
     /**
-     * Creates a copier for a source that is followed. It overwrites keys, and deletes those whose new values it cannot
-     * carry, because their old values would be wrong for ever.
-     *
-     * @param stale gets the keys that the source must read again
+     * @param replaces whether {@link #restore} overwrites keys that the target has
+     * @param stale gets the keys that a followed source must read again. Keys whose new values cannot be carried are
+     *     then deleted, because their old values would be wrong for ever
      */
-    public Copier(Cluster target, Set<DatabaseKey> stale, Losses losses) throws IOException {
-        this(target, true, losses, stale);
-    }
-
-    private Copier(Cluster target, boolean replaces, Losses losses, @Nullable Set<DatabaseKey> stale)
+    public Copier(Cluster target, boolean replaces, Losses losses, @Nullable Set<DatabaseKey> stale)
             throws IOException {
         this.losses = losses;
         this.stale = stale;
         this.client = new ClusterClient(target, PATIENCE);
-        this.commands = new CommandWriter(target, this::failed, this::doubt);
+        this.commands = new CommandWriter(target, this::failed);
         this.values = new ValueWriter(client, replaces, stale != null, losses, commands);
-        client.onDoubt(this::doubt);
     }
 
     /** Returns a message if a target lacks one of a source's databases, or else an empty text. */
@@ -93,11 +74,6 @@ public final class Copier implements AutoCloseable {
         }
     }
 
-    /** Sets who is told each key that this copier writes, deletes or leaves out. */
-    public void onWrite(Consumer<DatabaseKey> told) {
-        listener = told;
-    }
-
     /**
      * Writes a value of any server's DUMP.
      *
@@ -105,7 +81,6 @@ public final class Copier implements AutoCloseable {
      * @param payload null deletes the key
      */
     public void restore(DatabaseKey key, long expireAtMs, byte @Nullable [] payload) throws IOException {
-        note(key);
         values.restore(key, expireAtMs, payload);
     }
 
@@ -115,7 +90,6 @@ public final class Copier implements AutoCloseable {
      */
     public void change(Change effect) throws IOException {
         DatabaseKey key = DatabaseKey.of(effect.db(), effect.keyToArray());
-        note(key);
         try {
             if (effect.effect() == Change.Effect.DELETE) {
                 values.restore(key, 0, null);
@@ -134,7 +108,6 @@ public final class Copier implements AutoCloseable {
 
     /** Counts a key that cannot be carried. */
     public void leaveOut(DatabaseKey key, Loss reason, String why) throws IOException {
-        note(key);
         values.leaveOut(key, reason, why);
     }
 
@@ -156,7 +129,6 @@ public final class Copier implements AutoCloseable {
     public void run(List<Command> transaction) throws IOException {
         for (Command command : transaction) {
             for (DatabaseKey key : command.keys()) {
-                note(key);
                 if (values.isWaiting(key)) {
                     values.finish();
                 }
@@ -206,13 +178,6 @@ public final class Copier implements AutoCloseable {
         return values.kept();
     }
 
-    private void note(DatabaseKey key) {
-        listener.accept(key);
-        if (stale != null && recent.add(key) && recent.size() > RECENT_MAX) {
-            recent.removeFirst();
-        }
-    }
-
     private void failed(Command command, String why) {
         if (command.keys().isEmpty()) {
             losses.add(Loss.COMMANDS, command.name() + " (" + why + ")");
@@ -227,14 +192,6 @@ public final class Copier implements AutoCloseable {
             stale.add(key);
         } else if (!losses.has(Loss.REFUSED, key)) {
             values.leaveOut(key, Loss.REFUSED, why);
-        }
-    }
-
-    /** Makes the latest keys stale, because a failed primary may have acknowledged writes that its replica lacks. */
-    private void doubt() {
-        if (stale != null) {
-            stale.addAll(recent);
-            recent.clear();
         }
     }
 

@@ -3,18 +3,128 @@ package dev.torc.copy;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.Work;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads and writes what a server has beside its keys: libraries of functions, and users. */
+/** Carries what a server has beside its keys to a target: libraries of functions, and users. One thread uses it. */
 public final class Definitions {
-    private Definitions() {}
+    private final ClusterClient target;
+    private final Losses losses;
+
+    /** The names of the libraries that were wanted at the last call, or could not be deleted. */
+    private final Set<String> known = new HashSet<>();
+
+    /** The lines of ACL LIST that were written to the target, by the users' names. */
+    private final Map<String, String> created = new TreeMap<>();
+
+    public Definitions(ClusterClient target, Losses losses) {
+        this.target = target;
+        this.losses = losses;
+    }
+
+    /**
+     * Loads libraries, and counts those that stay behind.
+     *
+     * @param wanted texts in Latin-1, by name
+     * @param replaces whether a library replaces one of the target with the same name
+     * @param deletes whether to delete the libraries of earlier calls that are no longer wanted
+     */
+    public void carryLibraries(Map<String, String> wanted, boolean replaces, boolean deletes) throws IOException {
+        Map<String, String> behind = new TreeMap<>();
+        List<Map<String, String>> present = present(wanted, behind, Definitions::libraries);
+        for (String name : known) {
+            if (deletes && !wanted.containsKey(name)) {
+                behind.put(name, everywhere("FUNCTION", "DELETE", name));
+            }
+        }
+        known.removeIf(name -> behind.getOrDefault(name, "").isEmpty());
+        known.addAll(wanted.keySet());
+        for (String name : wanted.keySet()) {
+            String text = wanted.get(name);
+            if (!present.stream().allMatch(at -> replaces ? text.equals(at.get(name)) : at.containsKey(name))) {
+                behind.put(name, everywhere("FUNCTION", "LOAD", "REPLACE", text.getBytes(StandardCharsets.ISO_8859_1)));
+            }
+        }
+        count(Loss.FUNCTIONS, behind);
+    }
+
+    /**
+     * Creates the users that the target lacks, and counts those that stay behind. Its own users never change, so nobody
+     * is locked out.
+     *
+     * @param wanted lines of ACL LIST, by name
+     * @param mayAdd false to create none
+     * @param deletes whether to delete the users of earlier calls that are no longer wanted
+     * @return the names of the target's own users whose rules are not the wanted ones
+     */
+    public List<String> carryUsers(Map<String, String> wanted, boolean mayAdd, boolean deletes) throws IOException {
+        Map<String, String> behind = new TreeMap<>();
+        for (String name : created()) {
+            if (wanted.containsKey(name) ? !wanted.get(name).equals(created.get(name)) : deletes) {
+                behind.put(name, everywhere("ACL", "DELUSER", name)); // a changed user is created anew below
+                created.keySet().removeIf(other -> "".equals(behind.get(other)));
+            }
+        }
+        List<Map<String, String>> present = present(wanted, behind, Definitions::users);
+        List<String> different = new ArrayList<>();
+        for (String name : wanted.keySet()) {
+            String line = wanted.get(name);
+            if (present.stream().allMatch(at -> at.containsKey(name))) {
+                if (!present.stream().allMatch(at -> line.equals(at.get(name)))) {
+                    different.add(name);
+                }
+            } else if (present.stream().anyMatch(at -> at.containsKey(name))) {
+                behind.put(name, "only some of the target's primaries have it");
+            } else {
+                Object[] command = line.replaceFirst("user", "ACL SETUSER").split(" ", -1);
+                behind.put(name, mayAdd ? everywhere(command) : "--users copies it");
+                if ("".equals(behind.get(name))) {
+                    created.put(name, line);
+                }
+            }
+        }
+        behind.remove("default"); // every server has it
+        count(Loss.USERS, behind);
+        return different;
+    }
+
+    /** Returns the names of the users that were created. */
+    public List<String> created() {
+        return List.copyOf(created.keySet());
+    }
+
+    /** Returns what each primary of the target has. If it does not tell, all that is wanted stays behind. */
+    private List<Map<String, String>> present(
+            Map<String, String> wanted,
+            Map<String, String> behind,
+            Work.Step<ClusterClient, List<Map<String, String>>> list)
+            throws IOException {
+        try {
+            return wanted.isEmpty() ? List.of() : list.run(target);
+        } catch (RefusedException e) {
+            wanted.keySet().forEach(name -> behind.put(name, e.error()));
+            return List.of();
+        }
+    }
+
+    /** @param behind an error or an empty text, by name */
+    private void count(Loss reason, Map<String, String> behind) {
+        behind.values().removeIf(String::isEmpty);
+        losses.set(
+                reason,
+                behind.keySet().stream()
+                        .map(name -> name + " (" + behind.get(name) + ")")
+                        .toList());
+    }
 
     /**
      * Returns the libraries of each primary: their texts in Latin-1, by name.
@@ -39,17 +149,12 @@ public final class Definitions {
         });
     }
 
-    /** Loads a library at all primaries, in place of one with its name. Returns the error, or an empty text. */
-    public static String load(ClusterClient target, byte[] library) throws IOException {
-        return everywhere(target, "FUNCTION", "LOAD", "REPLACE", library);
-    }
-
     /**
      * Returns the lines of ACL LIST by the users' names, for each primary.
      *
      * @throws RefusedException if this user may not list them
      */
-    public static List<Map<String, String>> users(ClusterClient side) throws IOException {
+    static List<Map<String, String>> users(ClusterClient side) throws IOException {
         return side.atAll(node -> {
             Map<String, String> lines = new TreeMap<>();
             for (RespValue line : list(node, "ACL", "LIST")) {
@@ -59,21 +164,23 @@ public final class Definitions {
         });
     }
 
-    /** Creates a user at all primaries from a line of ACL LIST. Returns the error, or an empty text. */
-    public static String addUser(ClusterClient target, String line) throws IOException {
-        List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
-        words.set(0, "SETUSER");
-        words.addFirst("ACL");
-        return everywhere(target, words.toArray());
-    }
-
-    private static String everywhere(ClusterClient target, Object... words) throws IOException {
-        try {
-            target.atAll(node -> node.ask(words));
-            return "";
-        } catch (RefusedException e) {
-            return e.error().replaceAll("#\\p{XDigit}+", "#…"); // an error may repeat the hashes of passwords
-        }
+    /** Runs a command at all primaries. Returns the first error, or an empty text. */
+    private String everywhere(Object... words) throws IOException {
+        List<String> errors = target.atAll(node -> {
+            try {
+                node.ask(words);
+                return "";
+            } catch (RefusedException e) {
+                if (e.isForTheMoment()) {
+                    throw e;
+                }
+                return e.error().replaceAll("#\\p{XDigit}+", "#…"); // an error may repeat the hashes of passwords
+            }
+        });
+        return errors.stream()
+                .filter(text -> !text.matches("|ERR Library not found"))
+                .findFirst()
+                .orElse("");
     }
 
     /** Returns the items of a reply, or none if the server lacks the command, as Redis 6 and the first Torc do. */

@@ -76,6 +76,9 @@ final class Draft {
     }
 
     private void rename(NodeClient node) throws IOException {
+        if (node.ask("PTTL", name).integer() < 0) { // later pieces have begun a new draft without a time to live
+            throw new RefusedException(node.address(), "its first pieces were evicted or have expired");
+        }
         if (expireAtMs == 0) {
             node.ask("PERSIST", name);
         } else {

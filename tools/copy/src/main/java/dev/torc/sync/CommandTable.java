@@ -84,6 +84,9 @@ final class CommandTable {
             }
             return found.stream();
         } catch (RefusedException e) {
+            if (!e.error().startsWith("ERR") || e.error().startsWith("ERR unknown")) {
+                throw e;
+            }
             return Stream.of(); // a script without keys
         }
     }

@@ -10,7 +10,6 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ClusterClient.Request;
 import dev.torc.nodes.RefusedException;
-import dev.torc.protocol.client.RespValue;
 import dev.torc.snapshot.HeldValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -90,6 +89,7 @@ final class Comparison implements AutoCloseable {
     private final HeldValue held = new HeldValue();
     private final Map<DatabaseKey, String> differences = new LinkedHashMap<>();
     private boolean isExact = true;
+    private boolean findsExtra;
     private long keys;
     private long more;
 
@@ -139,6 +139,7 @@ final class Comparison implements AutoCloseable {
 
     /** @param findsExtra whether keys that only the target has differ, too */
     void compareAll(boolean findsExtra) throws IOException {
+        this.findsExtra = findsExtra;
         differences.clear();
         keys = 0;
         more = 0;
@@ -150,24 +151,31 @@ final class Comparison implements AutoCloseable {
         if (findsExtra) {
             filter.scan(to.client, page -> {
                 from.client.select(page.getFirst().database());
-                List<RespValue> found = from.client.call(page.stream()
-                        .map(key -> Request.on(key.bytes(), "EXISTS", key.bytes()))
-                        .toList());
                 List<DatabaseKey> extra = new ArrayList<>();
-                for (int i = 0; i < page.size(); i++) {
-                    if (found.get(i).isError() || found.get(i).integer() == 0) {
+                List<Request> questions = page.stream()
+                        .map(key -> Request.on(key.bytes(), "EXISTS", key.bytes()))
+                        .toList();
+                from.client.call(questions, (i, found) -> {
+                    if (found.isError() || found.integer() == 0) {
                         extra.add(page.get(i));
                     }
-                }
+                });
                 compare(extra);
             });
         }
     }
 
-    /** Compares some keys, and again those that have differed. */
-    void compareAgain(Collection<DatabaseKey> changed) throws IOException {
+    /** Compares the keys with some names in all databases, and again those that have differed. */
+    void compareAgain(Collection<String> names) throws IOException {
         Set<DatabaseKey> all = new LinkedHashSet<>(differences.keySet());
-        all.addAll(changed);
+        for (Side side : findsExtra ? List.of(from, to) : List.of(from)) {
+            for (int database : filter.databases(side.client).keySet()) {
+                names.stream()
+                        .map(name -> new DatabaseKey(database, name))
+                        .filter(filter::has)
+                        .forEach(all::add);
+            }
+        }
         compare(List.copyOf(all));
     }
 
@@ -204,7 +212,7 @@ final class Comparison implements AutoCloseable {
         if (here == null || there == null) {
             return "its type changes all the time";
         }
-        if (accepted.contains(Loss.TYPES) && known.has(Loss.TYPES, key)) {
+        if (!findsExtra && !here.exists() || accepted.contains(Loss.TYPES) && known.has(Loss.TYPES, key)) {
             return "";
         }
         return here.differenceTo(there, isExact, reason -> {

@@ -2,7 +2,9 @@ package dev.torc.sync;
 
 import dev.torc.copy.Command;
 import dev.torc.copy.Copier;
+import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.DatabaseKey;
+import dev.torc.copy.FatalException;
 import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.KeyFetch;
 import dev.torc.nodes.ClusterClient;
@@ -55,12 +57,11 @@ final class Copy implements AutoCloseable {
         this.wasBegun = !since.equals(Position.NONE);
         this.target = new ClusterClient(job.to(), Copier.PATIENCE);
         this.isTargetEmpty = !wasBegun && job.filter().databases(target).isEmpty();
-        this.copier = new Copier(job.to(), stale, progress.losses());
-        copier.onWrite(progress.changed()::add);
+        this.copier = new Copier(job.to(), true, progress.losses(), stale);
     }
 
-    boolean has(int slot) {
-        return slots.get(slot);
+    BitSet slots() {
+        return slots;
     }
 
     /** Returns whether a key is selected and in this copy's slots. A key that has moved away is its new primary's. */
@@ -120,7 +121,7 @@ final class Copy implements AutoCloseable {
      */
     void begin(NodeClient source) throws IOException {
         if (wasBegun) {
-            job.messages().accept(source.address() + " cannot go on where it was: everything is copied again");
+            job.messages().accept(source.address() + " cannot go on where it was" + CopyAgainException.AGAIN);
         }
         isTargetEmpty &= !wasBegun;
         if (job.mayEmpty() && !isTargetEmpty && source.databases().isEmpty()) {
@@ -284,7 +285,7 @@ final class Copy implements AutoCloseable {
     }
 
     private boolean everywhere(int database, boolean isRepeatable, Object... words) throws IOException {
-        progress.changed().addAll();
+
         return copier.runEverywhere(new Command(database, List.of(NodeClient.words(words)), List.of()), isRepeatable);
     }
 

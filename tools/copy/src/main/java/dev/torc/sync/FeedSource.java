@@ -11,7 +11,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Slots;
+import dev.torc.store.SlotSet;
 import dev.torc.sync.Progress.Phase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +67,7 @@ final class FeedSource implements FeedListener {
         try (NodeClient link = copy.job().from().access().connect(server.node(), ReplicaLink.SILENCE_MS);
                 FeedReader feed = FeedReader.open(link, request);
                 KeyFetch fetch = new KeyFetch(client, false)) {
-            if (!IntStream.range(0, Slots.COUNT).allMatch(slot -> feed.slots().contains(slot) == copy.has(slot))) {
+            if (!feed.slots().equals(SlotSet.of(copy.slots()))) {
                 throw new RefusedException(client.address(), "TRYAGAIN it has other slots than before");
             }
             FeedSource listener = new FeedSource(client, fetch, copy);

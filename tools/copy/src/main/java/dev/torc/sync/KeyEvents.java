@@ -22,7 +22,7 @@ final class KeyEvents {
     private final NodeClient subscriber;
     private final boolean areComplete;
     private Set<DatabaseKey> changed = new LinkedHashSet<>();
-    private @Nullable IOException problem;
+    private volatile @Nullable IOException problem;
 
     /**
      * @param asked connection for questions
@@ -65,7 +65,7 @@ final class KeyEvents {
                 }
             }
         } catch (IOException | InterruptedException e) {
-            fail(e instanceof IOException io ? io : new IOException(e));
+            problem = e instanceof IOException io ? io : new IOException(e);
         }
     }
 
@@ -75,10 +75,6 @@ final class KeyEvents {
             wait();
         }
         changed.add(key);
-    }
-
-    private synchronized void fail(IOException why) {
-        problem = why;
     }
 
     /** Returns whether the server reports each change of a key. */

@@ -6,7 +6,6 @@ import dev.torc.copy.Info;
 import dev.torc.copy.scan.Filter;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
@@ -47,7 +46,7 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
             "TORC",
             "ENTRY");
 
-    static Preflight of(Cluster from, Cluster to, Filter filter) throws IOException {
+    static Preflight of(Cluster from, Cluster to, Filter filter, boolean mayHaveKeys) throws IOException {
         List<Node> sources = from.now().primaries();
         List<Node> targets = to.now().primaries();
         Set<String> used = new TreeSet<>();
@@ -111,11 +110,14 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
             lines.add("The target has room for " + Quantity.written(Math.max(0, room))
                     + " up to its maxmemory: keys may be evicted or refused");
         }
-        if (targetVersion.matches("redis [0-4]\\..*")) { // its RESTORE takes no absolute expiry time
-            return new Preflight(
-                    lines, sourceKeys, targetKeys, "the target is " + targetVersion + " (expected: 5.0 or later)");
+        String problem = targetVersion.matches("redis [0-4]\\..*") // its RESTORE takes no absolute expiry time
+                ? "the target is " + targetVersion + " (expected: 5.0 or later)"
+                : Copier.missingDatabase(to, databases.keySet());
+        if (problem.isEmpty() && targetKeys > 0 && !mayHaveKeys) {
+            problem = "the target is not empty. --into-data overwrites its keys that have the source's names, and keeps"
+                    + " all others";
         }
-        return new Preflight(lines, sourceKeys, targetKeys, Copier.missingDatabase(to, databases.keySet()));
+        return new Preflight(lines, sourceKeys, targetKeys, problem);
     }
 
     /** Returns the findings for scripts. */
@@ -127,25 +129,19 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
                 .put("problem", problem);
     }
 
-    Preflight withProblem(String text) {
-        return problem.isEmpty() ? new Preflight(lines, sourceKeys, targetKeys, text) : this;
-    }
-
     private static String servers(Cluster side) throws IOException {
         return side.map().isCluster() ? "a cluster of " + side.map().primaries().size() : "a single server";
     }
 
     private static Set<String> modules(NodeClient client) throws IOException {
         Set<String> names = new TreeSet<>();
-        try {
-            for (var module : client.call("MODULE", "LIST").items()) {
-                var name = module.get("name");
-                if (name != null) {
-                    names.add(name.text());
-                }
+        client.send(NodeClient.words("MODULE", "LIST"));
+        RespValue modules = client.receive(); // a server that refuses it loads no modules
+        for (RespValue module : modules.isError() ? List.<RespValue>of() : modules.items()) {
+            RespValue name = module.get("name");
+            if (name != null) {
+                names.add(name.text());
             }
-        } catch (RefusedException e) {
-            return names; // such a server loads no modules
         }
         return names;
     }
@@ -170,7 +166,8 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
                 client.send(NodeClient.words("TYPE", key.bytes()));
             }
             for (int i = 0; i < keys.size(); i++) {
-                types.add(client.answer().text());
+                RespValue type = client.receive(); // an error if the key is moving
+                types.add(type.isError() ? "none" : type.text());
             }
         }
         types.removeAll(USUAL_TYPES);

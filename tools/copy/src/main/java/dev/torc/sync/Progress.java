@@ -1,12 +1,15 @@
 package dev.torc.sync;
 
+import dev.torc.copy.FatalException;
 import dev.torc.copy.Losses;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 
 /** The progress of a copy. Several threads report to it, one for each primary of the source. */
 final class Progress {
@@ -35,16 +38,18 @@ final class Progress {
     private final AtomicLong commandBytes = new AtomicLong();
     private final AtomicLong ended = new AtomicLong();
     private final Losses losses = new Losses();
-    private final ChangedKeys changed = new ChangedKeys();
+
     /** The lag of a target that has all changes, but waits for keys that are read again or for deletes of dead keys. */
     static final long OWED_BYTES = 1;
 
     private static final long CAUGHT_UP_NANOS = 100_000_000;
 
-    private final Phase[] phases;
-    private final long[] behindBytes;
-    private final long[] currentAtNanos;
-    private final long[] caughtUpAtNanos;
+    /**
+     * The state of one primary's copy, with the last times at which it had no lag, and none but {@link #OWED_BYTES}.
+     */
+    private record Source(Phase phase, long behindBytes, long currentAtNanos, long caughtUpAtNanos) {}
+
+    private final List<Source> sources;
     private volatile boolean isStopped;
     private volatile boolean isEnding;
 
@@ -55,25 +60,13 @@ final class Progress {
     private double rate;
 
     /** @param expectedKeys number of keys in all sources, or 0 if unknown */
-    Progress(int sources, long expectedKeys) {
+    Progress(int count, long expectedKeys) {
         this.expectedKeys = expectedKeys;
-        phases = new Phase[sources];
-        behindBytes = new long[sources];
-        currentAtNanos = new long[sources];
-        caughtUpAtNanos = new long[sources];
-        for (int i = 0; i < sources; i++) {
-            phases[i] = Phase.COPIES;
-            currentAtNanos[i] = System.nanoTime();
-            caughtUpAtNanos[i] = currentAtNanos[i];
-        }
+        sources = new ArrayList<>(Collections.nCopies(count, new Source(Phase.COPIES, 0, startNanos, startNanos)));
     }
 
     Losses losses() {
         return losses;
-    }
-
-    ChangedKeys changed() {
-        return changed;
     }
 
     void copied(int count, long size) {
@@ -88,44 +81,28 @@ final class Progress {
     }
 
     synchronized void reached(int source, Phase phase, long behind) {
-        phases[source] = phase;
-        behindBytes[source] = behind;
-        if (behind == 0) {
-            currentAtNanos[source] = System.nanoTime();
-        }
-        if (behind <= OWED_BYTES) {
-            caughtUpAtNanos[source] = System.nanoTime();
-        }
+        long currentAtNanos = behind == 0 ? System.nanoTime() : sources.get(source).currentAtNanos;
+        long caughtUpAtNanos = behind <= OWED_BYTES ? System.nanoTime() : sources.get(source).caughtUpAtNanos;
+        sources.set(source, new Source(phase, behind, currentAtNanos, caughtUpAtNanos));
     }
 
     /**
      * Returns whether the target keeps up with all sources. Some deletes are always owed if invalidations never pause.
      */
     synchronized boolean isCaughtUp() {
-        long nowNanos = System.nanoTime();
+        long sinceNanos = System.nanoTime() - CAUGHT_UP_NANOS;
         return phase() == Phase.FOLLOWS
-                && IntStream.range(0, phases.length)
-                        .allMatch(
-                                i -> behindBytes[i] <= OWED_BYTES || nowNanos - caughtUpAtNanos[i] <= CAUGHT_UP_NANOS);
+                && sources.stream().allMatch(at -> at.behindBytes <= OWED_BYTES || at.caughtUpAtNanos >= sinceNanos);
     }
 
     /** Returns the phase of the source with the least progress. */
     synchronized Phase phase() {
-        Phase least = Phase.FOLLOWS;
-        for (Phase phase : phases) {
-            if (phase == Phase.RECONNECTS || phase.compareTo(least) < 0) {
-                least = phase;
-            }
-        }
-        return least;
+        List<Phase> phases = sources.stream().map(Source::phase).toList();
+        return phases.contains(Phase.RECONNECTS) ? Phase.RECONNECTS : Collections.min(phases);
     }
 
     synchronized long behindBytes() {
-        long sum = 0;
-        for (long behind : behindBytes) {
-            sum += behind;
-        }
-        return sum;
+        return sources.stream().mapToLong(Source::behindBytes).sum();
     }
 
     /** Estimates how many commands the target has yet to get, from the average size of those so far. */
@@ -153,13 +130,10 @@ final class Progress {
 
     /** Returns for how many seconds the target has been behind, or 0 if it is not. */
     synchronized double behindSeconds() {
-        double most = 0;
-        for (int i = 0; i < phases.length; i++) {
-            if (behindBytes[i] > 0 || phases[i] != Phase.FOLLOWS) {
-                most = Math.max(most, (System.nanoTime() - currentAtNanos[i]) / 1e9);
-            }
-        }
-        return most;
+        return sources.stream()
+                .filter(at -> at.behindBytes > 0 || at.phase != Phase.FOLLOWS)
+                .mapToDouble(at -> (System.nanoTime() - at.currentAtNanos) / 1e9)
+                .reduce(0, Math::max);
     }
 
     void stop() {
@@ -177,7 +151,7 @@ final class Progress {
     }
 
     boolean hasEnded() {
-        return ended.get() == phases.length && !isStopped;
+        return ended.get() == sources.size() && !isStopped;
     }
 
     boolean isEnding() {

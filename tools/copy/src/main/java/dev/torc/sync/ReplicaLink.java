@@ -1,12 +1,12 @@
 package dev.torc.sync;
 
+import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.topology.Node;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -76,7 +76,7 @@ final class ReplicaLink implements AutoCloseable {
             client.send(NodeClient.words("PSYNC", isNew ? "?" : since.history(), isNew ? -1 : since.offset() + 1));
             return client.line();
         } catch (RefusedException e) {
-            throw passes(e) ? e : new PsyncRefusedException(e);
+            throw passes(e) ? e : new NoFeedException(client.address(), e);
         }
     }
 
@@ -121,12 +121,8 @@ final class ReplicaLink implements AutoCloseable {
             snapshot.complete(null);
             Thread.ofPlatform().daemon().name("sync-report").start(this::report);
             byte[] buffer = new byte[BUFFER];
-            InputStream in = client.input();
             for (long total = received; ; received = total) {
-                int count = in.read(buffer);
-                if (count < 0) {
-                    throw new EOFException(client.address() + ": it closed the connection");
-                }
+                int count = read(buffer, 0, BUFFER);
                 commands.write(buffer, 0, count);
                 total += count;
             }
@@ -137,37 +133,37 @@ final class ReplicaLink implements AutoCloseable {
         }
     }
 
+    private int read(byte[] buffer, int offset, int length) throws IOException {
+        int count = client.input().read(buffer, offset, length);
+        if (count < 0) {
+            throw new EOFException(client.address() + ": it closed the connection");
+        }
+        return count;
+    }
+
     private void receiveSnapshot() throws IOException {
         String line = client.line();
-        InputStream in = client.input();
         if (line.startsWith(ENDS_WITH)) {
-            receiveUpTo(line.substring(ENDS_WITH.length()).getBytes(StandardCharsets.US_ASCII), in);
+            receiveUpTo(line.substring(ENDS_WITH.length()).getBytes(StandardCharsets.US_ASCII));
             return;
         }
         byte[] buffer = new byte[BUFFER];
         for (long left = Long.parseLong(line.substring(1)); left > 0; ) {
-            int count = in.read(buffer, 0, (int) Math.min(left, BUFFER));
-            if (count < 0) {
-                throw new EOFException(client.address() + ": it closed the connection within its snapshot");
-            }
+            int count = read(buffer, 0, (int) Math.min(left, BUFFER));
             snapshot.write(buffer, 0, count);
             left -= count;
         }
     }
 
     /** Receives data up to a mark. After the mark, the source sends nothing until it gets the first report. */
-    private void receiveUpTo(byte[] mark, InputStream in) throws IOException {
+    private void receiveUpTo(byte[] mark) throws IOException {
         if (mark.length != MARK_BYTES) {
             throw new IOException(client.address() + ": a snapshot's mark of " + mark.length + " bytes (expected: 40)");
         }
         byte[] buffer = new byte[BUFFER + MARK_BYTES];
         int held = 0;
         while (true) {
-            int count = in.read(buffer, held, BUFFER);
-            if (count < 0) {
-                throw new EOFException(client.address() + ": it closed the connection within its snapshot");
-            }
-            held += count;
+            held += read(buffer, held, BUFFER);
             int free = Math.max(0, held - MARK_BYTES);
             snapshot.write(buffer, 0, free);
             System.arraycopy(buffer, free, buffer, 0, held - free);

@@ -1,9 +1,11 @@
 package dev.torc.sync;
 
 import dev.torc.copy.Audit;
+import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.DatabaseKey;
 import dev.torc.copy.scan.KeyFetch;
 import dev.torc.memory.PageHeap;
+import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
@@ -48,7 +50,7 @@ final class ReplicaSource {
         return unfinishedSnapshots;
     }
 
-    /** @throws PsyncRefusedException if the server serves no replicas */
+    /** @throws NoFeedException if the server serves no replicas */
     void run(SourceServer server, NodeClient client) throws IOException {
         Job job = copy.job();
         Position since = copy.position();
@@ -115,14 +117,10 @@ final class ReplicaSource {
 
         @Override
         public void aux(RdbReader reader) {
-            if (text(reader.key().toArray()).equals("repl-stream-db")) {
-                streamDatabase =
-                        Math.max(0, Integer.parseInt(text(reader.value().toArray())));
+            if (new String(reader.key().toArray(), StandardCharsets.US_ASCII).equals("repl-stream-db")) {
+                String number = new String(reader.value().toArray(), StandardCharsets.US_ASCII);
+                streamDatabase = Math.max(0, Integer.parseInt(number));
             }
-        }
-
-        private static String text(byte[] bytes) {
-            return new String(bytes, StandardCharsets.US_ASCII);
         }
     }
 

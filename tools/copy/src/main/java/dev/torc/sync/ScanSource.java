@@ -64,7 +64,7 @@ final class ScanSource {
             boolean isLast = progress.isEnding();
             server.awaitPrimary(source);
             round();
-            if (isLast) {
+            if (isLast && copy.stale().isEmpty()) {
                 return;
             }
             follow(events);

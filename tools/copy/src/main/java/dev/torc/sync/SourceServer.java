@@ -31,14 +31,10 @@ final class SourceServer {
     private final Node node;
     private long checkedNanos = System.nanoTime();
 
-    private SourceServer(NodeAccess access, Node primary, Node node) {
+    SourceServer(NodeAccess access, Node primary, Node node) {
         this.access = access;
         this.primary = primary;
         this.node = node;
-    }
-
-    static SourceServer primary(NodeAccess access, Node primary) {
-        return new SourceServer(access, primary, primary);
     }
 
     /** Returns a replica that has all that the primary has now and can continue at a position, or else the primary. */
@@ -49,7 +45,7 @@ final class SourceServer {
         }
         String history = info.text("master_replid");
         if (history.isEmpty() || info.isTorc()) {
-            return primary(access, primary);
+            return new SourceServer(access, primary, primary);
         }
         for (String field : info.fields().values()) {
             Matcher found = REPLICA.matcher(field);
@@ -61,7 +57,7 @@ final class SourceServer {
                 }
             }
         }
-        return primary(access, primary);
+        return new SourceServer(access, primary, primary);
     }
 
     private boolean isFit(String history, Position since) {

@@ -1,11 +1,12 @@
 package dev.torc.sync;
 
+import dev.torc.copy.CopyAgainException;
+import dev.torc.copy.FatalException;
 import dev.torc.copy.Info;
 import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
-import dev.torc.nodes.SlotMap;
 import dev.torc.sync.Progress.Phase;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -86,7 +87,7 @@ final class SourceSync {
         NodeAccess access = job.from().access();
         SourceServer server = job.mayReadReplica()
                 ? SourceServer.preferReplica(access, primary, position)
-                : SourceServer.primary(access, primary);
+                : new SourceServer(access, primary, primary);
         if (server.isReplica() && !server.node().equals(lastRead)) {
             job.messages()
                     .accept("reading from the replica " + NodeAccess.address(server.node())
@@ -98,14 +99,15 @@ final class SourceSync {
 
     private void read(SourceServer server, Copy copy, ReplicaSource replica) throws IOException {
         try (NodeClient client = server.connect()) {
+            boolean isTorc = Info.of(client, "server").isTorc();
             try {
-                if (Info.of(client, "server").isTorc()) {
+                if (isTorc) {
                     FeedSource.run(server, client, copy);
                 } else {
                     replica.run(server, client);
                 }
-            } catch (NoFeedException | PsyncRefusedException e) {
-                if (e instanceof NoFeedException none && none.isForLackOfRights()) {
+            } catch (NoFeedException e) {
+                if (isTorc && e.isForLackOfRights()) {
                     job.messages().accept("all keys are read again and again, because this user may not run TORC FEED");
                 }
                 ScanSource.run(server, client, copy);
@@ -120,11 +122,6 @@ final class SourceSync {
         } catch (IOException e) {
             tellOnce(e);
         }
-    }
-
-    /** Returns whether one primary still has exactly the slots of this copy. Any thread may call this. */
-    boolean hasSameSlots(SlotMap map) {
-        return map.slotsOf(map.primary(slots.nextSetBit(0))).equals(slots);
     }
 
     /**

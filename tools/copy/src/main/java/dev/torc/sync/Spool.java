@@ -10,9 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +32,6 @@ final class Spool extends InputStream {
 
     private final Path directory;
     private final long bytesMax;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private final Deque<Part> parts = new ArrayDeque<>();
     private long bytes;
     private boolean isComplete;
@@ -49,29 +44,24 @@ final class Spool extends InputStream {
         this.bytesMax = bytesMax;
     }
 
-    void write(byte[] from, int offset, int length) throws IOException {
-        lock.lock();
-        try {
-            while (bytes >= bytesMax && !isClosed) {
-                await(1_000);
-            }
-            if (isClosed) {
-                throw new IOException("stopped");
-            }
-            Part last = parts.peekLast();
-            if (last == null || last.written >= FILE_BYTES) {
-                last = new Part(create());
-                parts.add(last);
-            }
-            ByteBuffer buffer = ByteBuffer.wrap(from, offset, length);
-            while (buffer.hasRemaining()) {
-                last.written += last.channel.write(buffer, last.written);
-            }
-            bytes += length;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+    synchronized void write(byte[] from, int offset, int length) throws IOException {
+        while (bytes >= bytesMax && !isClosed) {
+            await(1_000);
         }
+        if (isClosed) {
+            throw new IOException("stopped");
+        }
+        Part last = parts.peekLast();
+        if (last == null || last.written >= FILE_BYTES) {
+            last = new Part(create());
+            parts.add(last);
+        }
+        ByteBuffer buffer = ByteBuffer.wrap(from, offset, length);
+        while (buffer.hasRemaining()) {
+            last.written += last.channel.write(buffer, last.written);
+        }
+        bytes += length;
+        notifyAll();
     }
 
     private FileChannel create() throws IOException {
@@ -81,36 +71,24 @@ final class Spool extends InputStream {
     }
 
     /** Ends the queue. The reader gets the remaining bytes, and then the failure or the end. */
-    void complete(@Nullable IOException why) {
-        lock.lock();
-        try {
-            isComplete = true;
-            failure = why;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void complete(@Nullable IOException why) {
+        isComplete = true;
+        failure = why;
+        notifyAll();
     }
 
-    /** Waits for bytes. Returns whether there are some, or the end has come, within this time. */
-    boolean awaitBytes(long millis) throws IOException {
-        lock.lock();
-        try {
-            long deadline = System.nanoTime() + millis * 1_000_000;
-            for (long left = millis; bytes == 0 && !isComplete && left > 0; ) {
-                await(left);
-                left = (deadline - System.nanoTime()) / 1_000_000;
-            }
-            return bytes > 0 || isComplete;
-        } finally {
-            lock.unlock();
+    /** Waits for bytes, at most for this time. Returns whether there are some, or the end has come. */
+    synchronized boolean awaitBytes(long millis) throws IOException {
+        if (bytes == 0 && !isComplete) {
+            await(millis);
         }
+        return bytes > 0 || isComplete;
     }
 
-    @SuppressWarnings("WaitNotInLoop") // all callers have the loop
-    private void await(long millis) throws IOException {
+    @SuppressWarnings("WaitNotInLoop") // all callers check their condition afterwards
+    private synchronized void await(long millis) throws IOException {
         try {
-            boolean ignored = changed.await(millis, TimeUnit.MILLISECONDS);
+            wait(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
@@ -118,13 +96,8 @@ final class Spool extends InputStream {
     }
 
     @Override
-    public int available() {
-        lock.lock();
-        try {
-            return (int) Math.min(bytes, Integer.MAX_VALUE);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized int available() {
+        return (int) Math.min(bytes, Integer.MAX_VALUE);
     }
 
     @Override
@@ -134,54 +107,44 @@ final class Spool extends InputStream {
     }
 
     @Override
-    public int read(byte[] to, int offset, int length) throws IOException {
-        lock.lock();
-        try {
-            while (bytes == 0 && !isComplete && !isClosed) {
-                await(1_000);
-            }
-            if (bytes == 0 || isClosed) {
-                if (failure != null) {
-                    throw failure;
-                }
-                return -1;
-            }
-            Part first = parts.getFirst();
-            int wanted = (int) Math.min(length, first.written - first.read);
-            int count = first.channel.read(ByteBuffer.wrap(to, offset, wanted), first.read);
-            if (count < 0) {
-                throw new IOException("a temporary file in " + directory + " was cut");
-            }
-            first.read += count;
-            bytes -= count;
-            if (first.read == first.written) {
-                if (first.written >= FILE_BYTES) {
-                    parts.removeFirst().channel.close();
-                } else {
-                    first.read = 0; // the file's room can be used again
-                    first.written = 0;
-                }
-            }
-            changed.signalAll();
-            return count;
-        } finally {
-            lock.unlock();
+    public synchronized int read(byte[] to, int offset, int length) throws IOException {
+        while (bytes == 0 && !isComplete && !isClosed) {
+            await(1_000);
         }
+        if (bytes == 0 || isClosed) {
+            if (failure != null) {
+                throw failure;
+            }
+            return -1;
+        }
+        Part first = parts.getFirst();
+        int wanted = (int) Math.min(length, first.written - first.read);
+        int count = first.channel.read(ByteBuffer.wrap(to, offset, wanted), first.read);
+        if (count < 0) {
+            throw new IOException("a temporary file in " + directory + " was cut");
+        }
+        first.read += count;
+        bytes -= count;
+        if (first.read == first.written) {
+            if (first.written >= FILE_BYTES) {
+                parts.removeFirst().channel.close();
+            } else {
+                first.read = 0; // the file's room can be used again
+                first.written = 0;
+            }
+        }
+        notifyAll();
+        return count;
     }
 
     @Override
-    public void close() throws IOException {
-        lock.lock();
-        try {
-            isClosed = true;
-            for (Part part : parts) {
-                part.channel.close();
-            }
-            parts.clear();
-            bytes = 0;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+    public synchronized void close() throws IOException {
+        isClosed = true;
+        for (Part part : parts) {
+            part.channel.close();
         }
+        parts.clear();
+        bytes = 0;
+        notifyAll();
     }
 }

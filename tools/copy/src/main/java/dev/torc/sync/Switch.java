@@ -1,10 +1,10 @@
 package dev.torc.sync;
 
 import dev.torc.copy.Audit;
-import dev.torc.copy.DatabaseKey;
+import dev.torc.copy.CopyAgainException;
+import dev.torc.copy.FatalException;
 import dev.torc.copy.Info;
 import dev.torc.copy.Loss;
-import dev.torc.copy.Losses;
 import dev.torc.nodes.NodeClient;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Switches applications over to the target. All keys are compared while the source's writers still go on. Then the
- * writers are paused, the target catches up, and the keys that have changed meanwhile are compared. So the pause does
- * not grow with the number of keys.
+ * writers are paused, the target catches up, and the keys that have changed there meanwhile are compared. So the pause
+ * does not grow with the number of keys.
  */
 final class Switch {
     private static final long LOOK_MS = 20;
@@ -33,8 +33,9 @@ final class Switch {
     private final Set<Loss> accepted;
     private final Progress progress;
     private final Audit audit;
-    private final Losses losses;
+
     private final List<Node> paused = new CopyOnWriteArrayList<>();
+    private String pausedProcesses = "";
     private long pausedNanos;
     private @Nullable IOException failure;
     private String verdict = "";
@@ -46,29 +47,33 @@ final class Switch {
         this.accepted = accepted;
         this.progress = progress;
         this.audit = audit;
-        this.losses = progress.losses();
     }
 
     /** Runs beside the copy, and ends it. */
     void run() {
-        try (Comparison comparison =
-                new Comparison(job.from(), job.to(), job.filter(), accepted, losses, _ -> progress.checkStopped())) {
+        try (ChangedKeys changed = new ChangedKeys(job.to());
+                Comparison comparison =
+                        new Comparison(job.from(), job.to(), job.filter(), accepted, progress.losses(), _ -> {
+                            progress.checkStopped();
+                            changed.listen();
+                        })) {
             awaitCaughtUp(progress);
             requireAccepted();
-            for (int i = 0; i < ROUNDS_MAX && compareChanged(comparison) > FEW; i++) {
-                awaitCaughtUp(progress);
-            }
+            compare(comparison, changed, FEW);
             requireAccepted();
+            if (!changed.areTold()) {
+                job.messages().accept("the target refuses CLIENT TRACKING, so the pause compares all keys");
+            }
             pause();
             progress.end();
             while (!progress.hasEnded()) {
                 progress.checkStopped();
                 Progress.pause(LOOK_MS);
             }
-            compareChanged(comparison);
+            compare(comparison, changed, 0);
             comparison.confirm();
             requireAccepted();
-            losses.adopt(comparison.excused());
+            progress.losses().adopt(comparison.excused());
             verdict = verdict(comparison);
         } catch (IOException e) {
             failure = progress.isStopped() ? null : e;
@@ -77,29 +82,35 @@ final class Switch {
     }
 
     static void awaitCaughtUp(Progress progress) throws FatalException {
-        while (!progress.isCaughtUp()) {
+        while (!progress.isCaughtUp() && !progress.hasEnded()) {
             progress.checkStopped();
             Progress.pause(LOOK_MS);
         }
     }
 
-    /** Compares the keys that the copy has written since the last call, at first all. Returns how many they were. */
-    private long compareChanged(Comparison comparison) throws IOException {
-        Set<DatabaseKey> changed = progress.changed().take();
-        if (changed == null || comparison.hasOverflowed()) {
-            comparison.compareAll(job.mayEmpty());
-            return comparison.keys();
+    /** Compares the keys that have changed, at first all, in rounds until they are few. */
+    private void compare(Comparison comparison, ChangedKeys changed, int few) throws IOException {
+        long count = Long.MAX_VALUE;
+        for (int i = 0; count > few && i < (changed.areTold() ? ROUNDS_MAX : 1); i++) {
+            Set<String> names = changed.take();
+            if (names == null || comparison.hasOverflowed()) {
+                comparison.compareAll(job.mayEmpty());
+                count = comparison.keys();
+            } else {
+                comparison.compareAgain(names);
+                count = names.size();
+            }
+            awaitCaughtUp(progress);
         }
-        comparison.compareAgain(changed);
-        return changed.size();
     }
 
     private void requireAccepted() throws IOException {
         audit.run();
-        losses.requireOnly(accepted);
+        progress.losses().requireOnly(accepted);
     }
 
     private void pause() throws IOException {
+        pausedProcesses = audit.sourceProcesses();
         List<Node> primaries = job.from().now().primaries(); // there may have been a failover
         pausedNanos = System.nanoTime();
         for (Node node : primaries) {
@@ -123,7 +134,7 @@ final class Switch {
                     comparison.keys(),
                     String.join("\n", comparison.lines(NAMED_MAX))));
         }
-        if (!paused.equals(job.from().now().primaries())) {
+        if (!audit.sourceProcesses().equals(pausedProcesses)) {
             throw new IOException("the source has got other primaries, whose writers are not paused. Start again");
         }
         double left = seconds - (System.nanoTime() - pausedNanos) / 1e9;
@@ -135,9 +146,7 @@ final class Switch {
                 Locale.ROOT,
                 "Now: the target has %s. Writers at the source wait for %.1f more seconds: let applications use %s. What"
                         + " is written to the source later is not copied.",
-                losses.count() + comparison.excused().count() == 0
-                        ? "everything"
-                        : "all but what is named as not copied",
+                progress.losses().count() == 0 ? "everything" : "all but what is named as not copied",
                 left,
                 job.to());
     }
@@ -149,7 +158,9 @@ final class Switch {
      */
     String result() throws IOException {
         if (failure != null) {
-            throw new IOException("no switch: " + failure.getMessage(), failure);
+            throw failure instanceof CopyAgainException
+                    ? failure
+                    : new IOException("no switch: " + failure.getMessage(), failure);
         }
         return verdict;
     }

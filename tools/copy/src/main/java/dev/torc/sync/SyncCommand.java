@@ -1,9 +1,11 @@
 package dev.torc.sync;
 
 import dev.torc.copy.Audit;
+import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
 import dev.torc.copy.StateFile;
+import dev.torc.copy.Watch;
 import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.FilterOptions;
 import dev.torc.nodes.RateLimit;
@@ -22,6 +24,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -168,13 +171,11 @@ public final class SyncCommand implements Callable<Integer> {
                     state,
                     "torc-sync 1 " + sides + keys.databaseOption() + (intoData ? " --into-data " : " ")
                             + URLEncoder.encode(keys.pattern(), StandardCharsets.UTF_8));
-            Preflight found = Preflight.of(job.from(), job.to(), filter);
-            if (found.targetKeys() > 0 && !intoData && !positions.existed()) {
-                found = found.withProblem("the target is not empty. --into-data overwrites its keys that have the"
-                        + " source's names, and keeps all others");
-            }
+            Preflight found = Preflight.of(job.from(), job.to(), filter, intoData || positions.existed());
             if (dryRun && found.problem().isEmpty()) {
-                found.lines().addAll(foresee(job));
+                try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, new Losses())) {
+                    found.lines().addAll(audit.foresee());
+                }
             }
             if (!json) {
                 found.lines().forEach(this::print);
@@ -184,38 +185,29 @@ public final class SyncCommand implements Callable<Integer> {
             if (!found.problem().isEmpty()) {
                 throw new IOException(found.problem());
             }
-            if (!dryRun) {
-                follow(job, positions, found);
-            }
-            return ExitCode.OK;
+            return dryRun
+                    ? ExitCode.OK
+                    : Watch.repeat(Integer.MAX_VALUE, this::tell, _ -> follow(job, positions, found));
         } catch (IOException e) {
             terminal.fail(e);
             return ExitCode.SOFTWARE;
         }
     }
 
-    /** Names what is certain to stay behind. */
-    private List<String> foresee(Job job) throws IOException {
-        Losses losses = new Losses();
-        try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, losses)) {
-            audit.foresee();
-        }
-        return losses.lines();
-    }
-
-    private void follow(Job job, StateFile positions, Preflight found) throws IOException {
+    private int follow(Job job, StateFile positions, Preflight found) throws IOException {
         Progress progress =
                 new Progress(job.from().map().primaries().size(), keys.pattern().isEmpty() ? found.sourceKeys() : 0);
         ProgressLine line = terminal.progress();
         try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, progress.losses());
                 AdminServer _ = metricsPort == 0 ? null : SyncMetrics.serve(metricsPort, progress);
                 Interruption _ = new Interruption(progress::stop)) {
-            SyncRun run = new SyncRun(job, positions, found.targetKeys() > 0, progress, audit);
+            // Only --once needs a new copy to learn what is still missing. The switch compares all keys.
+            List<Matcher> lines = positions.resume(audit, "", loss -> !once || accepted.contains(loss), this::tell);
+            SyncRun run = new SyncRun(job, positions, found.targetKeys() > 0 ? lines : List.of(), progress, audit);
             Switch change = new Switch(job, switchSeconds, accepted, progress, audit);
             try {
                 run.run(() -> show(line, progress), switchSeconds > 0 ? change::run : () -> endOnce(progress));
                 if (once && progress.hasEnded()) {
-                    run.requireSameSlots();
                     audit.run();
                 }
             } finally {
@@ -229,14 +221,10 @@ public final class SyncCommand implements Callable<Integer> {
                 positions.delete(); // the target is independent from now on
             }
             print(json ? progress.json().toString() : "Stopped: " + progress.line());
-            try {
-                if (once) {
-                    progress.losses().requireOnly(accepted);
-                }
-            } catch (IOException e) {
-                positions.save(List.of()); // a run that went on behind the lost keys would succeed without them
-                throw e;
+            if (once) {
+                progress.losses().requireOnly(accepted);
             }
+            return ExitCode.OK;
         }
     }
 
@@ -264,6 +252,7 @@ public final class SyncCommand implements Callable<Integer> {
     }
 
     private synchronized void tell(String message) {
-        terminal.fail(message);
+        boolean missesDeletes = intoData && message.endsWith(CopyAgainException.AGAIN);
+        terminal.fail(message + (missesDeletes ? ". Keys that the source has deleted may stay at the target" : ""));
     }
 }

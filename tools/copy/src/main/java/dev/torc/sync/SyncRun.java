@@ -1,6 +1,8 @@
 package dev.torc.sync;
 
 import dev.torc.copy.Audit;
+import dev.torc.copy.CopyAgainException;
+import dev.torc.copy.FatalException;
 import dev.torc.copy.Loss;
 import dev.torc.copy.StateFile;
 import dev.torc.nodes.SlotMap;
@@ -10,8 +12,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class SyncRun {
     private static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long AUDIT_MS = 1_000;
-    private static final String MOVED = "slots of the source have moved. Start again when they rest";
 
     /**
      * A line of the state file: a primary's first slot, which stays the same after a failover, and its
@@ -46,19 +47,22 @@ final class SyncRun {
     /** The copy of each primary, by its first slot. */
     private final Map<Integer, SourceSync> syncs = new LinkedHashMap<>();
 
-    private final Set<Loss> told = EnumSet.noneOf(Loss.class);
-    private long savedNanos = System.nanoTime();
-    private String saveProblem = "";
-    private volatile boolean haveSlotsMoved;
+    /** The reasons of losses and the problems that the user has been told. */
+    private final Set<String> told = new HashSet<>();
 
-    /** @param goesOn whether the positions in the state file count */
-    SyncRun(Job job, StateFile state, boolean goesOn, Progress progress, Audit audit) throws IOException {
+    private long savedNanos = System.nanoTime();
+
+    /** Why the audit has stopped the copy, whose positions are then worthless. */
+    private volatile @Nullable IOException spoiled;
+
+    /** @param lines those of the state file that count */
+    SyncRun(Job job, StateFile state, List<Matcher> lines, Progress progress, Audit audit) throws IOException {
         this.job = job;
         this.state = state;
         this.progress = progress;
         this.audit = audit;
         Map<Integer, Position> stored = new HashMap<>();
-        for (Matcher line : goesOn ? state.lines() : List.<Matcher>of()) {
+        for (Matcher line : lines) {
             stored.put(
                     Integer.valueOf(line.group(1)),
                     new Position(
@@ -83,9 +87,9 @@ final class SyncRun {
     /**
      * Runs until the user stops it, or until the target has caught up after {@link Progress#end}.
      *
-     * @param look run ten times a second
+     * @param show run ten times a second
      */
-    void run(Runnable look, Companion companion) throws IOException {
+    void run(Runnable show, Companion companion) throws IOException {
         save();
         audit.run();
         Thread auditor = Thread.ofPlatform().daemon().name("sync-audit").start(this::audit);
@@ -96,49 +100,35 @@ final class SyncRun {
                     all,
                     all.size(),
                     work -> {
-                        work.run();
+                        try {
+                            work.run();
+                        } catch (IOException e) {
+                            if (spoiled == null) { // otherwise all must end first, so that no write follows a new copy
+                                throw e;
+                            }
+                        }
                         return true;
                     },
-                    () -> {
-                        look.run();
-                        tellLosses();
-                        if (System.nanoTime() - savedNanos > SAVE_NANOS) {
-                            saveOrTell();
-                        }
-                    });
-        } catch (IOException e) {
-            throw haveSlotsMoved ? new FatalException(MOVED) : e;
+                    () -> look(show));
         } finally {
             auditor.interrupt();
             save();
         }
-        if (haveSlotsMoved) {
-            throw new FatalException(MOVED);
-        }
-    }
-
-    /**
-     * Stops the copy and drops its positions if slots have moved. One primary then deletes keys that another one
-     * writes, and the target gets the two in any order.
-     */
-    void requireSameSlots() throws IOException {
-        SlotMap map = job.from().now();
-        if (!syncs.values().stream().allMatch(sync -> sync.hasSameSlots(map))) {
-            haveSlotsMoved = true;
-            progress.stop();
-            save();
-            throw new FatalException(MOVED);
+        if (spoiled != null) {
+            throw spoiled;
         }
     }
 
     /** Runs in a thread of its own, so that a server that does not answer delays neither the copy nor its end. */
     private void audit() {
         try (audit) {
-            while (!Thread.currentThread().isInterrupted()) {
+            while (spoiled == null && !Thread.currentThread().isInterrupted()) {
                 try {
-                    Progress.pause(AUDIT_MS);
-                    requireSameSlots();
+                    Work.pause(AUDIT_MS, TimeUnit.MILLISECONDS);
                     audit.run();
+                } catch (FatalException | CopyAgainException e) {
+                    spoiled = e;
+                    progress.stop();
                 } catch (IOException e) {
                     // The copy reports a server that does not answer, and a switch needs a last run that succeeds.
                 }
@@ -146,38 +136,35 @@ final class SyncRun {
         }
     }
 
-    /** Tells the first losses of each reason at once. The report at the end has all. */
-    private void tellLosses() {
+    /** Tells the first losses of each reason at once, and saves the positions when that is due. */
+    private void look(Runnable show) {
+        show.run();
         for (Loss reason : progress.losses().reasons()) {
-            if (told.add(reason)) {
+            if (told.add(reason.name())) {
                 job.messages().accept(progress.losses().line(reason));
             }
         }
-    }
-
-    private void saveOrTell() {
-        savedNanos = System.nanoTime();
         try {
-            save();
-            saveProblem = "";
+            if (System.nanoTime() - savedNanos > SAVE_NANOS) {
+                save();
+            }
         } catch (IOException e) {
-            String problem = "how far the target is cannot be stored: " + e;
-            if (!problem.equals(saveProblem)) {
-                saveProblem = problem;
-                job.messages().accept(problem);
+            if (told.add(e.toString())) {
+                job.messages().accept("how far the target is cannot be stored: " + e);
             }
         }
     }
 
-    private synchronized void save() throws IOException {
+    private void save() throws IOException {
+        savedNanos = System.nanoTime();
         List<String> lines = new ArrayList<>();
         syncs.forEach((slot, sync) -> {
             Position at = sync.reached();
-            if (!at.equals(Position.NONE) && !haveSlotsMoved) {
+            if (!at.equals(Position.NONE) && spoiled == null) {
                 lines.add(slot + " " + at.history() + " " + at.offset() + " " + at.database()
                         + (at.isExact() ? "" : " or-later"));
             }
         });
-        state.save(lines);
+        state.save(lines, progress.losses());
     }
 }

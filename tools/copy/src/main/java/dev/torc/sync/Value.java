@@ -56,7 +56,7 @@ record Value(String type, long expireAtMs, HeldValue.Digest digest, String attri
         }
     }
 
-    private boolean exists() {
+    boolean exists() {
         return !type.equals(NONE);
     }
 

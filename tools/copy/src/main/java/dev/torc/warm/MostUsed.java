@@ -5,7 +5,6 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespType;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -15,9 +14,6 @@ import java.util.PriorityQueue;
  * latest used keys are taken, by OBJECT IDLETIME.
  */
 final class MostUsed {
-    private static final byte[] OBJECT = "OBJECT".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] FREQ = "FREQ".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] IDLETIME = "IDLETIME".getBytes(StandardCharsets.US_ASCII);
 
     /** Most bytes of names in memory. Beyond it, the least used ones are dropped. */
     private static final long BYTES_MAX = 256 << 20;
@@ -26,7 +22,6 @@ final class MostUsed {
 
     private final int count;
     private final PriorityQueue<Entry> best = new PriorityQueue<>(Comparator.comparingLong(Entry::score));
-    private boolean isDecided;
     private boolean countsUses;
     private long bytes;
 
@@ -35,13 +30,12 @@ final class MostUsed {
     }
 
     void look(NodeClient from, List<DatabaseKey> keys) throws IOException {
+        if (best.isEmpty() && !keys.isEmpty()) {
+            from.send(NodeClient.words("OBJECT", "FREQ", keys.getFirst().bytes()));
+            countsUses = !from.receive().isError(); // the reply is an error if the server's policy does not count uses
+        }
         for (DatabaseKey key : keys) {
-            byte[] name = key.bytes();
-            if (!isDecided) {
-                countsUses = countsUses(from, name);
-                isDecided = true;
-            }
-            from.send(OBJECT, countsUses ? FREQ : IDLETIME, name);
+            from.send(NodeClient.words("OBJECT", countsUses ? "FREQ" : "IDLETIME", key.bytes()));
         }
         for (DatabaseKey key : keys) {
             RespValue answer = from.answer();
@@ -54,11 +48,6 @@ final class MostUsed {
                 bytes -= best.remove().key.name().length();
             }
         }
-    }
-
-    private static boolean countsUses(NodeClient from, byte[] name) throws IOException {
-        from.send(OBJECT, FREQ, name);
-        return !from.receive().isError(); // the reply is an error if the server's policy does not count uses
     }
 
     /** Returns the chosen keys, the most used first: if the target is full, the less used ones are missing. */

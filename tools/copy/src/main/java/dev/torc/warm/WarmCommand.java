@@ -2,30 +2,42 @@ package dev.torc.warm;
 
 import dev.torc.copy.Audit;
 import dev.torc.copy.Copier;
+import dev.torc.copy.DatabaseKey;
+import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
 import dev.torc.copy.StateFile;
+import dev.torc.copy.Watch;
+import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.FilterOptions;
+import dev.torc.copy.scan.KeyFetch;
 import dev.torc.nodes.Cluster;
+import dev.torc.nodes.KeyScan;
+import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Problem;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.VisibleText;
-import dev.torc.warm.Warming.Job;
+import dev.torc.topology.Node;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code torc warm}: copies keys from another server or cluster. */
+/** {@code torc warm}: copies the keys of a server or cluster once, one primary after the other, by SCAN. */
 @Command(
         name = "warm",
         description = "Fill a server or a cluster with the keys of another one, Torc or Redis, while both are used.",
@@ -38,6 +50,15 @@ import picocli.CommandLine.Option;
             "  torc warm --from old:6379 --to new:6379 --most-used 100000"
         })
 public final class WarmCommand implements Callable<Integer> {
+    private static final long SAVE_NANOS = 1_000_000_000;
+    private static final String DONE = "done";
+
+    /** A key whose type changes so often while it is read is left out. */
+    private static final int READS_MAX = 10;
+
+    /** A line of the state file: a primary's address with its database, and its cursor or {@code done}. */
+    private static final Pattern LINE = Pattern.compile("(.*) ([0-9]{1,20}|" + DONE + ")");
+
     @Mixin
     private ServerOptions from = ServerOptions.side("from", "the source").required();
 
@@ -88,11 +109,26 @@ public final class WarmCommand implements Callable<Integer> {
             throw terminal.wrongOption("--state is for copies without --most-used");
         }
         RateLimit rate = new RateLimit((double) terminal.bytes("--max-rate", maxRate));
-        Job job = new Job(keys.filter(terminal), mostUsed, skipsUnsupported, rate);
+        Filter filter = keys.filter(terminal);
         ProgressLine progress = terminal.progress();
         try {
-            warm(job, from.cluster(), to.cluster(), progress);
-            return ExitCode.OK;
+            Cluster source = from.cluster();
+            Cluster target = to.cluster();
+            String job = "torc-warm 2 " + source + " " + target + keys.databaseOption() + " " + keys.pattern();
+            StateFile file = new StateFile(state, job, LINE, "an address and a cursor");
+            return Watch.repeat(Watch.COPIES_MAX, terminal::fail, _ -> {
+                SortedMap<Integer, Long> databases = filter.databases(source);
+                String problem = Copier.missingDatabase(target, databases.keySet());
+                if (!problem.isEmpty()) {
+                    throw new IOException(problem);
+                }
+                Losses losses = new Losses();
+                try (Copier copier = new Copier(target, replaces, losses);
+                        Audit audit = new Audit(source, target, replaces, addsUsers, losses)) {
+                    new Pass(copier, losses, file, rate).run(source, filter, databases, audit, progress);
+                }
+                return ExitCode.OK;
+            });
         } catch (IOException e) {
             progress.end();
             terminal.fail(Problem.of(e)
@@ -101,38 +137,109 @@ public final class WarmCommand implements Callable<Integer> {
         }
     }
 
-    private void warm(Job job, Cluster source, Cluster target, ProgressLine progress) throws IOException {
-        StateFile cursors = Warming.state(
-                state, "torc-warm 2 " + source + " " + target + keys.databaseOption() + " " + keys.pattern());
-        SortedMap<Integer, Long> databases = job.filter().databases(source);
-        String problem = Copier.missingDatabase(target, databases.keySet());
-        if (!problem.isEmpty()) {
-            throw new IOException(problem);
+    /** One walk over all keys. */
+    private final class Pass {
+        private final Copier copier;
+        private final Losses losses;
+        private final StateFile file;
+        private final RateLimit rate;
+
+        /** The lines of the state file, by address and database. */
+        private final Map<String, String> lines = new LinkedHashMap<>();
+
+        private long savedNanos = System.nanoTime();
+        private long seen;
+        private long gone;
+        private long bytes;
+
+        Pass(Copier copier, Losses losses, StateFile file, RateLimit rate) {
+            this.copier = copier;
+            this.losses = losses;
+            this.file = file;
+            this.rate = rate;
         }
-        Losses losses = new Losses();
-        try (Copier copier = new Copier(target, replaces, losses);
-                Audit audit = new Audit(source, target, replaces, addsUsers, losses)) {
-            Warming warming = new Warming(
-                    job,
-                    copier,
-                    losses,
-                    cursors,
-                    part -> progress.showIfDue(() -> ProgressLine.bar(part) + " of the keys" + losses.note()));
+
+        void run(Cluster source, Filter filter, SortedMap<Integer, Long> databases, Audit audit, ProgressLine progress)
+                throws IOException {
             audit.run();
-            warming.run(source, databases);
+            String processes = audit.sourceProcesses(); // SCAN's cursors stay valid only while a server runs
+            file.resume(audit, processes, loss -> loss != Loss.TYPES || skipsUnsupported, terminal::fail)
+                    .forEach(line -> lines.put(line.group(1), line.group()));
+            double all = Math.max(1, databases.values().stream().reduce(0L, Long::sum));
+            List<Node> primaries = source.map().primaries();
+            for (Node node : primaries) {
+                try (NodeClient client = source.access().connect(node);
+                        KeyFetch fetch = new KeyFetch(client, false)) {
+                    MostUsed best = new MostUsed(Math.ceilDiv(mostUsed, primaries.size()));
+                    for (int database : databases.keySet()) {
+                        String name = client.address() + (database == 0 ? "" : "/" + database);
+                        String start = lines.getOrDefault(name, KeyScan.START).replaceFirst(".* ", "");
+                        if (start.equals(DONE)) {
+                            continue;
+                        }
+                        filter.scan(node, client, database, start, (page, cursor) -> {
+                            seen += Filter.PAGE;
+                            progress.showIfDue(() -> ProgressLine.bar(seen / all) + " of the keys" + losses.note());
+                            if (mostUsed > 0) {
+                                best.look(client, page);
+                            } else {
+                                copy(client, fetch, page);
+                                reached(name, cursor.equals(KeyScan.START) ? DONE : cursor);
+                            }
+                        });
+                    }
+                    copy(client, fetch, best.keys());
+                }
+            }
+            copier.finish();
+            requireTaken();
+            file.delete();
             audit.run();
+            if (!audit.sourceProcesses().equals(processes)) {
+                throw new IOException("the source has restarted or failed over, so keys may be missing. Start again");
+            }
             progress.end();
-            terminal.out()
-                    .printf(
-                            Locale.ROOT,
-                            "%,d keys copied. %,d were there already%s, %,d had ended meanwhile. %,d bytes were read.%n",
-                            copier.written(),
-                            copier.kept(),
-                            replaces ? "" : " and stayed as they were",
-                            warming.gone(),
-                            warming.bytes());
-            losses.lines().forEach(line -> terminal.out().println(VisibleText.of(line)));
-            terminal.out().flush();
+            PrintWriter out = terminal.out();
+            out.printf(Locale.ROOT, "%,d keys copied. %,d were there already", copier.written(), copier.kept());
+            out.print(replaces ? "" : " and stayed as they were");
+            out.printf(Locale.ROOT, ", %,d had ended meanwhile. %,d bytes were read.%n", gone, bytes);
+            losses.lines().forEach(line -> out.println(VisibleText.of(line)));
+            out.flush();
+        }
+
+        private void copy(NodeClient client, KeyFetch fetch, List<DatabaseKey> left) throws IOException {
+            for (int i = 0; i < READS_MAX && !left.isEmpty(); i++) {
+                left = fetch.fetch(client, left, value -> {
+                    if (value.payload() == null && value.unreadableType().isEmpty()) {
+                        gone++;
+                        return;
+                    }
+                    value.writeTo(copier);
+                    bytes += value.bytes();
+                    rate.take(value.bytes());
+                });
+            }
+            left.forEach(key -> losses.add(Loss.TYPES, key, "it changes whenever it is read"));
+            requireTaken();
+        }
+
+        private void reached(String name, String cursor) throws IOException {
+            if (cursor.equals(DONE) || System.nanoTime() - savedNanos > SAVE_NANOS) {
+                copier.finish();
+                requireTaken();
+                lines.put(name, name + " " + cursor);
+                file.save(List.copyOf(lines.values()), losses);
+                savedNanos = System.nanoTime();
+            }
+        }
+
+        private void requireTaken() throws IOException {
+            if (losses.count(Loss.REFUSED) > 0) {
+                throw new IOException(losses.line(Loss.REFUSED));
+            }
+            if (losses.count(Loss.TYPES) > 0 && !skipsUnsupported) {
+                throw new IOException(losses.line(Loss.TYPES) + " (--skip-unsupported copies all other keys)");
+            }
         }
     }
 }

@@ -139,6 +139,9 @@ class BackupTest {
         Files.delete(file);
         assertThatThrownBy(() -> restore(saved, fresh)).hasMessageContaining("shard-1.entries is missing");
         assertThat(ACCESS.keys(List.of(fresh))).isZero();
+        Path manifest = directory.resolve("saved").resolve(Manifest.NAME);
+        Files.write(manifest, Files.readAllLines(manifest).subList(0, 4));
+        assertThatThrownBy(() -> new Restore(saved, NO_PROGRESS)).hasMessageContaining("no file has slots 8192-16383");
         saved.delete(Manifest.NAME);
         assertThatThrownBy(() -> new Restore(saved, NO_PROGRESS)).hasMessageContaining("has no whole backup");
     }

@@ -186,7 +186,10 @@ class ChangesDuringBackupTest {
 
             List<DatabaseKey> given = new ArrayList<>();
             try (Copier copier = new Copier(LocalServers.cluster(_ -> to), true, new Losses())) {
-                FinalEntries.read(save(), partBytes, _ -> {}, piece -> {
+                ShardFile file = save();
+                LaterChanges later = new LaterChanges(partBytes == FinalEntries.PART_BYTES ? 1 : 10_000);
+                file.check(later::add, _ -> {});
+                FinalEntries.read(file, later, partBytes, _ -> {}, piece -> {
                     if (piece.effect() == Change.Effect.SET) {
                         given.add(DatabaseKey.of(piece.db(), piece.keyToArray()));
                     }

@@ -148,6 +148,19 @@ class CopierTest {
         assertThat(redis.text("GET", "key")).isEqualTo("mine");
     }
 
+    @Test
+    void aDraftThatIsEvictedHalfwayDoesNotBecomeTheValue() throws IOException {
+        Draft draft = new Draft(KEY, 0, true, (name, to) -> {
+            to.send(NodeClient.words("RPUSH", name, "first"));
+            to.send(NodeClient.words("DEL", name));
+            to.send(NodeClient.words("RPUSH", name, "second"));
+        });
+        try (NodeClient client = LocalServers.ACCESS.connect(target("redis"))) {
+            assertThat(draft.write(client)).contains("evicted");
+        }
+        assertThat(redis.command("DBSIZE")).isEqualTo(0L);
+    }
+
     /** A source's link breaks while its last command is still in a buffer, and a new copy follows. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -156,7 +169,7 @@ class CopierTest {
             fill("RPUSH");
         }
         String length = ask(source, "RPUSH", "key", "new");
-        try (Copier copier = new Copier(cluster(target("redis")), new HashSet<>(), losses)) {
+        try (Copier copier = new Copier(cluster(target("redis")), true, losses, new HashSet<>())) {
             copier.run(command(0, "RPUSH", "key", "old"));
             assertThat(redis.command("EXISTS", "key")).as("the command waits").isEqualTo(0L);
             copier.restore(KEY, 0, dump());
@@ -171,7 +184,7 @@ class CopierTest {
     @Test
     void aCommandForAMissingDatabaseDoesNotRunInAnother() throws IOException {
         Set<DatabaseKey> stale = new HashSet<>();
-        try (Copier copier = new Copier(cluster(target("redis")), stale, losses)) {
+        try (Copier copier = new Copier(cluster(target("redis")), true, losses, stale)) {
             copier.run(command(5, "SET", "key", "of database 5"));
             copier.finish();
         }

@@ -10,22 +10,22 @@ import dev.torc.copy.Audit;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.ServerAddress;
-import dev.torc.nodes.SlotMap;
 import dev.torc.peers.RedisServer;
+import dev.torc.peers.RespConnection;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Slots move and keys go while a copy runs. The key {@code a} is in slot 15495, and {@code b} in slot 3300. */
 @Timeout(180)
@@ -53,29 +53,48 @@ class DisturbancesTest {
         return LocalServers.cluster(slot -> nodes.get(slot < border.get() ? 0 : 1));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "redis7, +client, SET a 2, a: another string",
+        "redis7, -client, SET a 2, a: another string",
+        "redis7, +client, SWAPDB 0 1, a: missing",
+        "redis7, +client, XREADGROUP GROUP g early STREAMS s >, s: another stream",
+        "torc, +client, SET b 2, b: only at the target"
+    })
+    void aWriteToTheTargetAfterTheFirstComparisonPreventsTheSwitch(
+            String product, String right, String write, String difference) throws IOException {
+        int target = lab.port(product);
+        ask(target, "ACL", "SETUSER", "default", right);
+        assertThat(switchWithAWrite(target, write)).startsWith("1 ").contains("no switch", difference);
+    }
+
     @Test
-    void aDifferenceFromAfterTheFirstComparisonPreventsTheSwitch() throws IOException {
-        RedisServer source = lab.start("redis7");
+    void thePauseComparesOnlyChangedKeysAndNotTheTargetsOwn() throws IOException {
         int target = lab.port("redis7");
+        assertThat(switchWithAWrite(target, "SET own 1", "--into-data")).startsWith("0 ");
+        assertThat(ask(target, "INFO", "commandstats"))
+                .as("a probe, a, s and own")
+                .contains("dump:calls=4,");
+    }
+
+    /** Runs a switch, and writes to the target just before the source's writers are paused. */
+    private String switchWithAWrite(int target, String write, String... more) throws IOException {
+        RedisServer source = lab.start("redis7");
         source.command("SET", "a", "1");
-        AtomicBoolean isPlanted = new AtomicBoolean();
-        // The switch asks for the primaries just before it pauses them. Its first DUMP is a probe, its second the key.
-        Cluster from = new Cluster(ServerAddress.parse("127.0.0.1:" + source.port()), ACCESS, (_, _) -> {
-            synchronized (isPlanted) {
-                if (ask(target, "INFO", "commandstats").contains("dump:calls=2,") && !isPlanted.getAndSet(true)) {
-                    ask(target, "SET", "a", "2");
-                    ask(source.port(), "APPEND", "a", "0");
+        source.command("XADD", "s", "*", "f", "v");
+        source.command("XGROUP", "CREATE", "s", "g", "0");
+        try (Relay relay = new Relay(source.port());
+                RespConnection writer = new RespConnection("127.0.0.1", target)) {
+            relay.changeRequests(text -> {
+                if (text.contains("\nPAUSE")) {
+                    writer.expect(write.split(" "));
                 }
-            }
-            Node only = node(source);
-            return SlotMap.of(_ -> only);
-        });
-        Job job = lab.job(from, target, true);
-        Progress progress = new Progress(1, 0);
-        try (Audit audit = new Audit(job.from(), job.to(), true, false, progress.losses())) {
-            Switch change = new Switch(job, 600, Set.of(), progress, audit);
-            new SyncRun(job, SyncRun.state(null, ""), false, progress, audit).run(() -> {}, change::run);
-            assertThatThrownBy(change::result).hasMessageContaining("a: another string");
+                return text;
+            });
+            return SyncLab.run(
+                    relay.port(),
+                    target,
+                    Stream.concat(Stream.of(more), Stream.of("--switch=600")).toArray(String[]::new));
         }
     }
 
@@ -85,7 +104,7 @@ class DisturbancesTest {
         Progress progress = new Progress(2, 0);
         Path state = directory.resolve("state");
         try (Audit audit = new Audit(job.from(), job.to(), true, false, progress.losses())) {
-            SyncRun run = new SyncRun(job, SyncRun.state(state, "job"), false, progress, audit);
+            SyncRun run = new SyncRun(job, SyncRun.state(state, "job"), List.of(), progress, audit);
             assertThatThrownBy(() -> run.run(() -> {}, () -> {
                         soon().until(() -> Files.readAllLines(state).size() == 3);
                         border.set(9_000);

@@ -1,15 +1,19 @@
 package dev.torc.sync;
 
+import static dev.torc.nodes.LocalServers.ACCESS;
 import static dev.torc.sync.SyncLab.ask;
 import static dev.torc.sync.SyncLab.run;
 import static dev.torc.sync.SyncLab.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.copy.Audit;
 import dev.torc.copy.Losses;
+import dev.torc.nodes.NodeClient;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -104,17 +108,64 @@ class LossesTest {
         source.command("SET", "plain", "v");
         int target = lab.port("redis7");
         String state = "--state=" + files.resolve("state");
-        for (int i = 0; i < 2; i++) { // the second run must not go on behind the lost key
+        assertThat(run(source.port(), target, "--once", state, "--accept-loss=types"))
+                .startsWith("0 ");
+        for (int i = 0; i < 2; i++) { // no run may go on behind the lost key
             assertThat(run(source.port(), target, "--once", state))
                     .startsWith("1 ")
                     .contains("--accept-loss types");
         }
         assertThat(run(source.port(), target, "--once", state, "--accept-loss=types"))
-                .startsWith("0 ");
+                .startsWith("0 ")
+                .contains("Not copied by an earlier run: keys whose values the target cannot store")
+                .doesNotContain("copied again");
         assertThat(run(source.port(), target, "--switch=600", state, "--accept-loss=types"))
                 .startsWith("0 ")
                 .contains("Not copied: 1 keys whose values the target cannot store: 'array'")
                 .doesNotContain("everything");
+    }
+
+    @Test
+    void evictionsBetweenTwoRunsCount(@TempDir Path files) throws IOException {
+        RedisServer source = lab.start("redis7");
+        RedisServer target = lab.start("redis7", "--maxmemory-policy", "volatile-random");
+        source.command("SET", "stays", "v");
+        source.command("SET", "evicted", "v", "EX", "1000");
+        String state = "--state=" + files.resolve("state");
+        assertThat(run(source.port(), target.port(), "--once", state)).startsWith("0 ");
+        target.command("CONFIG", "SET", "maxmemory", "1");
+        soon().until(() -> target.text("DBSIZE").equals("1"));
+        target.command("CONFIG", "SET", "maxmemory", "0");
+
+        assertThat(run(source.port(), target.port(), "--once", state)).startsWith("0 ");
+        assertThat(target.text("GET", "evicted")).isEqualTo("v");
+    }
+
+    @Test
+    void aLibraryThatTheTargetDoesNotDeleteIsCounted() throws IOException {
+        RedisServer source = lab.start("redis7");
+        RedisServer target = lab.start("redis7");
+        source.command("SET", "a", "1");
+        source.command("FUNCTION", "LOAD", library("old", 1));
+        target.command("ACL", "SETUSER", "default", "-function|delete");
+        Losses losses = new Losses();
+        try (Audit audit = new Audit(SyncLab.side(source.port()), SyncLab.side(target.port()), true, false, losses)) {
+            audit.run();
+            source.command("FUNCTION", "FLUSH");
+            audit.run();
+            audit.run();
+        }
+        assertThat(losses.lines()).singleElement().asString().contains("old (NOPERM");
+    }
+
+    @Test
+    void aCommandWhoseKeysCannotBeFoundIsNotTakenForOneWithoutKeys() throws IOException {
+        RedisServer source = lab.start("redis7");
+        source.command("ACL", "SETUSER", "default", "-command|getkeys");
+        try (NodeClient client = ACCESS.connect(ACCESS.node("127.0.0.1", source.port()))) {
+            List<byte[]> words = List.of(NodeClient.words("ZUNIONSTORE", "to", 1, "from"));
+            assertThatThrownBy(() -> new CommandTable(client).keys(3, words)).hasMessageContaining("NOPERM");
+        }
     }
 
     @Test
@@ -242,7 +293,8 @@ class LossesTest {
         source.command("SELECT", "3");
         source.command("SET", "a", "1");
         RedisServer target = lab.start("redis7");
-        try (WithoutKeyspace hiding = new WithoutKeyspace(source.port())) {
+        try (Relay hiding = new Relay(source.port())) {
+            hiding.changeRequests(text -> text.replace("\nkeyspace\r", "\nkeyspacx\r"));
             assertThat(run(hiding.port(), target.port(), "--switch=60")).startsWith("0 ");
         }
         assertThat(target.text("INFO", "keyspace")).contains("db3:keys=1");

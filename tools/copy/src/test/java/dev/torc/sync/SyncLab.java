@@ -155,7 +155,7 @@ final class SyncLab implements AutoCloseable {
     void follow(Job job) throws IOException {
         Progress progress = new Progress(job.from().map().primaries().size(), 0);
         Audit audit = new Audit(job.from(), job.to(), true, false, progress.losses());
-        SyncRun run = new SyncRun(job, SyncRun.state(null, ""), false, progress, audit);
+        SyncRun run = new SyncRun(job, SyncRun.state(null, ""), List.of(), progress, audit);
         CompletableFuture<Void> end = new CompletableFuture<>();
         copies.put(progress, end);
         Thread.ofPlatform().start(() -> {

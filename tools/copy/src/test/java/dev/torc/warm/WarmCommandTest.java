@@ -3,15 +3,10 @@ package dev.torc.warm;
 import static dev.torc.nodes.LocalServers.ACCESS;
 import static dev.torc.nodes.LocalServers.ask;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.copy.Copier;
-import dev.torc.copy.Losses;
-import dev.torc.copy.scan.Filter;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.RateLimit;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,9 +14,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,29 +163,13 @@ class WarmCommandTest {
         warm(from, to, "--state", state.toString());
         assertThat(ACCESS.keys(List.of(to))).isBetween(1L, KEYS - 500L); // without the first page
         assertThat(state).doesNotExist();
+        assertThat(errors.toString()).contains("is of an earlier release");
 
         Files.write(state, List.of("torc-warm 2 other:1 other:2 ", ""));
         assertThat(execute(
                         new StringWriter(), "--from", address(from), "--to", address(to), "--state", state.toString()))
                 .isEqualTo(CommandLine.ExitCode.SOFTWARE);
         assertThat(errors.toString()).contains("is of another copy");
-    }
-
-    @Test
-    void failsIfTheSourceGetsOtherPrimaries() throws IOException {
-        Node old = servers.start();
-        Node successor = servers.start();
-        Node to = servers.start();
-        ask(old, "SET", "a", "1");
-        AtomicReference<Node> primary = new AtomicReference<>(old);
-        Losses losses = new Losses();
-        try (Copier copier = new Copier(LocalServers.cluster(_ -> to), false, losses)) {
-            Warming.Job job = new Warming.Job(Filter.ALL, 0, false, new RateLimit(0));
-            Warming warming = new Warming(job, copier, losses, Warming.state(null, ""), _ -> primary.set(successor));
-            assertThatThrownBy(
-                            () -> warming.run(LocalServers.cluster(_ -> primary.get()), new TreeMap<>(Map.of(0, 1L))))
-                    .hasMessageContaining("keys may be missing");
-        }
     }
 
     @Test

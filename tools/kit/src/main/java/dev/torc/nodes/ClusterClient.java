@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * one thread may use a client.
  */
 public final class ClusterClient implements AutoCloseable {
+    private static final Pattern LEAVING = Pattern.compile("\\[([0-9]{1,5})->-");
+
     /** A command for the node that serves a slot. */
     public record Request(int slot, byte[]... words) {
         /** Creates a command on a key, from words as {@link NodeClient#words} takes them. */
@@ -60,7 +64,6 @@ public final class ClusterClient implements AutoCloseable {
     private final Connector connector;
     private final Map<Node, NodeClient> connections = new HashMap<>();
     private @Nullable SlotMap lastMap;
-    private Runnable doubt = () -> {};
     private int database;
 
     /**
@@ -87,14 +90,6 @@ public final class ClusterClient implements AutoCloseable {
     /** Sets the database of all further commands. */
     public void select(int number) {
         database = number;
-    }
-
-    /**
-     * Sets who is told when a connection breaks or a slot gets another primary. A primary that has failed may have
-     * acknowledged writes that its replica lacks.
-     */
-    public void onDoubt(Runnable listener) {
-        doubt = listener;
     }
 
     /**
@@ -143,7 +138,7 @@ public final class ClusterClient implements AutoCloseable {
         try {
             return dialogue.run(connection(node));
         } catch (IOException | RuntimeException e) {
-            drop(node, e); // unread replies would be taken for those of later commands
+            drop(node); // unread replies would be taken for those of later commands
             throw e;
         }
     }
@@ -155,8 +150,8 @@ public final class ClusterClient implements AutoCloseable {
 
     /**
      * Lists the keys of the selected database at all primaries. Slots that get another primary meanwhile are listed
-     * again there. So each key that exists all the time comes at least once. The exception is a slot that Redis is
-     * moving key by key, and has not finished when the scan leaves its source.
+     * again there. So each key that exists all the time comes at least once. The scan waits for a slot that Redis is
+     * moving key by key.
      *
      * @param pattern as for MATCH; null for all keys
      * @param count keys that one SCAN looks at
@@ -187,6 +182,7 @@ public final class ClusterClient implements AutoCloseable {
             throws IOException {
         BitSet own = cluster.asKnownBy(primary).slotsOf(primary);
         own.and(slots);
+        own.andNot(at(primary, this::leavingSlots));
         KeyScan scan = new KeyScan(own.isEmpty() ? List.of() : List.of(primary), pattern, this::callAt);
         while (!scan.isDone()) {
             List<byte[]> page = scan.next(count);
@@ -196,11 +192,23 @@ public final class ClusterClient implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         }
+        own.andNot(at(primary, this::leavingSlots)); // comes first, since a move may end between the two questions
         own.and(cluster.asKnownBy(primary).slotsOf(primary));
         if (own.isEmpty()) {
             throw new IOException(NodeAccess.address(primary) + ": its slots are moving");
         }
         return own;
+    }
+
+    /** Returns the slots that Redis is moving away from a primary. It still has them, but only some of their keys. */
+    public BitSet leavingSlots(NodeClient primary) throws IOException {
+        BitSet slots = new BitSet();
+        if (cluster.map().isCluster()) {
+            primary.send(NodeClient.words("CLUSTER", "NODES"));
+            Matcher leaving = LEAVING.matcher(primary.receive().text()); // an error names no slots
+            leaving.results().forEach(slot -> slots.set(Integer.parseInt(slot.group(1))));
+        }
+        return slots;
     }
 
     /** A failure of the caller's own code comes as an {@link UncheckedIOException}, so that it is not tried again. */
@@ -219,7 +227,6 @@ public final class ClusterClient implements AutoCloseable {
     private void follow(SlotMap map) {
         if (lastMap != null && lastMap != map && !map.hasSamePrimaries(lastMap)) {
             close();
-            doubt.run();
         }
         lastMap = map;
     }
@@ -237,13 +244,10 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Closes the connection to a node after a failure. */
-    void drop(Node node, Exception why) {
+    void drop(Node node) {
         NodeClient client = connections.remove(node);
         if (client != null) {
             client.close();
-        }
-        if (why instanceof IOException && !(why instanceof RefusedException)) {
-            doubt.run();
         }
     }
 

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocketFactory;
@@ -98,6 +99,11 @@ public final class NodeClient implements AutoCloseable {
     /** Counts the memory of all further replies there too. */
     public void countRepliesIn(ReplyMemory memory) {
         client.countRepliesIn(memory);
+    }
+
+    /** Sets who gets the pushes of RESP3 that arrive before a reply. */
+    public void onPush(Consumer<RespValue> listener) {
+        client.onPush(listener);
     }
 
     /** Queues a command. {@link #receive} sends it at the latest. */

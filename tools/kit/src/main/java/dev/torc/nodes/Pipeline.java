@@ -89,7 +89,7 @@ final class Pipeline implements Cluster.Attempt<Boolean> {
     }
 
     private void fail(Node node, IOException why) {
-        client.drop(node, why);
+        client.drop(node);
         redirects.values().removeIf(node::equals);
         problem = why;
     }

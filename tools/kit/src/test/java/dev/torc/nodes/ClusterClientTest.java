@@ -68,15 +68,12 @@ class ClusterClientTest {
                 return hasMoved.get() ? "-" + error + "\r\n" : null;
             });
             List<Node> nodes = List.of(node(old), node(next));
-            AtomicInteger doubts = new AtomicInteger();
             try (ClusterClient client =
                     new ClusterClient(LocalServers.cluster(_ -> nodes.get(hasMoved.get() ? 1 : 0)), PATIENCE)) {
-                client.onDoubt(doubts::incrementAndGet);
                 assertThat(client.call(sets(30))).noneMatch(RespValue::isError);
             }
             assertThat(old.entries()).hasSize(10);
             assertThat(next.entries()).hasSize(20);
-            assertThat(doubts).hasValue(1);
         }
     }
 
@@ -84,16 +81,13 @@ class ClusterClientTest {
     void aBrokenConnectionIsOpenedAgain() throws IOException {
         try (FakeServer server = new FakeServer()) {
             Node node = node(server);
-            AtomicInteger doubts = new AtomicInteger();
             try (ClusterClient client = new ClusterClient(LocalServers.cluster(_ -> node), PATIENCE)) {
-                client.onDoubt(doubts::incrementAndGet);
                 client.call(sets(1));
                 server.dropConnections();
                 client.call(sets(3));
                 server.dropConnections();
                 assertThat(client.atSlot(0, at -> at.call("GET", "k2")).text()).isEqualTo("v");
             }
-            assertThat(doubts).hasValue(2);
         }
     }
 

@@ -1,12 +1,12 @@
-package dev.torc.sync;
+package dev.torc.copy;
 
 import java.io.IOException;
 
 /** Ends a copy, because another attempt would not help. */
-final class FatalException extends IOException {
+public final class FatalException extends IOException {
     private static final long serialVersionUID = 1;
 
-    FatalException(String why) {
+    public FatalException(String why) {
         super(why);
     }
 }
