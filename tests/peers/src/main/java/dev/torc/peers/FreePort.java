@@ -1,8 +1,15 @@
 package dev.torc.peers;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -16,17 +23,45 @@ public final class FreePort {
     private static final int FIRST = 10_000;
 
     private static final int END = 32_000;
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    private static final Set<Integer> TRIED = ConcurrentHashMap.newKeySet();
+
+    /**
+     * A process locks one byte of this file for each of its ports, until it ends. Otherwise tests that run side by side
+     * could take a port whose server is just starting. An interrupt does not close this kind of channel.
+     */
+    private static final AsynchronousFileChannel RESERVED = openReserved();
 
     private FreePort() {}
 
-    /** Returns a port that nothing listens on now, and that was not returned to this process before. */
-    public static int find() {
+    private static AsynchronousFileChannel openReserved() {
+        Path file = Path.of(System.getProperty("java.io.tmpdir"), "torc-test-ports-" + System.getProperty("user.name"));
+        try {
+            return AsynchronousFileChannel.open(file, CREATE, WRITE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Returns a port that nothing listens on now, and that no running process of tests has got before.
+     *
+     * @param distances from that port to further ports, for which the same holds
+     */
+    public static int find(int... distances) {
+        int end = END - Arrays.stream(distances).max().orElse(0);
         while (true) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST, END);
-            if (GIVEN.add(port) && isFree(port)) {
+            int port = ThreadLocalRandom.current().nextInt(FIRST, end);
+            if (reserve(port) && Arrays.stream(distances).allMatch(distance -> reserve(port + distance))) {
                 return port;
             }
+        }
+    }
+
+    private static boolean reserve(int port) {
+        try {
+            return TRIED.add(port) && RESERVED.tryLock(port, 1, false) != null && isFree(port);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
