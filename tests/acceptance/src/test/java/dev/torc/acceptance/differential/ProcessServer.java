@@ -50,10 +50,10 @@ public final class ProcessServer implements ServerUnderTest {
         awaitAnswer();
     }
 
-    /** A Torc of the launcher's, with settings of the caller's own. */
+    /** Starts {@code ./torc server} with these settings. It lives for seconds, so it uses only the first compiler. */
     public static ProcessServer torc(String... settings) {
-        List<String> command =
-                new ArrayList<>(List.of(Servers.ROOT.resolve("torc").toString(), "server"));
+        List<String> command = new ArrayList<>(List.of("env", "TORC_JAVA_OPTS=-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of(Servers.ROOT.resolve("torc").toString(), "server"));
         command.addAll(List.of(settings));
         return start("torc", Servers.ROOT, command.toArray(String[]::new));
     }

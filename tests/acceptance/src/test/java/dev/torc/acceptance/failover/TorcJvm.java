@@ -1,22 +1,17 @@
 package dev.torc.acceptance.failover;
 
 import dev.torc.acceptance.Project;
+import dev.torc.acceptance.TestedTorc;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** One process of a cluster, run from the test's class path, which can be killed, stopped and started again. */
 final class TorcJvm implements AutoCloseable {
-    private static final List<String> FLAGS = List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:-UsePerfData",
-            "-Xmx96m",
-            "-Xss512k");
+    private static final List<String> FLAGS = List.of("-Xmx96m", "-Xss512k");
 
     /** Runs what {@code ./torc} has built, which starts with less work; for long runs. */
     private static final boolean AS_BUILT = Boolean.getBoolean("torc.built");
@@ -47,10 +42,8 @@ final class TorcJvm implements AutoCloseable {
         if (AS_BUILT) {
             command.add(Project.ROOT.resolve("torc").toString());
         } else {
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            command.addAll(FLAGS);
-            command.addAll(flags);
-            command.addAll(List.of("-cp", System.getProperty("java.class.path"), "dev.torc.app.Main"));
+            command.addAll(TestedTorc.command(
+                    Stream.concat(FLAGS.stream(), flags.stream()).toList()));
         }
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);

@@ -3,6 +3,7 @@ package dev.torc.acceptance.versions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.store.FormatLevel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,16 +36,7 @@ enum Build {
     /** Returns the command that runs this version. The first call for a commit builds it, which takes a minute. */
     List<String> command() throws IOException, InterruptedException {
         if (this == TODAY) {
-            return List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-Xmx128m",
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    "dev.torc.app.Main");
+            return TestedTorc.command(List.of("-Xmx128m"));
         }
         Process build = new ProcessBuilder(
                         Project.ROOT.resolve("build/build-commit").toString(), commit)
