@@ -202,15 +202,20 @@ final class Duel implements AutoCloseable {
     }
 
     private void compare(Step.Call call, RespReply expected, RespReply actual, List<Mismatch> mismatches) {
-        if (!rules.agree(call.words(), call.match(), expected, actual)) {
+        if (isSilence(expected) || !rules.agree(call.words(), call.match(), expected, actual)) {
             mismatches.add(new Mismatch(call.toString(), expected.toString(), actual.toString()));
         }
+    }
+
+    /** A step that Redis does not answer is wrong: it ends the connection, so that later steps compare nothing. */
+    private static boolean isSilence(RespReply reply) {
+        return reply.kind() == RespReply.BROKEN;
     }
 
     private void read(Step.Read read, Script.Session session, List<Mismatch> mismatches) {
         RespReply expected = redis.client(read.client(), session).read();
         RespReply actual = tested.client(read.client(), session).read();
-        if (!rules.agree(List.of(), Step.Match.EXACT, expected, actual)) {
+        if (isSilence(expected) || !rules.agree(List.of(), Step.Match.EXACT, expected, actual)) {
             mismatches.add(new Mismatch(read.toString(), expected.toString(), actual.toString()));
         }
         closeIfEnded(read, expected, actual);
