@@ -30,16 +30,18 @@ class SnapshotConcurrencyTest {
     void holdsExactlyTheDataOfTheCut(long seed) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(7);
         AtomicBoolean stop = new AtomicBoolean();
+        AtomicBoolean rest = new AtomicBoolean();
         AtomicLong changed = new AtomicLong();
         try (Data data = new Data(seed)) {
             List<Future<?>> changers = new ArrayList<>();
             for (int t = 0; t < 2; t++) {
-                changers.add(threads.submit(changing(data, seed * 10 + t, stop, changed)));
+                changers.add(threads.submit(changing(data, seed * 10 + t, stop, rest, changed)));
             }
             for (int round = 0; round < ROUNDS; round++) {
                 long before = changed.get();
+                rest.set(false);
                 while (changed.get() < before + KEYS) {
-                    Thread.onSpinWait();
+                    Thread.sleep(1);
                 }
                 data.keyspace.lockAll();
                 Map<String, Entry> atCut = data.entries();
@@ -54,6 +56,7 @@ class SnapshotConcurrencyTest {
                 for (Future<?> each : walk) {
                     each.get();
                 }
+                rest.set(true); // changes would only slow down the comparison
                 assertThat(snapshot.keysSaved()).isEqualTo(atCut.size());
                 try (Data copy = new Data(seed + 100)) {
                     copy.load(file.toByteArray(), Runnable::run, 1, Long.MIN_VALUE);
@@ -73,13 +76,17 @@ class SnapshotConcurrencyTest {
         }
     }
 
-    private static Callable<Void> changing(Data of, long seed, AtomicBoolean stop, AtomicLong changed) {
+    private static Callable<Void> changing(
+            Data of, long seed, AtomicBoolean stop, AtomicBoolean rest, AtomicLong changed) {
         return () -> {
             try (Data data = of.shared()) {
                 RandomChanges changes = new RandomChanges(data, new SplittableRandom(seed), KEYS);
                 for (long now = Data.NOW; !stop.get(); now++) {
                     changes.one(now);
                     changed.incrementAndGet();
+                    if (rest.get()) {
+                        Thread.sleep(1);
+                    }
                 }
             }
             return null;

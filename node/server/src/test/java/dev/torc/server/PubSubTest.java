@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +99,7 @@ class PubSubTest {
             answer(slow, "subscribe news", 3);
             String text = "x".repeat(100_000);
             String command = "*3\r\n$7\r\npublish\r\n$4\r\nnews\r\n$100000\r\n" + text + "\r\n";
-            await().until(() -> {
+            await().pollInterval(Duration.ofMillis(1)).until(() -> {
                 publisher.send(command);
                 String receivers = publisher.reply();
                 assertThat(text(reader)).hasSize(100_000);

@@ -63,12 +63,7 @@ class RedisToolsTest {
 
     @Test
     void hotkeysNamesTheKeyThatIsUsedMost() throws Exception {
-        for (int i = 0; i < 200; i++) {
-            cliWithInput("get middle\n".repeat(50));
-            if (cli("object", "freq", "middle").output().compareTo("9") > 0) {
-                break;
-            }
-        }
+        cliWithInput("get middle\n".repeat(2_000));
         Result result = cli("--hotkeys");
         assertThat(result.exitCode()).isZero();
         String first = result.output()

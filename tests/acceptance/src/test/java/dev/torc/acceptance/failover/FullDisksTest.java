@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.acceptance.crash.SmallDisk;
 import dev.torc.acceptance.failover.TestCluster.Shape;
+import dev.torc.coordination.CoordinationSettings;
+import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
+import dev.torc.topology.Coordination.Change;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,14 +50,23 @@ class FullDisksTest {
         try (SmallDisk disk = SmallDisk.mount(Files.createDirectory(home.resolve("disk")), 8)) {
             assumeTrue(disk.isMounted(), "no tmpfs can be mounted here");
             Path log = home.resolve("log");
-            String address = "127.0.0.1:" + FreePort.find() + ":" + FreePort.find() + ":" + FreePort.find();
+            String server = "127.0.0.1:" + FreePort.find();
+            String address = server + ":" + FreePort.find() + ":" + FreePort.find();
             List<String> arguments = List.of(
                     "manager", "--managers", address, "--dir", disk.path().toString());
             try (TorcJvm manager = new TorcJvm(log, arguments)) {
                 TestCluster.await("the manager is active")
                         .until(() -> Files.readString(log).contains("this manager is active"));
                 disk.fill(Long.MAX_VALUE);
-                TestCluster.await("it ends").until(() -> !manager.isRunning());
+                try (ZooKeeperCoordination client =
+                        new ZooKeeperCoordination(CoordinationSettings.open(server, "torc"), Runnable::run)) {
+                    // An idle manager would need half a minute to fill the last page of its file.
+                    List<Change> large = List.of(new Change.Create("/large", new byte[10_000]));
+                    TestCluster.await("it ends").until(() -> {
+                        client.commit(large, _ -> {});
+                        return !manager.isRunning();
+                    });
+                }
                 assertThat(Files.readString(log)).contains("No space left on device. This manager ends");
                 long lines = Files.readAllLines(log).size();
 
