@@ -138,7 +138,8 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${torc.test.jvms}</forkCount>
-            <argLine>${torc.jvm.flags} -XX:TieredStopAtLevel=${torc.test.compiler} -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
+            <!-- With less inlining, tests that use the second compiler need a quarter less processor time. -->
+            <argLine>${torc.jvm.flags} -XX:TieredStopAtLevel=${torc.test.compiler} -XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Servers that tests start inherit the checked mode. -->
             <environmentVariables><TORC_CHECKED>true</TORC_CHECKED></environmentVariables>
@@ -199,6 +200,23 @@
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
                   <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
                 </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- Jazzer's agent rewrites all classes of a JVM, which takes seconds. Only the search for new inputs needs it. -->
+    <profile>
+      <id>known-inputs</id>
+      <activation><property><name>!env.JAZZER_FUZZ</name></property></activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables><jazzer.hooks>false</jazzer.hooks></systemPropertyVariables>
               </configuration>
             </plugin>
           </plugins>

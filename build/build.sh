@@ -208,8 +208,8 @@ build_command() {
             export TORC_NO_BUILD=1 # tests that use the launcher must not start a build inside this one
             : >"$work/tested"
             cd "$home" || exit
-            # Two modules at a time, as many tests mostly wait. The JVM's second compiler would take a core from them.
-            MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}" "$maven" -B -ntp -T2 verify "$@" <&0 &
+            # Three modules at a time, as many tests mostly wait. The JVM's second compiler would take a core from them.
+            MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}" "$maven" -B -ntp -T3 verify "$@" <&0 &
             job=$!
             trap 'kill "$job" 2>/dev/null' INT TERM HUP
             wait "$job"

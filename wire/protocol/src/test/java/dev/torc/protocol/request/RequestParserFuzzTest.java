@@ -6,7 +6,7 @@ import java.util.Random;
 
 /**
  * Fuzz target for the request parser: any bytes, cut anyhow, come to the same as in one piece. Runs over its collected
- * inputs in an ordinary test run; {@code JAZZER_FUZZ=1 mvn … -Djazzer.hooks=true} searches for new ones.
+ * inputs in an ordinary test run; {@code JAZZER_FUZZ=1} searches for new ones.
  */
 class RequestParserFuzzTest {
     @FuzzTest(maxDuration = "2m")
