@@ -50,7 +50,7 @@ final class LostWrites {
                 if (offset > Math.max(mine, best == null ? -1 : best.offset())) {
                     best = new Source(address, offset);
                 }
-            } catch (IOException | NumberFormatException e) {
+            } catch (IOException e) {
                 server.log()
                         .info(
                                 "Replica {}:{} is not there to be asked what it has: {}",
