@@ -60,9 +60,7 @@ public final class ActionsApi {
         try {
             lines = action.kind() == Action.Kind.BACKUP
                     ? isPreview ? previewBackup() : backUp(user)
-                    : isPreview
-                            ? managers.control().preview(action)
-                            : managers.control().run(action);
+                    : managers.act(action, isPreview);
         } catch (Problem e) {
             throw e;
         } catch (IOException | IllegalArgumentException e) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ public final class Managers implements AutoCloseable {
     private final Watcher watcher;
     private final ClusterControl.Opener opener;
     private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicInteger acting = new AtomicInteger();
     private volatile Knowledge known = Knowledge.NONE;
     private volatile long nextNanos = System.nanoTime();
     private @Nullable ClusterControl control;
@@ -60,8 +62,18 @@ public final class Managers implements AutoCloseable {
         }
     }
 
+    /** Runs an action, or says what it would do. {@link #rest} leaves the connection open meanwhile. */
+    List<String> act(Action action, boolean isPreview) throws IOException {
+        acting.incrementAndGet();
+        try {
+            return isPreview ? control().preview(action) : control().run(action);
+        } finally {
+            acting.decrementAndGet();
+        }
+    }
+
     /** @throws IOException if there are no managers, or the nodes do not say where */
-    synchronized ClusterControl control() throws IOException {
+    private synchronized ClusterControl control() throws IOException {
         if (closed) {
             throw new IOException("the console ends");
         }
@@ -91,9 +103,9 @@ public final class Managers implements AutoCloseable {
         return settings;
     }
 
-    /** Ends the connection to the managers while no page is open. */
+    /** Ends the connection to the managers while no page is open and no action runs. */
     public synchronized void rest() {
-        if (control != null && watcher.isResting() && !looking.get()) {
+        if (control != null && watcher.isResting() && !looking.get() && acting.get() == 0) {
             control.close();
             control = null;
             known = Knowledge.NONE;

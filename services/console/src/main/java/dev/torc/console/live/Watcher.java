@@ -57,7 +57,7 @@ public final class Watcher implements AutoCloseable {
     private boolean isBehindProxy;
     private volatile int rounds;
     private String problem = "";
-    private volatile long lookedNanos = System.nanoTime();
+    private volatile long lookedNanos = System.nanoTime() - PAGE_CLOSED_NS;
 
     /** @param seeds nodes to ask for the others */
     public Watcher(List<Node> seeds, Logins logins) {
@@ -260,7 +260,7 @@ public final class Watcher implements AutoCloseable {
 
     /** Whether nobody has looked in the last two minutes. */
     public boolean isResting() {
-        return System.nanoTime() - lookedNanos > PAGE_CLOSED_NS;
+        return System.nanoTime() - lookedNanos >= PAGE_CLOSED_NS;
     }
 
     /** Returns how the nodes are asked; null while nobody has logged in. */
