@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class HotCopies {
     /**
      * Prefix of the {@link Notes note} about a key with copies, by which the next primary knows of them. The note's
-     * number is the time of the last request for copies.
+     * number is the time {@value #WANTED_MS} ms before the copies end.
      */
     private static final String WORD = "spread ";
 
@@ -36,7 +37,7 @@ final class HotCopies {
     private static final long LIFE_MS = 2_000;
     private static final long REFRESH_MS = 1_000;
 
-    /** How long copies are kept without another request for them. */
+    /** How long copies are kept if the request names no time. */
     private static final long WANTED_MS = 60_000;
 
     private static final int KEYS_MAX = 100;
@@ -57,28 +58,35 @@ final class HotCopies {
     /** The values of the copies by the text of each key's note. Only the thread of {@link #look} uses this. */
     private final Map<String, Sent> sent = new HashMap<>();
 
+    /** The answers of shards to which keys with copies have moved, by the same texts. */
+    private final Map<String, CompletableFuture<?>> passedOn = new HashMap<>();
+
     HotCopies(ServerState server, ShardCommands shards) {
         this.server = server;
         this.shards = shards;
     }
 
-    /**
-     * Keeps copies of a key for a minute. Returns their number, or 0 if too many keys have copies already or the name
-     * is too long. The caller has locked all partitions.
-     */
-    int keep(byte[] name) {
+    /** Does what {@link ShardCommands#keepCopies} says. The caller has locked all partitions. */
+    int keep(byte[] name, long forMs) {
         Keyspace keyspace = server.keyspace();
         String text = WORD + new String(name, StandardCharsets.ISO_8859_1);
         long nowMs = server.wallMs();
+        long number = forMs < 0 ? nowMs : nowMs + forMs - WANTED_MS;
         int others = 0;
         for (Notes.Note note : keyspace.notes().of(WORD)) {
             if (!isWanted(note, nowMs)) {
                 keyspace.note(0, note.text(), 0);
             } else if (!note.text().equals(text)) {
                 others++;
+            } else if (forMs < 0) {
+                number = Math.max(number, note.number());
             }
         }
-        return others < KEYS_MAX && keyspace.note(0, text, nowMs) ? COPIES : 0;
+        if (forMs == 0) {
+            keyspace.note(0, text, 0);
+            return 0;
+        }
+        return others < KEYS_MAX && keyspace.note(0, text, number) ? COPIES : 0;
     }
 
     private static boolean isWanted(Notes.Note note, long nowMs) {
@@ -92,20 +100,39 @@ final class HotCopies {
             return;
         }
         long nowMs = server.wallMs();
-        List<String> wanted = server.keyspace().notes().of(WORD).stream()
+        List<Notes.Note> wanted = server.keyspace().notes().of(WORD).stream()
                 .filter(note -> isWanted(note, nowMs))
-                .map(Notes.Note::text)
                 .toList();
-        sent.keySet().retainAll(wanted);
+        sent.keySet().retainAll(wanted.stream().map(Notes.Note::text).toList());
+        passedOn.keySet().retainAll(sent.keySet());
         if (wanted.isEmpty() || !server.replication().changesSince().isKnownHere(nowMs)) {
             return; // another server may be primary now, and this one's values too old
         }
         ClusterView view = cluster.view();
-        for (String text : wanted) {
-            byte[] name = text.substring(WORD.length()).getBytes(StandardCharsets.ISO_8859_1);
+        for (Notes.Note note : wanted) {
+            byte[] name = note.text().substring(WORD.length()).getBytes(StandardCharsets.ISO_8859_1);
             if (view.leads(Slots.of(name))) {
-                look(text, name, view, nowMs);
+                passedOn.remove(note.text());
+                look(note.text(), name, view, nowMs);
+            } else {
+                passOn(note, name, view, nowMs);
             }
+        }
+    }
+
+    /** Asks the shard that a key has moved to for copies of it, once a second until it agrees. */
+    private void passOn(Notes.Note note, byte[] name, ClusterView view, long nowMs) {
+        Sent last = sent.get(note.text());
+        ClusterView.Shard owner = view.owner(Slots.of(name));
+        CompletableFuture<?> before = passedOn.get(note.text());
+        if (last == null || owner == null || owner.equals(view.myShard())) {
+            return;
+        }
+        if (before == null || (before.isCompletedExceptionally() && nowMs - last.atMs >= REFRESH_MS)) {
+            String seconds = Long.toString(Math.max(1, (note.number() + WANTED_MS - nowMs) / 1000));
+            byte[] command = RespClient.encode(List.of(ascii("TORC"), ascii("SPREAD"), name, ascii("FOR"), ascii(seconds)));
+            sent.put(note.text(), new Sent(last.what, nowMs));
+            passedOn.put(note.text(), shards.link(view, owner.primary()).send(command));
         }
     }
 

@@ -68,8 +68,8 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     }
 
     @Override
-    public int keepCopies(byte[] key) {
-        return copies.keep(key);
+    public int keepCopies(byte[] key, long forMs) {
+        return copies.keep(key, forMs);
     }
 
     /** Updates the copies of hot keys. Called ten times a second. */

@@ -134,9 +134,31 @@ class AllShardsTest {
                 await().until(() -> copiesAre(nodes, null));
                 owner.set("a", "4");
                 await().until(() -> copiesAre(nodes, "4"));
+                assertThat(owner.sendCommand(TORC, "SPREAD", "a", "FOR", "0")).isEqualTo(0L);
+                await().until(() -> copiesAre(nodes, null));
+                assertThatThrownBy(() -> owner.sendCommand(TORC, "SPREAD", "a", "FOR", "-1"))
+                        .hasMessageContaining("expected: 1 to");
+                assertThat(owner.sendCommand(TORC, "SPREAD", "a", "FOR", "86400")).isEqualTo(8L);
+                await().until(() -> copiesAre(nodes, "4"));
             }
             nodes.stop(1);
             await().until(() -> !exists(nodes, 0, "{3}hot:a"));
+        }
+    }
+
+    @Test
+    void copiesGoOnWhenTheirKeyMovesAndEndAtTheirTime() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes();
+                Jedis old = new Jedis("127.0.0.1", nodes.port(1));
+                Jedis next = new Jedis("127.0.0.1", nodes.port(0))) {
+            old.set("a", "1");
+            old.sendCommand(TORC, "SPREAD", "a", "FOR", "86400");
+            await().until(() -> copiesAre(nodes, "1"));
+            nodes.giveAllSlotsTo(0);
+            next.set("a", "2");
+            await().until(() -> "2".equals(next.get("{0}hot:a")));
+            next.sendCommand(TORC, "SPREAD", "a", "FOR", "1");
+            await().until(() -> !next.exists("{0}hot:a"));
         }
     }
 

@@ -27,10 +27,10 @@ public interface AllShards {
     void run(List<byte[]> words);
 
     /**
-     * Keeps read copies of a string on other shards, as {@code {0}hot:KEY} and so on, for a minute after the last call.
-     * All partitions are locked.
+     * Keeps read copies of a string on other shards, as {@code {0}hot:KEY} and so on. All partitions are locked.
      *
-     * @return how many copies there are; 0 if too many keys have copies, or the key is too long
+     * @param forMs how long from now on; 0 ends them, and -1 keeps them for at least a minute
+     * @return how many copies there are; 0 also if too many keys have copies, or the key is too long
      */
-    int keepCopies(byte[] key);
+    int keepCopies(byte[] key, long forMs);
 }

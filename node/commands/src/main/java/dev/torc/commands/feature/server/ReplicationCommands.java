@@ -220,14 +220,24 @@ public final class ReplicationCommands {
         }
     }
 
-    /** TORC SPREAD key: keeps copies of a hot key on other shards for a minute. */
+    /** TORC SPREAD key [FOR seconds]: keeps copies of a hot key on other shards, by default for a minute. */
     private static void spread(Call call) {
         if (call.server().cluster() == null) {
             call.reply().error(Errors.NO_CLUSTER);
             return;
         }
-        int copies = call.server().replication().allShards().keepCopies(call.bytes(2));
-        if (copies == 0) {
+        boolean isTimed = call.count() > 3;
+        if (isTimed && (call.count() != 5 || !call.is(3, "for"))) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        if (isTimed && (!call.isInt(4) || call.integer(4) < 0)) {
+            call.reply().error("ERR invalid time for copies (expected: 1 to 2147483647 seconds, or 0 to end them)");
+            return;
+        }
+        long forMs = isTimed ? 1000 * call.integer(4) : -1;
+        int copies = call.server().replication().allShards().keepCopies(call.bytes(2), forMs);
+        if (copies == 0 && forMs != 0) {
             call.reply().error("ERR no copies (expected: of at most 100 keys on a shard, of up to 490 bytes each)");
         } else {
             call.reply().integer(copies);

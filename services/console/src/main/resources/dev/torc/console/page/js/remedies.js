@@ -38,7 +38,7 @@ function neighbours({state, session, part}) {
 
 function proxy({node, length}) {
   return !(length > PROXY_BYTES_MAX) && remedy('Let a proxy answer', 'applications get another address',
-      ['It answers GET of hot keys from its own memory, so the shard sees hardly any: ',
+      ['It answers GET of hot keys from its own memory, so the shard sees hardly any:', h('br'),
         code(`torc proxy --server ${node} --hot-keys 200`)],
       'one more hop for other requests. A value can be up to a second old.');
 }
@@ -59,15 +59,22 @@ function replicas({shard}) {
 }
 
 function copies({key, state, session, length, hasCopies}) {
-  const spread = () => attempt(async () =>
-    toast(`${text(key)} has ${await command('TORC', 'SPREAD', key)} copies now, for a minute`));
+  const time = h('select', {'aria-label': 'How long the copies are kept'},
+      [['an hour', 1], ['a day', 24], ['a week', 168], ['a year', 8760]].map(([name, hours]) =>
+        h('option', {value: hours * 3600, selected: hours === 24}, `for ${name}`)));
+  const spread = seconds => attempt(async () => {
+    const count = await command('TORC', 'SPREAD', key, 'FOR', seconds);
+    toast(count ? `${text(key)} has ${count} copies now, ${time.selectedOptions[0].text}` : 'The copies end within 2 seconds');
+  });
   const may = session.may('TORC');
   return state.cluster && !(length > COPY_BYTES_MAX) && remedy('Make copies on all shards', 'a change of code',
       [hasCopies && h('strong', {}, 'It has copies now. '), 'They help only when the application reads one of ',
         code(`{0}hot:${text(key)}`), ' to ', code(`{7}hot:${text(key)}`), ' at random, and the key itself if that is missing.'],
       'a copy can be up to 2 seconds old.',
-      may && h('button', {type: 'button', class: 'plain', onclick: closing(spread)},
-          hasCopies ? 'Keep the copies' : 'Make copies'));
+      may && h('button', {type: 'button', class: 'plain', onclick: closing(() => spread(time.value))},
+          hasCopies ? 'Keep the copies' : 'Make copies'),
+      may && time,
+      may && hasCopies && h('button', {type: 'button', class: 'plain', onclick: closing(() => spread(0))}, 'End the copies'));
 }
 
 /**
@@ -82,11 +89,11 @@ export async function remedies(key, node) {
   if (!found) {
     return;
   }
-  const [state, session, type, stringLength, hasCopies] = found;
+  const [state, session, type, stringLength, copy] = found;
   const shard = state.shards.find(other => other.nodes.some(({address}) => address === node));
   const part = shard?.busiestKey && text(shard.busiestKey.key) === text(key) ? shard.busiestKey.part : undefined;
   const length = [undefined, 'string', 'none'].includes(type) ? stringLength : Infinity;
-  const facts = {key, node, state, session, shard, part, length, hasCopies};
+  const facts = {key, node, state, session, shard, part, length, hasCopies: copy === 1};
   const order = part > BALANCED_PART
       ? [proxy, nearCache, replicas, copies, neighbours] : [neighbours, proxy, nearCache, replicas, copies];
   await confirm(`What helps with ${text(key)}`, [
