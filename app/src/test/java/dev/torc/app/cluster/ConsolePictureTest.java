@@ -43,7 +43,7 @@ class ConsolePictureTest {
         Cluster nodes = Cluster.at("127.0.0.1:" + plan.port());
         try (TryCluster _ = TryCluster.start(plan, false, news -> {});
                 ClusterObserver observer = ManagerAccess.observe(plan);
-                Browser browser = new Browser(directory.resolve("profile"))) {
+                Browser browser = new Browser(directory.resolve("profile"), "--hide-scrollbars")) {
             TryClusterTest.awaitComplete(observer);
             for (int node = 1; node <= plan.nodes(); node++) {
                 Node each = new Node("any", 1, "127.0.0.1", plan.port(node), 0, "", "");
@@ -66,7 +66,7 @@ class ConsolePictureTest {
                 try (TryPart _ = TryPart.start(plan, "node-" + (lost.port() - plan.port() + 1))) {
                     play(nodes, 16, false);
                     play(nodes, 14, true);
-                    browser.resize(1400, 900);
+                    browser.resize(1400, 960);
                     browser.open("http://127.0.0.1:" + server.port() + "/");
                     play(nodes, 7, true);
                     browser.until("document.querySelector('.notice.hot') && document.querySelector('.operations')");

@@ -130,7 +130,8 @@ final class HotCopies {
         }
         if (before == null || (before.isCompletedExceptionally() && nowMs - last.atMs >= REFRESH_MS)) {
             String seconds = Long.toString(Math.max(1, (note.number() + WANTED_MS - nowMs) / 1000));
-            byte[] command = RespClient.encode(List.of(ascii("TORC"), ascii("SPREAD"), name, ascii("FOR"), ascii(seconds)));
+            byte[] command =
+                    RespClient.encode(List.of(ascii("TORC"), ascii("SPREAD"), name, ascii("FOR"), ascii(seconds)));
             sent.put(note.text(), new Sent(last.what, nowMs));
             passedOn.put(note.text(), shards.link(view, owner.primary()).send(command));
         }

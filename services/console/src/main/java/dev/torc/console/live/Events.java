@@ -161,7 +161,7 @@ final class Events {
         }
         String address = NodeAccess.address(primary);
         if (old.failedAt != 0 && at - old.failedAt <= FAILED_MS) {
-            add(at, Kind.FAILOVER, shard, address + " took over, because " + old.address + " failed.");
+            add(at, Kind.FAILOVER, shard, address + " took over from " + old.address + ", which was down.");
         } else {
             add(at, Kind.HAND_OVER, shard, old.address + " handed over to " + address + ".");
         }

@@ -76,7 +76,7 @@ class TimelineTest {
         assertThat(events("text"))
                 .containsExactly(
                         "Primary h:1 stopped answering.",
-                        "h:2 took over, because h:1 failed.",
+                        "h:2 took over from h:1, which was down.",
                         "h:1 has restarted, and is back after 6 s.");
         assertThat(column("points", "operationsPerSecond", 60, tracks.getFirst()))
                 .containsExactly(1.0, null, null, 2.0, 2.0, 2.0);

@@ -138,7 +138,8 @@ class AllShardsTest {
                 await().until(() -> copiesAre(nodes, null));
                 assertThatThrownBy(() -> owner.sendCommand(TORC, "SPREAD", "a", "FOR", "-1"))
                         .hasMessageContaining("expected: 1 to");
-                assertThat(owner.sendCommand(TORC, "SPREAD", "a", "FOR", "86400")).isEqualTo(8L);
+                assertThat(owner.sendCommand(TORC, "SPREAD", "a", "FOR", "86400"))
+                        .isEqualTo(8L);
                 await().until(() -> copiesAre(nodes, "4"));
             }
             nodes.stop(1);

@@ -21,7 +21,7 @@ export function overview(page, session) {
     ring: h('section', {class: 'card ring-card'}),
     shards: h('section', {class: 'card shards', 'aria-label': 'Shards'}),
   };
-  show(page, parts.news, past.element, parts.objectives, h('div', {class: 'columns'}, parts.ring, parts.shards));
+  show(page, parts.news, past.element, parts.objectives, h('div', {class: 'columns'}, parts.shards, parts.ring));
 
   return repeat(async () => {
     let state;

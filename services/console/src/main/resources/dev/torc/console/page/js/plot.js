@@ -53,7 +53,7 @@ export function plot(name) {
     const most = i => points.reduce((max, point) => Math.max(max, point[i]), 0);
     const bottom = height - MARGIN.bottom;
     x = scale(picture.x, most(0), MARGIN.left, width - MARGIN.right, 70);
-    y = scale(picture.y, most(1), bottom, MARGIN.top, 22);
+    y = scale(picture.y, most(1), bottom, MARGIN.top, Math.max(20, height / 8));
     stops = [...new Set([...points.map(point => point[0]), ...marks().map(mark => mark.x)])].sort((a, b) => a - b);
     const anchor = pixel => pixel > width - 28 ? 'end' : 'middle';
     show(drawing,

@@ -141,7 +141,7 @@ export function timeline(shardColor) {
   function notices() {
     const last = past?.events.findLast(event => event.kind === 'failover' && past.now - event.at < NEWS_MS);
     return last && h('div', {class: 'notice failover'}, h('div', {},
-        h('strong', {}, `${last.shard} failed over ${duration(Math.max(1, (past.now - last.at) / 1000))} ago. `), last.text));
+        h('strong', {}, `${title(last)}, ${duration(Math.max(1, (past.now - last.at) / 1000))} ago. `), last.text));
   }
 
   return {element, update, notices};

@@ -97,7 +97,7 @@ const VIEWS = {
     const pretty = formattedJson(data.value);
     const field = editor(data.value, {
       'aria-label': 'Value', spellcheck: 'false', readonly: !isWritable || data.cut,
-      rows: Math.min(pretty ? 10 : 24, Math.max(4, (pretty ?? data.value).split('\n').length + 1))});
+      rows: Math.min(pretty ? 6 : 24, Math.max(4, (pretty ?? data.value).split('\n').length + 1))});
     const format = () => {
       const formatted = formattedJson(field.area.value);
       if (formatted) {
