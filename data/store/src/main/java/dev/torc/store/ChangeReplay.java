@@ -123,7 +123,10 @@ public final class ChangeReplay {
                         nowMs);
                 History.restore(partition, db, key, change.history(), nowMs);
             }
-            case DELETE -> partition.delete(db, key);
+            case DELETE -> {
+                partition.sampled().removed(db, key.hash(), 0, change.cause()); // only the origin knows the cause
+                partition.delete(db, key);
+            }
             case EXPIRE_AT -> {
                 long record = partition.find(db, key, NO_EXPIRY, Partition.Access.PEEK);
                 if (record != 0) {

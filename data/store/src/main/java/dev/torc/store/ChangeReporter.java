@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ChangeReporter {
     private final Keyspace keyspace;
     private final PartitionStats stats;
+    private final SampledKeys sampled;
     private final Change change = new Change();
 
     /** Who makes the changes that commands report. */
@@ -27,9 +28,10 @@ final class ChangeReporter {
     private @Nullable KeyListener listener;
     private @Nullable KeyListener observer;
 
-    ChangeReporter(Keyspace keyspace, PartitionStats stats) {
+    ChangeReporter(Keyspace keyspace, PartitionStats stats, SampledKeys sampled) {
         this.keyspace = keyspace;
         this.stats = stats;
+        this.sampled = sampled;
     }
 
     /** Says that changes by commands have this cause from now on. */
@@ -134,6 +136,25 @@ final class ChangeReporter {
      * own may not be written yet.
      */
     void set(int db, Key key, long record, long value, int valueLength) {
+        sampled.stored(db, key.hash(), record, false);
+        reportIfLarge(db, key, valueLength);
+        reportSet(db, key, record, value, valueLength);
+    }
+
+    /** Reports that a command stored a large collection, whose packed form lies at {@code value}. */
+    void setLarge(int db, Key key, long record, long value, int valueLength) {
+        sampled.stored(db, key.hash(), record, true);
+        keyspace.reportLarge(db, key, LargeCollections.nodeBytes(record));
+        reportSet(db, key, record, value, valueLength);
+    }
+
+    private void reportIfLarge(int db, Key key, int bytes) {
+        if (bytes >= LargeValueListener.BYTES_MIN) {
+            keyspace.reportLarge(db, key, bytes);
+        }
+    }
+
+    private void reportSet(int db, Key key, long record, long value, int valueLength) {
         count(db, key);
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
@@ -167,6 +188,8 @@ final class ChangeReporter {
     /** Reports that a command wrote bytes into a string. */
     void setRange(int db, Key key, int sizeBefore, int offset, long bytes, int length) {
         count(db, key);
+        sampled.changed(db, key);
+        reportIfLarge(db, key, offset + length);
         stats.partialWrites++;
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
@@ -205,6 +228,7 @@ final class ChangeReporter {
     /** Reports that a command set a key's expiry time, or removed it by {@link Record#NEVER}. */
     void setExpiry(int db, Key key, long expireAtMs) {
         count(db, key);
+        sampled.changed(db, key);
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
             Change c = describe(Effect.EXPIRE_AT, Cause.COMMAND, db, key.hash(), key.address(), key.length());
@@ -216,6 +240,7 @@ final class ChangeReporter {
     /** Reports that a command gave a key this extension, or removed it by 0. */
     void setExtension(int db, Key key, long extension) {
         count(db, key);
+        sampled.changed(db, key);
         number(db, key, extension);
     }
 
@@ -234,6 +259,7 @@ final class ChangeReporter {
      * a DELETE only after {@link Keyspace#reportDeadKeys}.
      */
     void invalidated(int db, long hash, long record) {
+        sampled.removed(db, hash, record, Cause.EXPIRED);
         long layout = Record.layout(record);
         long key = Record.keyAddress(record, layout);
         int length = Record.keyLength(layout);
@@ -250,6 +276,7 @@ final class ChangeReporter {
 
     /** Reports that a key is about to be removed. */
     void delete(int db, long hash, long record, Cause cause) {
+        sampled.removed(db, hash, record, cause);
         if (cause == Cause.COMMAND) {
             stats.addChanges(1);
         }

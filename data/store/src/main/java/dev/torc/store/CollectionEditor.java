@@ -86,6 +86,7 @@ public final class CollectionEditor implements AutoCloseable {
         log.clear();
         if (collection.isEmpty()) {
             if (record != 0) {
+                partition.sampled().removed(db, key.hash(), 0, cause);
                 partition.removeUnreported(db, key, record);
             }
         } else {
@@ -93,6 +94,7 @@ public final class CollectionEditor implements AutoCloseable {
                 Record.setEncoding(record, Record.LARGE);
             }
             partition.memory().publish();
+            partition.sampled().changed(db, key);
             if (collection.kind() == Kind.EXPIRING_HASH) {
                 partition.fields().noteExpiry(db, key.hash(), FieldExpiry.earliestMs(collection));
             }

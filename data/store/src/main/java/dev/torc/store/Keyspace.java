@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.curve.CurveSampler;
 import dev.torc.values.EncodingLimits;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -29,11 +30,13 @@ public final class Keyspace {
     private final Partition[] partitions;
     private final KeyspaceMemory memory;
     private final KeyspaceWalks walks;
+    private final CurveSampler curve;
     private final Invalidations invalidations = new Invalidations();
     private final UniqueNumbers uniqueNumbers = new UniqueNumbers();
     private final Notes notes = new Notes();
     private volatile LongWait longWait = LongWait.NOBODY;
     private final EncodingLimits encodingLimits = new EncodingLimits();
+    private volatile @Nullable LargeValueListener largeValues;
     private volatile @Nullable ChangeSink sink;
     private @Nullable ChangeSink journal;
     private @Nullable ChangeSink follower;
@@ -65,6 +68,7 @@ public final class Keyspace {
         this.partitions = new Partition[partitions];
         this.memory = new KeyspaceMemory(this, this.partitions);
         this.walks = new KeyspaceWalks(this);
+        this.curve = new CurveSampler(new StoreFigures(this), pages, nowMs);
         for (int i = 0; i < partitions; i++) {
             this.partitions[i] =
                     new Partition(this, i, (long) i << (64 - partitionBits), pages, random.getAsLong(), nowMs);
@@ -120,6 +124,11 @@ public final class Keyspace {
     /** Returns the object that scans keys. */
     public KeyspaceWalks walks() {
         return walks;
+    }
+
+    /** Returns the object that estimates the hit ratio with less or more memory. */
+    public CurveSampler curve() {
+        return curve;
     }
 
     public UniqueNumbers uniqueNumbers() {
@@ -267,8 +276,12 @@ public final class Keyspace {
      */
     @SuppressWarnings("NonAtomicVolatileUpdate") // nobody else has all locks
     public void flush(int db) {
+        boolean hadKeys = db != hidden() && size(db) > 0;
         for (Partition partition : partitions) {
             partition.discard(db);
+        }
+        if (hadKeys || size() == 0) {
+            curve.flushed(db);
         }
         flushes = flushes + 1;
         ChangeSink to = sink;
@@ -347,6 +360,9 @@ public final class Keyspace {
     private void reportInvalidation(long tags, int count, long number, Change.Cause cause) {
         for (Partition partition : partitions) {
             partition.reporter().invalidated(tags, count);
+        }
+        for (int i = 0; i < count; i++) {
+            curve.invalidated(Memory.getInt(tags + 4L * i));
         }
         partitions[0].stats().addChanges(1);
         ChangeSink to = sink;
@@ -439,6 +455,8 @@ public final class Keyspace {
             partition.swap(a, b);
         }
         partitions[0].stats().addChanges(1); // counts as one change, not one for each partition
+        curve.flushed(a);
+        curve.flushed(b);
         swaps = swaps + 1;
         ChangeSink to = sink;
         if (to != null) {
@@ -502,6 +520,18 @@ public final class Keyspace {
     }
 
     // ---- changes
+
+    /** Sets the object that learns of large values. */
+    public void largeValues(LargeValueListener to) {
+        largeValues = to;
+    }
+
+    void reportLarge(int db, Key key, long bytes) {
+        LargeValueListener to = largeValues;
+        if (to != null && db != hidden()) {
+            to.stored(db, key, bytes);
+        }
+    }
 
     @Nullable ChangeSink sink() {
         return sink;

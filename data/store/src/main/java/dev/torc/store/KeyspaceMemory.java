@@ -128,6 +128,7 @@ public final class KeyspaceMemory {
                 partition.unlock();
             }
         }
+        keyspace.curve().settingsChanged();
     }
 
     /**
@@ -151,6 +152,7 @@ public final class KeyspaceMemory {
             }
         }
         evictionPolicy = policy;
+        keyspace.curve().policy(policy, samples, lfuLogFactor, lfuDecayMinutes);
     }
 
     public EvictionPolicy evictionPolicy() {

@@ -44,7 +44,7 @@ final class LargeCollectionWriter {
                 made.discard(type);
                 throw e;
             }
-            reporter.set(db, key, record, value, valueLength);
+            reporter.setLarge(db, key, record, value, valueLength);
             return record;
         }
     }
@@ -60,7 +60,7 @@ final class LargeCollectionWriter {
                 made.discard(type);
                 throw e;
             }
-            reporter.set(db, key, record, packed.address(), packed.length());
+            reporter.setLarge(db, key, record, packed.address(), packed.length());
         }
     }
 
@@ -79,7 +79,7 @@ final class LargeCollectionWriter {
         long moved;
         try (PackedValue packed = packedForSink(new CollectionView().open(partition, record))) {
             moved = placeHead(toDb, to, type, encoding, head, length, expireAtMs, extension, nowMs);
-            reporter.set(toDb, to, moved, packed.address(), packed.length());
+            reporter.setLarge(toDb, to, moved, packed.address(), packed.length());
         }
         partition.removeMoved(db, from, record);
         return moved;

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * {@link DeadEntrySweeper}        frees entries whose tags were invalidated
  * {@link PartitionMemory}         figures and compaction
  * {@link ChangeReporter}          reports to the sink and the {@link KeyListener}; {@link PartitionStats} has counters
+ * {@link SampledKeys}             reports a sample of the keys, for the curve of hits by memory
  * {@link PartitionCut}            entries that a snapshot still has to save
  * </pre>
  *
@@ -73,6 +74,7 @@ public final class Partition extends PartitionLock {
     private final PartitionStats stats;
     private final Evictor evictor;
     private final PartitionMemory memory;
+    private final SampledKeys sampled;
     private final ChangeReporter reporter;
     private final StringEditor strings;
     private final ExtensionEditor extensions;
@@ -97,7 +99,8 @@ public final class Partition extends PartitionLock {
         this.stats = new PartitionStats(keyspace.databases());
         this.evictor = new Evictor(heap, firstHash, keyspace.partitionBits(), seed, nowMs);
         this.memory = new PartitionMemory(this, keyspace, heap, collections.nodes(), evictor);
-        this.reporter = new ChangeReporter(keyspace, stats);
+        this.sampled = new SampledKeys(keyspace, this);
+        this.reporter = new ChangeReporter(keyspace, stats, sampled);
         this.strings = new StringEditor(this, databases, heap, reporter);
         this.extensions = new ExtensionEditor(keyspace, this, databases, heap, reporter);
         this.largeWriter = new LargeCollectionWriter(keyspace, this, collections, reporter);
@@ -197,6 +200,10 @@ public final class Partition extends PartitionLock {
         return reporter;
     }
 
+    SampledKeys sampled() {
+        return sampled;
+    }
+
     Keyspace keyspace() {
         return keyspace;
     }
@@ -283,10 +290,7 @@ public final class Partition extends PartitionLock {
     public long find(int db, Key key, long nowMs, Access access) {
         long slot = access == Access.OBSERVE ? observe(db, key) : locate(db, key);
         if (slot == 0) {
-            if (access == Access.READ || access == Access.INSPECT) {
-                reporter.missed(db, key);
-            }
-            return 0;
+            return miss(db, key, nowMs, access);
         }
         long value = Memory.getLong(slot);
         long record = Index.record(value);
@@ -294,19 +298,13 @@ public final class Partition extends PartitionLock {
             if (access != Access.OBSERVE) {
                 expire(db, key, record, slot);
             }
-            if (access == Access.READ || access == Access.INSPECT) {
-                reporter.missed(db, key);
-            }
-            return 0;
+            return miss(db, key, nowMs, access);
         }
         if (Record.type(record) == Record.EXPIRING_HASH && fields.areDue(record, nowMs)) {
             boolean removes = access != Access.OBSERVE && keyspace.mayDelete();
             record = removes ? fields.remove(db, record, nowMs) : fields.hasLiving(record, nowMs) ? record : 0;
             if (record == 0) {
-                if (access == Access.READ || access == Access.INSPECT) {
-                    reporter.missed(db, key);
-                }
-                return 0;
+                return miss(db, key, nowMs, access);
             }
             value = Memory.getLong(slot); // the record may be another one, the slot is the same
         }
@@ -319,8 +317,18 @@ public final class Partition extends PartitionLock {
         }
         if (access == Access.READ || access == Access.INSPECT) {
             stats.addHits(1);
+            sampled.read(db, key.hash(), record, access == Access.READ, nowMs);
         }
         return record;
+    }
+
+    /** Counts a look-up that found nothing, and returns 0. */
+    private long miss(int db, Key key, long nowMs, Access access) {
+        if (access == Access.READ || access == Access.INSPECT) {
+            reporter.missed(db, key);
+            sampled.read(db, key.hash(), 0, access == Access.READ, nowMs);
+        }
+        return 0;
     }
 
     /** Returns a key's eviction state, or -1 if the key is absent. */
@@ -602,6 +610,7 @@ public final class Partition extends PartitionLock {
 
     /** Reports that a command deletes a missing key. Values that clients are loading for it are out of date now. */
     public void outdate(int db, Key key) {
+        sampled.outdated(db, key.hash());
         KeyListener to = listener();
         if (to != null) {
             to.outdated(db, key.hash(), key.address(), key.length());

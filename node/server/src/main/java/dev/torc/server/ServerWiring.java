@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.events.KeyWatch;
+import dev.torc.commands.feature.stats.BigKeys;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.SlowLog;
 import dev.torc.protocol.text.Glob;
@@ -32,12 +33,14 @@ final class ServerWiring {
     }
 
     void connect() {
+        BigKeys.follow(state);
         MemorySettings memory = settings.memory;
         follow(this::applyMaxMemory, List.of(memory.maxMemory));
         follow(
                 this::applyPolicy,
                 List.of(memory.maxMemoryPolicy, memory.maxMemorySamples, memory.lfuLogFactor, memory.lfuDecayTime));
         follow(this::applySparedKeys, List.of(memory.sparedKeys));
+        follow(() -> keyspace.curve().turn(memory.hitCurve.value()), List.of(memory.hitCurve));
         DataTypeSettings types = settings.dataTypes;
         follow(
                 this::applyEncodingLimits,

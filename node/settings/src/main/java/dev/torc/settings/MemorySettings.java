@@ -38,6 +38,10 @@ public final class MemorySettings extends SettingGroup {
     public final PatternsSetting sparedKeys = add(new PatternsSetting(own(
             "maxmemory-spared-keys", "Patterns of keys that are never evicted, whatever the policy: lock:* queue:*")));
 
+    public final BooleanSetting hitCurve = flag(
+            own("hit-curve", "Sample keys to estimate the hit ratio with less or more memory; INFO curve shows it"),
+            true);
+
     public final TextSetting ssdDirectory = text(
             own("ssd-dir", "Directory on a local SSD for values that find no room in memory; their keys stay in memory")
                     .asImmutable());

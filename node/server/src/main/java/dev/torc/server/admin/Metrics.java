@@ -69,6 +69,7 @@ final class Metrics {
         slowLog(out);
         events(out);
         memory(out);
+        CurveMetrics.write(server.keyspace().curve().curve(), out);
         replication(out);
         regions(nowMs, out);
         objectives(nowMs, out);

@@ -123,6 +123,7 @@ final class Housekeeping implements LoopTask {
             nextSecondNs = nowNs + watch.run(nowNs);
             if (first == 0) {
                 loops.everySecond();
+                keyspace.curve().everySecond(nowMs);
                 keyspace.tidyInvalidations(nowMs);
             }
         }

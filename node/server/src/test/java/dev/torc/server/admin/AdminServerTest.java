@@ -95,6 +95,28 @@ class AdminServerTest {
     }
 
     @Test
+    void theCurveOfHitsIsInInfoAndMetricsUntilItsSettingEndsIt() throws Exception {
+        assertThat(get("/metrics").body()).doesNotContain("torc_curve_hit_ratio");
+        try (TestClient client = server.connect()) {
+            assertThat(client.ask("info curve")).contains("curve_status:few_reads");
+            client.ask("config resetstat");
+            client.ask("set private v tags 1 t");
+            client.ask("invalidate tag t");
+            client.ask("eval \"for i = 1, 300 do redis.call('mget', 'k', 'k', 'k', 'private') end\" 0");
+            assertThat(client.ask("info curve"))
+                    .contains("curve_status:ok", "curve_hit_ratio_at_400:0.7500", "curve_misses_evicted:0")
+                    .containsPattern("curve_misses_invalidated:[23][0-9][0-9]")
+                    .doesNotContain("private");
+            assertThat(get("/metrics").body())
+                    .containsPattern("torc_curve_hit_ratio.memory_percent=.200.. 0.7[45]")
+                    .contains("torc_curve_miss_ratio{cause=\"expired\"} 0\n");
+
+            client.ask("config set hit-curve no");
+            assertThat(client.ask("info curve")).contains("curve_status:off", "curve_sample_memory:0");
+        }
+    }
+
+    @Test
     void aFailedSaveIsAMetricToo(@TempDir Path directory) throws Exception {
         Files.createDirectories(directory.resolve("dump.rdb/taken"));
         try (TestClient client = server.connect()) {

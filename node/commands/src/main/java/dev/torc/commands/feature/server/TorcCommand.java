@@ -119,8 +119,9 @@ final class TorcCommand {
             return;
         }
         Map<Long, BigKeys.Entry> byId = new HashMap<>();
-        for (CommandStats loop : LoopStats.of(call.server()).all()) {
-            for (BigKeys.Entry entry : loop.keys().bigKeys().entries()) {
+        List<BigKeys> tables = BigKeys.all(call.server());
+        for (BigKeys table : tables) {
+            for (BigKeys.Entry entry : table.entries()) {
                 if (!byId.containsKey(entry.id())) {
                     BigKeys.Entry now = new BigKeys.Entry(entry.id(), entry.db(), entry.key(), bytesNow(call, entry));
                     byId.put(entry.id(), now);
@@ -132,9 +133,7 @@ final class TorcCommand {
             if (entry.bytes() >= BigKeys.BYTES_MIN) {
                 largest.add(entry);
             } else {
-                LoopStats.of(call.server())
-                        .all()
-                        .forEach(loop -> loop.keys().bigKeys().forget(entry.id()));
+                tables.forEach(table -> table.forget(entry.id()));
             }
         }
         largest.sort(Comparator.comparingLong(BigKeys.Entry::bytes).reversed());

@@ -1,5 +1,7 @@
 package dev.torc.commands.feature.stats;
 
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.state.StateKey;
 import dev.torc.memory.Memory;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,13 +12,15 @@ import java.util.List;
  * the sampler meets them. An entry may have changed since, so whoever shows it looks again, and reports what has gone
  * ({@link #forget}).
  *
- * <p>The loop adds; other threads read copies and forget. All use the object's monitor.
+ * <p>One more table has the large values that the store reports, so that they are known after a restart or a failover
+ * too. Any thread may add, read copies and forget. All use the object's monitor.
  */
 public final class BigKeys {
     /** Smaller entries are not kept. */
     public static final long BYTES_MIN = 1024;
 
     private static final int PLACES = 64;
+    private static final StateKey<ServerState, BigKeys> STORED = new StateKey<>(server -> new BigKeys());
 
     private final long[] ids = new long[PLACES];
     private final long[] sizes = new long[PLACES];
@@ -35,6 +39,21 @@ public final class BigKeys {
 
     BigKeys() {
         Arrays.fill(keys, "");
+    }
+
+    /** Lets the store report its large values. Call it before data is loaded. */
+    public static void follow(ServerState server) {
+        BigKeys stored = server.states().get(STORED);
+        server.keyspace()
+                .largeValues((db, key, bytes) ->
+                        stored.add(KeySampler.id(db, key.hash()), db, key.address(), key.length(), bytes));
+    }
+
+    /** Returns the tables of the store and of all event loops. */
+    public static List<BigKeys> all(ServerState server) {
+        List<BigKeys> all = new ArrayList<>(List.of(server.states().get(STORED)));
+        LoopStats.of(server).all().forEach(loop -> all.add(loop.keys().bigKeys()));
+        return all;
     }
 
     /** Adds an entry that was found, if it is large enough. */

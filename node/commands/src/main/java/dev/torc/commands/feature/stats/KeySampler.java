@@ -56,7 +56,7 @@ public final class KeySampler {
         bigKeys.add(id(db, hash), db, key, length, bytes);
     }
 
-    private static long id(int db, long hash) {
+    static long id(int db, long hash) {
         return hash ^ db * DATABASE_MIX;
     }
 

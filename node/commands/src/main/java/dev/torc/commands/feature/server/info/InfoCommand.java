@@ -35,6 +35,7 @@ public final class InfoCommand {
             new Section("cluster", true, RestingSections::cluster),
             new Section("regions", true, RegionsSection::regions),
             new Section("ssd", true, SsdSection::ssd),
+            new Section("curve", false, CurveSection::curve),
             new Section("keyspace", true, KeyspaceSection::keyspace),
             new Section("objectives", true, Objectives::section));
 

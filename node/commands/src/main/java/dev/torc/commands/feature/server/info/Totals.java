@@ -188,6 +188,7 @@ public final class Totals {
                 keyspace.partition(i).unlock();
             }
         }
+        keyspace.curve().resetCounts();
         server.clients().resetCounters();
         Activity.of(server).reset();
         server.persistence().resetCounters();

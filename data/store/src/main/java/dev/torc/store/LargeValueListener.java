@@ -1,0 +1,11 @@
+package dev.torc.store;
+
+/** Learns of large values, whatever has stored them: a command, a script, a load, a primary or a slot's old owner. */
+@FunctionalInterface
+public interface LargeValueListener {
+    /** Shorter strings are not reported. Collections are reported if they do not fit into one record. */
+    int BYTES_MIN = 64 << 10;
+
+    /** Called with the partition's lock held. The key's address is valid only during the call. */
+    void stored(int db, Key key, long bytes);
+}

@@ -1,0 +1,115 @@
+package dev.torc.store;
+
+import dev.torc.store.Change.Cause;
+import dev.torc.store.curve.CurveSampler;
+import dev.torc.store.curve.MissCause;
+
+/**
+ * Tells the {@link CurveSampler} what happens to the keys of one partition. A key outside the sample costs one test of
+ * its hash. Guarded by the partition's lock.
+ */
+final class SampledKeys {
+    /**
+     * Hits of one key in one millisecond that are reported. More change nothing, and would crowd the sampler's lock.
+     */
+    private static final int REPEATS_MAX = 4;
+
+    private final Keyspace keyspace;
+    private final Partition partition;
+    private final CurveSampler sampler;
+    private long lastHash;
+    private long lastMs;
+    private int repeats;
+
+    SampledKeys(Keyspace keyspace, Partition partition) {
+        this.keyspace = keyspace;
+        this.partition = partition;
+        this.sampler = keyspace.curve();
+    }
+
+    /** Reports a look-up that counts as hit or miss; {@code record} is 0 for a miss. */
+    void read(int db, long hash, long record, boolean isUse, long nowMs) {
+        if (sampler.samples(hash)) {
+            reportRead(db, hash, record, isUse, nowMs);
+        }
+    }
+
+    private void reportRead(int db, long hash, long record, boolean isUse, long nowMs) {
+        repeats = hash == lastHash && nowMs == lastMs && record != 0 ? repeats + 1 : 0;
+        lastHash = hash;
+        lastMs = nowMs;
+        if (db == keyspace.hidden() || repeats >= REPEATS_MAX) {
+            return;
+        }
+        if (record == 0) {
+            sampler.missed(db, hash, isUse, nowMs);
+        } else {
+            long bytes = bytes(record) + LargeCollections.nodeBytes(record);
+            sampler.hit(db, hash, bytes, expireAtMs(record), tags(record), isUse, nowMs);
+        }
+    }
+
+    /** Reports a new record. Its value need not be written yet, unless it is a large collection. */
+    void stored(int db, long hash, long record, boolean isLarge) {
+        if (sampler.samples(hash)) {
+            reportWrite(db, hash, record, isLarge);
+        }
+    }
+
+    /** Reports a change of a key that exists. */
+    void changed(int db, Key key) {
+        if (sampler.samples(key.hash())) {
+            long record = partition.findDeadOrAlive(db, key);
+            reportWrite(db, key.hash(), record, record != 0 && LargeCollections.isLarge(record));
+        }
+    }
+
+    private void reportWrite(int db, long hash, long record, boolean isLarge) {
+        if (db != keyspace.hidden() && record != 0) {
+            long bytes = bytes(record) + (isLarge ? LargeCollections.nodeBytes(record) : 0);
+            sampler.written(db, hash, bytes, expireAtMs(record), tags(record));
+        }
+    }
+
+    /** Reports that a key is removed; {@code record} may be 0 if the cause alone tells why. */
+    void removed(int db, long hash, long record, Cause cause) {
+        if (sampler.samples(hash)) {
+            sampler.removed(db, hash, missCause(record, cause));
+        }
+    }
+
+    private MissCause missCause(long record, Cause cause) {
+        if (record != 0 && partition.isInvalidated(record)) {
+            return MissCause.INVALIDATED;
+        }
+        return switch (cause) {
+            case COMMAND, REGION -> MissCause.INVALIDATED;
+            case EXPIRED, FIELDS_EXPIRED, ALL_FIELDS_EXPIRED -> MissCause.EXPIRED;
+            case EVICTED -> MissCause.EVICTED;
+        };
+    }
+
+    /** Reports that a command deletes a missing key. */
+    void outdated(int db, long hash) {
+        if (sampler.samples(hash)) {
+            sampler.outdated(db, hash);
+        }
+    }
+
+    private long bytes(long record) {
+        return partition.heap().capacity(record) + (Record.isAway(record) ? Record.stringLength(record) : 0);
+    }
+
+    private static long expireAtMs(long record) {
+        long expireAtMs = Record.expireAtMs(record, Record.layout(record));
+        return expireAtMs == Record.NEVER ? CurveSampler.NEVER : expireAtMs;
+    }
+
+    private static long tags(long record) {
+        long extension = Record.extension(record, Record.layout(record));
+        int count = extension == 0 ? 0 : Extension.tagCount(extension);
+        return count == 0
+                ? 0
+                : (long) Extension.tag(extension, 0) << 32 | Extension.tag(extension, count > 1 ? 1 : 0) & 0xFFFF_FFFFL;
+    }
+}
