@@ -7,6 +7,7 @@ import dev.torc.console.http.JsonReader;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -170,11 +171,53 @@ class ApiTest {
 
     @Test
     void prefixesOfAFewKeysAreExact() throws Exception {
-        List<String> names = List.of("ant", "bee", "cat", "dog", "elk", "fox");
+        List<String> names =
+                List.of("ant", "bee", "cat", "dog", "elk", "fox", "gnu", "hen", "jay", "koi", "owl", "pig");
         for (String name : names) {
-            console.ask("SET", name + ":1", "v");
+            console.ask("MSET", name + ":1", "v", name + ":2", "v");
         }
-        assertThat(console.get("/v1/prefixes").toString()).contains(names);
+        assertThat(kinds("").values()).hasSize(12).allSatisfy(kind -> {
+            assertThat(kind.get("keys")).isEqualTo(2L);
+            assertThat(kind.get("estimated")).isEqualTo(false);
+        });
+    }
+
+    @Test
+    void aLargeKeyAmongManyIsCountedOnceAlsoIfNoCommandHasNamedIt() throws Exception {
+        console.ask(
+                "EVAL",
+                "for i = 1, 8000 do redis.call('SET', 'user:' .. i, 'v') end"
+                        + " redis.call('SET', 'video', string.rep('x', 6 * 2^20)) return 'done'",
+                "0");
+        Map<Object, Map<?, ?>> kinds = kinds("?samples=500");
+        assertThat(kinds).containsOnlyKeys("video", "user:");
+        assertThat(kinds.get("video")).satisfies(video -> {
+            assertThat(video.get("keys")).isEqualTo(1L);
+            assertThat((Long) video.get("bytes")).isBetween(6L << 20, 7L << 20);
+            assertThat(video.get("estimated")).isEqualTo(false);
+        });
+        assertThat(kinds.get("user:")).satisfies(users -> {
+            assertThat(users.get("keys")).isEqualTo(8_000L);
+            assertThat(users.get("estimated")).isEqualTo(true);
+        });
+    }
+
+    @Test
+    void manyNamesBecomeOneKindButALargeKeyKeepsItsOwn() throws Exception {
+        console.ask("EVAL", "for i = 1, 999 do redis.call('SET', 'k' .. i, 'v') end return 'done'", "0");
+        console.ask("SET", "video:a", "x".repeat(100_000));
+        Map<Object, Map<?, ?>> kinds = kinds("?samples=900");
+        assertThat(kinds).containsOnlyKeys("video:a", "*");
+        assertThat(kinds.get("*")).extracting(kind -> (Object) kind.get("keys")).isEqualTo(999L);
+    }
+
+    /** Returns the kinds of keys at the top, by name. */
+    private Map<Object, Map<?, ?>> kinds(String query) throws Exception {
+        Map<Object, Map<?, ?>> kinds = new HashMap<>();
+        for (Object kind : (List<?>) console.get("/v1/prefixes" + query).get("groups")) {
+            kinds.put(((Map<?, ?>) kind).get("name"), (Map<?, ?>) kind);
+        }
+        return kinds;
     }
 
     @Test

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,19 +22,26 @@ final class PrefixTree {
     private static final int DEPTH_MAX = 8;
     private static final int CHILDREN_MAX = 40;
 
-    /** More different parts than this are looked at: they may be identifiers. */
-    private static final int NAMES_FEW = 8;
+    /** Matches numbers, dates, UUIDs and the like: a part that begins with a digit, or has four of them. */
+    private static final Pattern IDENTIFIER = Pattern.compile("^\\{?[0-9]|^(?:[^0-9]*+[0-9]){4}");
 
-    /** Names with fewer samples each are identifiers rather than kinds of keys. */
+    /** Up to so many identifiers keep their own lines. */
+    private static final int IDENTIFIERS_FEW = 8;
+
+    /** Among too many names, those with fewer samples each are identifiers rather than kinds of keys. */
     private static final int SAMPLES_A_NAME = 4;
+
+    /** A name with this part of the memory keeps its own line, however rare it is. */
+    private static final double NOTABLE_SHARE = 0.05;
 
     /**
      * One sampled key.
      *
      * @param ttlMillis negative for none
      * @param weight how many keys it stands for
+     * @param isDrawn whether chance has chosen it, so that its group's figures are estimates
      */
-    record Sample(String key, long bytes, long ttlMillis, double weight) {}
+    record Sample(String key, long bytes, long ttlMillis, double weight, boolean isDrawn) {}
 
     private final char separator;
 
@@ -47,18 +56,7 @@ final class PrefixTree {
 
     /** @param part number of the part that the groups differ in */
     private List<Map<String, Object>> children(List<Sample> samples, String pattern, int part, int depth) {
-        Map<String, List<Sample>> byName = samples.stream()
-                .filter(sample -> !name(sample.key, part).isEmpty())
-                .collect(Collectors.groupingBy(
-                        sample -> name(sample.key, part), LinkedHashMap::new, Collectors.toList()));
-        List<Sample> named = byName.values().stream().flatMap(List::stream).toList();
-        if (byName.size() > NAMES_FEW && named.size() < (long) SAMPLES_A_NAME * byName.size()) {
-            byName = named.stream()
-                    .collect(Collectors.groupingBy(
-                            sample -> "*" + (isLast(sample.key, part) ? "" : separator),
-                            LinkedHashMap::new,
-                            Collectors.toList()));
-        }
+        Map<String, List<Sample>> byName = byName(samples, part);
         List<Map<String, Object>> groups = new ArrayList<>();
         byName.forEach((name, of) -> {
             String below = pattern + (name.startsWith("*") ? name : Glob.quoted(name));
@@ -85,6 +83,39 @@ final class PrefixTree {
         return List.copyOf(groups.subList(0, Math.min(groups.size(), CHILDREN_MAX)));
     }
 
+    /** Groups keys by one part of their names. Identifiers share the name {@code *}. */
+    private Map<String, List<Sample>> byName(List<Sample> samples, int part) {
+        Map<String, List<Sample>> byName = samples.stream()
+                .filter(sample -> !name(sample.key, part).isEmpty())
+                .collect(Collectors.groupingBy(
+                        sample -> name(sample.key, part), LinkedHashMap::new, Collectors.toCollection(ArrayList::new)));
+        if (byName.keySet().stream().filter(IDENTIFIER.asPredicate()).count() > IDENTIFIERS_FEW) {
+            merge(byName, IDENTIFIER.asPredicate());
+        }
+        if (byName.size() > CHILDREN_MAX) {
+            double small = memory(samples) * NOTABLE_SHARE;
+            merge(byName, name -> {
+                List<Sample> of = byName.getOrDefault(name, List.of());
+                return of.size() < SAMPLES_A_NAME && memory(of) < small;
+            });
+        }
+        return byName;
+    }
+
+    private void merge(Map<String, List<Sample>> byName, Predicate<String> isMerged) {
+        for (String name : byName.keySet().stream().filter(isMerged).toList()) {
+            List<Sample> of = byName.remove(name);
+            String star = name.endsWith(String.valueOf(separator)) ? "*" + separator : "*";
+            byName.computeIfAbsent(star, _ -> new ArrayList<>()).addAll(of);
+        }
+    }
+
+    private static double memory(List<Sample> samples) {
+        return samples.stream()
+                .mapToDouble(sample -> sample.weight * sample.bytes)
+                .sum();
+    }
+
     private static long bytes(Map<String, Object> group) {
         return group.get("bytes") instanceof Long bytes ? bytes : 0;
     }
@@ -97,10 +128,6 @@ final class PrefixTree {
         }
         int end = key.indexOf(separator, start);
         return end < 0 ? key.substring(start) : key.substring(start, end + 1);
-    }
-
-    private boolean isLast(String key, int part) {
-        return key.indexOf(separator, Math.max(0, start(key, part))) < 0;
     }
 
     private int start(String key, int part) {
@@ -116,9 +143,6 @@ final class PrefixTree {
 
     private static Map<String, Object> figures(List<Sample> samples) {
         double keys = samples.stream().mapToDouble(Sample::weight).sum();
-        double bytes = samples.stream()
-                .mapToDouble(sample -> sample.weight * sample.bytes)
-                .sum();
         long[] ttls = samples.stream()
                 .mapToLong(Sample::ttlMillis)
                 .filter(ttl -> ttl >= 0)
@@ -126,9 +150,13 @@ final class PrefixTree {
                 .toArray();
         Map<String, Object> group = new LinkedHashMap<>();
         group.put("keys", Math.round(keys));
-        group.put("bytes", Math.round(bytes));
+        group.put("bytes", Math.round(memory(samples)));
         group.put("samples", samples.size());
-        group.put("expiring", (double) ttls.length / samples.size());
+        group.put("estimated", samples.stream().anyMatch(Sample::isDrawn));
+        double expiring = samples.stream()
+                .mapToDouble(sample -> sample.ttlMillis >= 0 ? sample.weight : 0)
+                .sum();
+        group.put("expiring", expiring / keys);
         if (ttls.length > 0) {
             group.put("ttl", ttls[ttls.length / 2] / 1000.0);
             group.put("ttlMax", Arrays.stream(ttls).max().orElse(0) / 1000.0);

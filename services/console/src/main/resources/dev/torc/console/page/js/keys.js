@@ -45,21 +45,23 @@ export function keys(page, session, rest) {
     show(tree, found.groups.length === 0
         ? h('p', {class: 'muted'}, 'There are no keys yet.')
         : [h('p', {class: 'muted'},
-            `${number(found.keys)} keys`, found.samples < found.keys && `, estimated from ${number(found.samples)} of them`),
+            `${number(found.keys)} keys`,
+            found.estimated && `. Figures with ≈ are estimated from ${number(found.samples)} of them.`),
         h('div', {class: 'row head'}, ['Name', 'Keys', 'Memory', 'Expire'].map(name => h('span', {}, name))),
         found.groups.map(group => branch(group, all, 0))]);
   }
 
   function branch(group, all, depth) {
     const part = group.bytes / all;
+    const about = group.estimated && '≈\u00a0';
     const row = h('span', {class: 'row', style: {'--depth': depth}},
         h('button', {class: 'name', title: `Show ${group.pattern}`, onclick: event => {
           event.preventDefault();
           search.value = group.pattern;
           find(group.pattern);
         }}, group.name.split(/(\*)/).map(part => part === '*' ? h('em', {}, part) : part)),
-        h('span', {}, number(group.keys)),
-        h('span', {class: 'share'}, h('i', {style: {width: `${Math.max(1, 100 * part)}%`}}), bytes(group.bytes)),
+        h('span', {}, about, number(group.keys)),
+        h('span', {class: 'share'}, h('i', {style: {width: `${Math.max(1, 100 * part)}%`}}), about, bytes(group.bytes)),
         h('span', {title: group.ttl === undefined ? 'no key expires' : `half of them within ${duration(group.ttl)}`},
             group.expiring === 0 ? 'never' : group.expiring === 1 ? duration(group.ttl) : `${percent(group.expiring)}`));
     return group.children?.length
