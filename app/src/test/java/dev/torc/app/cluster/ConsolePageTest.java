@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -391,6 +392,61 @@ class ConsolePageTest {
         ask("any", "CONFIG", "SET", "objectives", "availability 99.9");
         browser.until("document.querySelector('.objectives').textContent.includes('promised: 99.9 %')");
         assertThat(browser.evaluate("document.activeElement.textContent")).isEqualTo("Back up …");
+    }
+
+    @Test
+    void theMemoryPageSaysWhatMoreWouldBringOnceThereAreReads() throws Exception {
+        List<String> tags = List.of("{a}", "{b}");
+        assertThat(primaryOf("{a}")).isNotEqualTo(primaryOf("{b}"));
+        String before = ask("{a}", "INFO", "memory");
+        try {
+            for (String tag : tags) {
+                ask(tag, "FLUSHALL");
+                ask(tag, "CONFIG", "SET", "maxmemory", "1mb", "maxmemory-policy", "allkeys-tinylfu");
+            }
+            browser.open(page("memory"));
+            browser.until("document.querySelector('.sentence')?.textContent.includes('too few reads')");
+            assertThat(browser.evaluate("document.querySelector('.plot').clientHeight"))
+                    .isEqualTo(0L);
+
+            for (String tag : tags) {
+                fetchMoreThanFits(tag);
+            }
+            browser.until("/^Twice the memory would raise hits from \\d+ to \\d+\\s%/"
+                    + ".test(document.querySelector('.sentence').textContent)");
+            assertThat(texts(".plot .tick.x")).contains("512 KB", "2 MB", "8 MB");
+            assertThat(texts(".cause")).contains("Evicted", "First use");
+            browser.click(".list tbody tr:nth-child(2) button");
+            browser.until("document.querySelector('.plot .tick.x').textContent === '256 KB'");
+        } finally {
+            for (String tag : tags) {
+                ask(tag, "CONFIG", "SET", "maxmemory", field(before, "maxmemory"));
+                ask(tag, "CONFIG", "SET", "maxmemory-policy", field(before, "maxmemory_policy"));
+                ask(tag, "FLUSHALL");
+            }
+        }
+    }
+
+    private static String field(String info, String name) {
+        return info.replaceFirst("(?s).*\n" + name + ":(\\S*).*", "$1");
+    }
+
+    /** Reads 4 MB of keys, some more often than others, and stores those that are missing. */
+    private static void fetchMoreThanFits(String tag) throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        String value = "x".repeat(500);
+        try (NodeClient client = ACCESS.connect(primaryOf(tag))) {
+            for (int round = 0; round < 400; round++) {
+                for (int i = 0; i < 50; i++) {
+                    String key = tag + (int) (8_000 * Math.pow(random.nextDouble(), 3));
+                    client.send(NodeClient.words("GET", key));
+                    client.send(NodeClient.words("SET", key, value, "NX"));
+                }
+                for (int i = 0; i < 100; i++) {
+                    client.receive();
+                }
+            }
+        }
     }
 
     private static String primaryOfFirst() {

@@ -18,6 +18,7 @@ import dev.torc.console.http.PageFiles;
 import dev.torc.console.http.Problem;
 import dev.torc.console.keys.KeysApi;
 import dev.torc.console.live.LiveApi;
+import dev.torc.console.live.MemoryApi;
 import dev.torc.console.live.Watcher;
 import dev.torc.console.shell.ShellApi;
 import dev.torc.console.sql.SqlApi;
@@ -103,6 +104,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                         Route.of("POST", "session", LOGS_IN, Gate.SMALL_BODY, this::logIn),
                         Route.get("cluster", live::cluster, Right.WATCH),
                         Route.get("history", live::history, Right.WATCH),
+                        Route.get("memory", new MemoryApi(watcher)::serve, Right.WATCH),
                         Route.get("activity", live::activity, Right.INSPECT),
                         Route.of("POST", "actions", CHANGES, Gate.SMALL_BODY, actions::serve, Right.OPERATE),
                         Route.get("keys", KeysApi::get),

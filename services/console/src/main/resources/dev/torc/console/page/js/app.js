@@ -4,6 +4,7 @@ import {post, remove, sessionFor} from './api.js';
 import {attempt, h, show} from './dom.js';
 import {overview} from './overview.js';
 import {keys} from './keys.js';
+import {memory} from './memory.js';
 import {activity} from './activity.js';
 import {shell} from './shell.js';
 import {sql} from './sql.js';
@@ -16,6 +17,7 @@ import {sql} from './sql.js';
 const PAGES = [
   {path: 'overview', name: 'Overview', open: overview, needs: 'watch'},
   {path: 'keys', name: 'Keys', open: keys},
+  {path: 'memory', name: 'Memory', open: memory, needs: 'watch'},
   {path: 'activity', name: 'Activity', open: activity, needs: 'inspect'},
   {path: 'shell', name: 'Command line', open: shell},
   {path: 'sql', name: 'SQL', open: sql, needs: 'SCAN'},

@@ -1,0 +1,81 @@
+package dev.torc.console.live;
+
+import static dev.torc.nodes.NodeClient.words;
+
+import dev.torc.console.http.Exchange;
+import dev.torc.console.users.Commands;
+import dev.torc.console.users.User;
+import dev.torc.nodes.NodeAccess;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@code GET /v1/memory}: the hit ratio by memory and the causes of misses, for all nodes and for each. */
+public final class MemoryApi {
+    /** Nodes that are asked together. */
+    private static final int AT_A_TIME = 32;
+
+    /** Heap that one node's curve takes in a reply. */
+    private static final int CURVE_BYTES = 4_000;
+
+    private final Watcher watcher;
+
+    public MemoryApi(Watcher watcher) {
+        this.watcher = watcher;
+    }
+
+    private record Answer(Members.Member member, @Nullable NodeCurve curve, String problem) {}
+
+    public void serve(Exchange exchange, User user) throws IOException {
+        Watcher.View view = watcher.view();
+        List<Members.Member> members = view.members().shards().stream()
+                .flatMap(shard -> shard.nodes().stream())
+                .toList();
+        exchange.allowance().take((long) members.size() * CURVE_BYTES);
+        Commands commands = user.commands();
+        List<NodeCurve> curves = new ArrayList<>();
+        List<Map<String, Object>> nodes = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
+        for (Answer answer : members.stream()
+                .gather(Gatherers.mapConcurrent(AT_A_TIME, member -> ask(commands, member, view)))
+                .toList()) {
+            String address = NodeAccess.address(answer.member.node());
+            if (answer.curve == null) {
+                problems.add(address + " is left out: " + answer.problem);
+            } else {
+                curves.add(answer.curve);
+                Map<String, Object> node = new LinkedHashMap<>();
+                node.put("node", address);
+                node.put("primary", answer.member.isPrimary());
+                node.putAll(NodeCurve.sum(List.of(answer.curve)));
+                nodes.add(node);
+            }
+        }
+        Map<String, Object> data = NodeCurve.sum(curves);
+        data.put("nodes", nodes);
+        data.put("problems", problems);
+        exchange.reply(200, data);
+    }
+
+    private static Answer ask(Commands commands, Members.Member member, Watcher.View view) {
+        NodeWatch watch = view.watches().get(member.node());
+        if (watch != null && !watch.problem().isEmpty()) {
+            return new Answer(member, null, watch.problem());
+        }
+        try {
+            NodeCurve curve = NodeCurve.of(
+                    commands.runAt(member.node(), words("INFO", "curve", "memory", "ssd"))
+                            .text(),
+                    member.isPrimary());
+            return curve.status().isEmpty()
+                    ? new Answer(member, null, "it is Redis or an older Torc, and has no INFO curve")
+                    : new Answer(member, curve, "");
+        } catch (IOException e) {
+            return new Answer(member, null, String.valueOf(e.getMessage()));
+        }
+    }
+}
