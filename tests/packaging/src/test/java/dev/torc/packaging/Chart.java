@@ -21,7 +21,7 @@ final class Chart {
 
     final Map<String, Map<String, Object>> objects = new TreeMap<>();
 
-    private Chart(String text) {
+    Chart(String text) {
         LoaderOptions strict = new LoaderOptions();
         strict.setAllowDuplicateKeys(false);
         for (Object each : new Yaml(strict).loadAll(text)) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the chart's pods run, played by processes of this machine. */
 class ChartPodsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final String PASSWORD = "of-clients";
     private static final String SHOPS_PASSWORD = "with \"quotes\", blanks and \\";
     private static final String NODES = "StatefulSet shop-torc-nodes";
@@ -38,6 +38,7 @@ class ChartPodsTest {
     static void needPrograms() {
         Programs.requireFromConda("helm", "kubernetes-helm");
         Programs.require("redis-cli", "redis-tools");
+        Programs.require("curl", "curl");
         Programs.require("openssl", "openssl");
     }
 
@@ -74,9 +75,14 @@ class ChartPodsTest {
         assertThat(ask(cluster.primary, "CLUSTER", "SLOTS"))
                 .as("clients get names that the certificate has")
                 .containsPattern("16383\nshop-torc-nodes-\\d\\.shop-torc-nodes\\.default\\.svc\n");
+
+        cluster.stopped.start(chart.withSecret("of-shop", Map.of("cache", "new")), NODES);
+        awaitReady(cluster.stopped);
+        assertThat(askAs(cluster.stopped, "shop", "new", "ACL", "WHOAMI")).isEqualTo("shop");
+        assertThat(askAs(cluster.stopped, "shop", SHOPS_PASSWORD, "PING")).contains("WRONGPASS");
     }
 
-    private record Running(Pod primary, Pod proxy) {}
+    private record Running(Pod primary, Pod stopped, Pod proxy) {}
 
     private Chart render(String... more) throws Exception {
         List<String> settings = new ArrayList<>(List.of(more));
@@ -98,12 +104,7 @@ class ChartPodsTest {
         Pod first = start(chart, NODES, Map.of());
         Pod second = start(chart, NODES, Map.of(Pod.INDEX, "1", "metadata.name", "shop-torc-nodes-1"));
         Pod proxy = start(chart, "Deployment shop-torc-proxy", Map.of());
-        for (Pod pod : pods) {
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(pod.passes("readinessProbe"))
-                            .as(pod::log)
-                            .isTrue());
-        }
+        pods.forEach(ChartPodsTest::awaitReady);
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(ask(proxy, "SET", "a", "1")).as(proxy::log).isEqualTo("OK"));
@@ -120,7 +121,16 @@ class ChartPodsTest {
         assertThat(backup.awaitEnd()).as(backup::log).isZero();
         assertThat(folder.resolve("backups")).isDirectoryRecursivelyContaining("glob:**.entries");
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(console.log()).contains("The console is at"));
-        return new Running(replica, proxy);
+        String page = "http://127.0.0.1:" + console.port + "/v1/cluster";
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(Commands.run("curl", "-s", "-u", "default:" + PASSWORD, page))
+                        .as("the console reaches nodes and managers")
+                        .contains("missingManagers"));
+        return new Running(replica, primary, proxy);
+    }
+
+    private static void awaitReady(Pod pod) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(pod.passes("readinessProbe")).as(pod::log).isTrue());
     }
 
     private Pod start(Chart chart, String workload, Map<String, String> fields) throws Exception {

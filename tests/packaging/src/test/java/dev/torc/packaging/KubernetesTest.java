@@ -90,9 +90,10 @@ class KubernetesTest {
         assertThat(machinesOf("zoned", "console", 1)).hasSize(1);
     }
 
+    /** The first install is that of Helm 3, without a server-side apply. */
     @Test
     void passwordsOutliveAnUpgradeFromTheReleasedChartAndAnUninstall() throws Exception {
-        install("kept", RELEASED, "--set", "nodeSelector.pool=none");
+        install("kept", RELEASED, "--server-side=false", "--set", "nodeSelector.pool=none");
         Map<String, String> first = secret("kept");
         await().atMost(ControlPlane.PATIENCE).until(() -> claims("kept").size() == 9);
         List<Object> claims = claims("kept");
@@ -127,6 +128,21 @@ class KubernetesTest {
         sync(next);
         assertThat(runJob(next)).contains("has its passwords already");
         assertThat(secret("default")).isEqualTo(first);
+    }
+
+    @Test
+    void aSyncKeepsThePasswordsThatTheReleasedChartHasRendered() throws Exception {
+        namespace("synced");
+        Map<String, Object> secret = new Chart(cluster.helm("synced", "template", "shop", RELEASED)).object("Secret shop-torc");
+        map(secret.get("metadata")).put("namespace", "synced");
+        cluster.apply(secret);
+        Map<String, String> first = secret("synced");
+
+        Map<String, Object> empty = Chart.render().object("Secret shop-torc");
+        map(empty.get("metadata")).put("namespace", "synced");
+        cluster.apply(empty);
+
+        assertThat(secret("synced")).hasSize(3).isEqualTo(first);
     }
 
     private static void sync(Chart chart) throws Exception {

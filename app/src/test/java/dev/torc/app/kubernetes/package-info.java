@@ -1,0 +1,4 @@
+@NullMarked
+package dev.torc.app.kubernetes;
+
+import org.jspecify.annotations.NullMarked;
