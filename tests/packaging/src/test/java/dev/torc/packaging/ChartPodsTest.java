@@ -130,7 +130,9 @@ class ChartPodsTest {
     }
 
     private static void awaitReady(Pod pod) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(pod.passes("readinessProbe")).as(pod::log).isTrue());
+        await().atMost(PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(pod.passes("readinessProbe")).as(pod::log).isTrue());
     }
 
     private Pod start(Chart chart, String workload, Map<String, String> fields) throws Exception {

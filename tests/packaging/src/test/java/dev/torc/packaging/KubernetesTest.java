@@ -133,7 +133,8 @@ class KubernetesTest {
     @Test
     void aSyncKeepsThePasswordsThatTheReleasedChartHasRendered() throws Exception {
         namespace("synced");
-        Map<String, Object> secret = new Chart(cluster.helm("synced", "template", "shop", RELEASED)).object("Secret shop-torc");
+        Map<String, Object> secret =
+                new Chart(cluster.helm("synced", "template", "shop", RELEASED)).object("Secret shop-torc");
         map(secret.get("metadata")).put("namespace", "synced");
         cluster.apply(secret);
         Map<String, String> first = secret("synced");
