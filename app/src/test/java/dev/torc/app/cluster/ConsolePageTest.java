@@ -140,8 +140,11 @@ class ConsolePageTest {
             browser.until("document.querySelector('.remedies')");
             assertThat(texts(".remedies h3")).containsSubsequence("proxy", "clients", "replicas", "copies");
             browser.press("Make copies");
-            browser.until("document.querySelector('#toasts')?.textContent.includes('8 copies now')");
-            await().until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("1"));
+            browser.until("document.querySelector('#toasts')?.textContent.includes('8 copies now, for a day')");
+            await().atMost(Duration.ofMinutes(2)).until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("1"));
+            browser.press("What helps …");
+            browser.press("End the copies");
+            await().atMost(Duration.ofMinutes(2)).until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("0"));
         } finally {
             isOver.set(true);
             load.join();
@@ -257,7 +260,7 @@ class ConsolePageTest {
         ask("doc", "SET", "doc", "{}");
         ask("doc", "ACL", "SETUSER", "reports", "on", ">secret", "%R~*", "+@read");
         for (Node node : owners.nodes()) {
-            await().ignoreExceptions()
+            await().atMost(Duration.ofMinutes(2)).ignoreExceptions()
                     .until(() -> LocalServers.ask(node, "ACL", "DRYRUN", "reports", "GET", "doc")
                             .equals("OK"));
         }
@@ -267,7 +270,7 @@ class ConsolePageTest {
         browser.type("input[name=password]", "secret");
         browser.press("Log in");
         browser.until("location.hash === '#/keys' && document.querySelector('.found a.key')");
-        assertThat(texts("nav a")).startsWith("Keys").doesNotContain("Overview", "Activity");
+        assertThat(texts("nav a")).startsWith("Keys").doesNotContain("Overview", "Activity", "SQL");
         assertThat(texts("#top .badge")).isEqualTo("read only");
         assertThat(texts("main button")).doesNotContain("New key", "Invalidate");
         browser.open(page("keys/doc"));

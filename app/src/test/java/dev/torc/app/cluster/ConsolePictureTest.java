@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes the manual's picture: three shards under load, a failover, and then a hot key. It runs for 90 seconds. */
+/** With {@code -Dtorc.picture=true}, takes docs/console.png: three shards under load, a failover and a hot key. */
 @EnabledIfSystemProperty(named = "torc.picture", matches = "true")
 class ConsolePictureTest {
     private static final String HOT = "page:home";
@@ -65,10 +65,9 @@ class ConsolePictureTest {
                 play(nodes, 12, false);
                 try (TryPart _ = TryPart.start(plan, "node-" + (lost.port() - plan.port() + 1))) {
                     play(nodes, 16, false);
-                    play(nodes, 14, true);
                     browser.resize(1400, 960);
                     browser.open("http://127.0.0.1:" + server.port() + "/");
-                    play(nodes, 7, true);
+                    play(nodes, 24, true);
                     browser.until("document.querySelector('.notice.hot') && document.querySelector('.operations')");
                     byte[] picture = browser.screenshot();
                     Files.write(Path.of("../docs/console.png"), picture);

@@ -215,6 +215,9 @@ public final class Console implements HttpHandler, AutoCloseable {
         if (key != null) {
             data.put("commands", Rehearsal.allowed(user, key.length == 0 ? null : key));
         }
+        if (key != null && key.length == 0) {
+            data.put("sql", user.commands().findsNodesAlone());
+        }
         data.put("environment", options.environment);
         data.put(
                 "nodes",

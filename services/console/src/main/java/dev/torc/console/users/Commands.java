@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the commands of one request as its user: those on a key to the primary of its slot. If slots have moved, it
@@ -115,16 +114,28 @@ public final class Commands {
     }
 
     /**
-     * Has any node queue commands after MULTI, and runs none. Returns the replies, or null if they would say nothing
-     * about the user's rights: the user may not run MULTI, or a proxy answers, which queues all that it gets.
+     * Has any node queue commands after MULTI, and runs none. Returns the replies to MULTI and to them. It returns only
+     * the first if that is an error, or comes from a proxy, which queues all that it gets.
      */
-    @Nullable List<RespValue> queued(List<byte[][]> commands) throws IOException {
-        List<RespValue> replies = anywhere(node -> on(node, false, client -> {
-            List<RespValue> begun = exchange(client, List.of(words("INFO", "server"), words("MULTI")));
-            boolean isProxy = begun.getFirst().text().contains("torc_role:proxy");
-            return begun.getLast().isError() || isProxy ? List.of() : exchange(client, commands);
+    List<RespValue> queued(List<byte[][]> commands) throws IOException {
+        return anywhere(node -> on(node, false, client -> {
+            List<RespValue> replies = exchange(client, List.of(words("INFO", "server"), words("MULTI")));
+            boolean isProxy = replies.removeFirst().text().contains("torc_role:proxy");
+            if (!isProxy && !replies.getFirst().isError()) {
+                replies.addAll(exchange(client, commands));
+            }
+            return replies;
         }));
-        return replies.isEmpty() ? null : replies;
+    }
+
+    /** Whether the user can find the nodes without the console's help, as a query has to. */
+    public boolean findsNodesAlone() {
+        try {
+            new Cluster(cluster().address(), access()).map();
+            return true;
+        } catch (IOException e) {
+            return !(e instanceof RefusedException refused && refused.error().startsWith("NOPERM"));
+        }
     }
 
     private interface Step<T> {

@@ -11,8 +11,8 @@ import {sql} from './sql.js';
 
 /**
  * The pages, in the order of the navigation. A page is a function: it gets its element, the session and the rest of the
- * address, and returns a function that ends it. It is shown only to users who have what it `needs`: a flag of the
- * session, or a command. Another page is one more line here.
+ * address, and returns a function that ends it. It is shown only to users who have what it `needs`: flags of the
+ * session, and commands. Another page is one more line here.
  */
 const PAGES = [
   {path: 'overview', name: 'Overview', open: overview, needs: 'watch'},
@@ -20,7 +20,7 @@ const PAGES = [
   {path: 'memory', name: 'Memory', open: memory, needs: 'watch'},
   {path: 'activity', name: 'Activity', open: activity, needs: 'inspect'},
   {path: 'shell', name: 'Command line', open: shell},
-  {path: 'sql', name: 'SQL', open: sql, needs: 'SCAN'},
+  {path: 'sql', name: 'SQL', open: sql, needs: ['sql', 'SCAN']},
 ];
 
 const top = document.getElementById('top');
@@ -51,7 +51,7 @@ function nextTheme(event) {
 // ---- navigation
 
 function pages() {
-  return PAGES.filter(({needs}) => !needs || session?.[needs] || session?.may(needs));
+  return PAGES.filter(({needs}) => [needs ?? []].flat().every(need => session?.[need] || session?.may(need)));
 }
 
 /** Returns the page that the address names, or else the first one that the user can use. */

@@ -137,6 +137,8 @@ export function plot(name) {
       show(tip, content);
     }
     const left = pixel > element.clientWidth / 2 ? pixel - 10 - tip.offsetWidth : pixel + 10;
+    const fitsBeside = left >= 0 && left + tip.offsetWidth <= element.clientWidth;
+    tip.style.top = fitsBeside ? '' : '100%';
     tip.style.left = `${Math.max(0, Math.min(left, element.clientWidth - tip.offsetWidth))}px`;
   }
 
