@@ -141,10 +141,12 @@ class ConsolePageTest {
             assertThat(texts(".remedies h3")).containsSubsequence("proxy", "clients", "replicas", "copies");
             browser.press("Make copies");
             browser.until("document.querySelector('#toasts')?.textContent.includes('8 copies now, for a day')");
-            await().atMost(Duration.ofMinutes(2)).until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("1"));
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("1"));
             browser.press("What helps …");
             browser.press("End the copies");
-            await().atMost(Duration.ofMinutes(2)).until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("0"));
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("0"));
         } finally {
             isOver.set(true);
             load.join();
@@ -260,7 +262,8 @@ class ConsolePageTest {
         ask("doc", "SET", "doc", "{}");
         ask("doc", "ACL", "SETUSER", "reports", "on", ">secret", "%R~*", "+@read");
         for (Node node : owners.nodes()) {
-            await().atMost(Duration.ofMinutes(2)).ignoreExceptions()
+            await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
                     .until(() -> LocalServers.ask(node, "ACL", "DRYRUN", "reports", "GET", "doc")
                             .equals("OK"));
         }

@@ -45,7 +45,8 @@ public final class Rehearsal {
         byte[] name = key == null ? ANY_KEY : key;
         List<RespValue> queued = user.commands()
                 .queued(lines.stream().map(line -> command(line, name)).toList());
-        List<RespValue> replies = queued.size() > 1 ? queued.subList(1, queued.size()) : withoutQueue(user, name, lines.size());
+        List<RespValue> replies =
+                queued.size() > 1 ? queued.subList(1, queued.size()) : withoutQueue(user, name, lines.size());
         // A user who may not even read the made-up key has key patterns, and may well change the keys that match them.
         boolean hasPatterns = key == null && isAboutKey(replies.getFirst());
         List<String> allowed = new ArrayList<>(queued.getFirst().isError() ? List.of() : List.of("MULTI"));
