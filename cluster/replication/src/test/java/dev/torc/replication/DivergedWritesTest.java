@@ -1,5 +1,6 @@
 package dev.torc.replication;
 
+import dev.torc.store.Keyspace;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,6 +65,20 @@ class DivergedWritesTest {
         assertThat(Files.readString(rejoin(), StandardCharsets.ISO_8859_1))
                 .contains("\r\nAPPLY\r\n$8\r\ngreeting\r\n")
                 .endsWith("hello\r\n");
+    }
+
+    @Test
+    void aPatternThatHasYetToDeleteItsKeysComesAfterThem() throws IOException {
+        old.ask("mset page:1 a other b");
+        part();
+        old.server().state().keyspace().hold(Keyspace.Hold.HANDOVER, true); // no pattern's walk begins
+        old.ask("set page:2 c");
+        old.ask("invalidate match page:*");
+
+        replay(rejoin());
+
+        awaitTrue(() -> next.ask("exists page:1 page:2").equals(":0"));
+        assertThat(next.ask("get other")).isEqualTo("b");
     }
 
     @Test

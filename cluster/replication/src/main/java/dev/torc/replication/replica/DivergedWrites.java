@@ -59,6 +59,10 @@ final class DivergedWrites {
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
                 EntryCommands commands = new EntryCommands(keyspace, out)) {
             long count = changed == null ? writeAll(keyspace, commands) : write(changed, commands);
+            // The file still has the keys that these patterns have yet to delete, so they come last.
+            for (Notes.Note note : keyspace.notes().of(Notes.MATCH)) {
+                commands.command(note.db(), "INVALIDATE", "MATCH", note.text().substring(Notes.MATCH.length()));
+            }
             out.flush();
             whole = true;
             return new Saved(file, count, changed == null);
