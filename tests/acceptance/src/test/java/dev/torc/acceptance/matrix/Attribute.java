@@ -40,14 +40,13 @@ final class Attribute {
 
     static final List<Attribute> ALL = List.of(
             NONE,
-            ofKeys("TTL").then(TTL),
+            ofKeys("TTL, and spared").prefix(SPARED).then(TTL),
             ofKeys("fields' TTLs", HASH).then(FIELDS),
             ofKeys("groups", STREAM).then(GROUPS),
             ofKeys("tags").twice().then(TAG).proof(INVALIDATE),
             ofKeys("soft expiry", STRING).options("FRESH", "1"),
             ofKeys("flags", STRING).first(FLAGS).options("KEEPFLAGS"),
             ofKeys("cas", STRING).then("MEMCACHED $ 'ms $ 0 MA E4711' ''"),
-            ofKeys("spared").prefix(SPARED),
             ofKeys("database").twice().database(OTHER_DATABASE),
             ofKeys("all of a string", STRING)
                     .twice()
@@ -63,6 +62,7 @@ final class Attribute {
                     .proof(INVALIDATE),
             ofKeys("invalidated before").then(TAG, INVALIDATE),
             ofKeys("invalidated meanwhile").then(TAG).meanwhile(INVALIDATE),
+            ofKeys("matched meanwhile").meanwhile("INVALIDATE MATCH *[{}]%}*"),
             ofKeys("tagged meanwhile").meanwhile(TAG + "; " + TTL).proof(INVALIDATE),
             ofKeys("created meanwhile").createdMeanwhile().then(TTL, TAG).proof(INVALIDATE),
             ofKeys("deleted meanwhile").meanwhile("DEL $"),

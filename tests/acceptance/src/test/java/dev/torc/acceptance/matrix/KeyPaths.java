@@ -68,6 +68,9 @@ final class KeyPaths {
         List<Row> rows =
                 play.story.rows.stream().filter(row -> row.type != null).toList();
         for (int i = 0; i < rows.size(); i++) {
+            if (rows.get(i).attribute.name.startsWith("matched")) {
+                source.awaitPatterns(rows.get(i).name); // a key that is written during a pattern's walk may stay
+            }
             action.accept(rows.get(i));
             play.write(source, (i + 1.0) / rows.size());
         }

@@ -36,7 +36,7 @@ final class Play {
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
     private final List<String> failures = new ArrayList<>();
 
-    /** Rows that have failed, or that have rightly not arrived. */
+    /** Rows that have failed, that have rightly not arrived, or whose later life is uncertain. */
     private final Set<Row> done = new HashSet<>();
 
     private final Map<Attribute, Outcome> outcomes = new ConcurrentHashMap<>();
@@ -150,9 +150,11 @@ final class Play {
                 throw new IllegalStateException("the path has ended before clients had written everything");
             }
         }
+        at.writer().awaitPatterns("");
         at.awaitReader();
         useSsd(at.reader());
         check("when the missed writes are repeated", at.writer(), compareArrived(at.reader()));
+        at.writer().awaitPatterns("");
         Story.awaitShortTimes();
         useSsd(at.reader());
         check("writing after the path", at.writer(), story.after);
@@ -191,6 +193,7 @@ final class Play {
                 row,
                 "after the path",
                 look.differenceFrom(outcome(row).expected(story.states(row).get(writes.getOrDefault(row, 0))))));
+        looks.keySet().stream().filter(row -> outcome(row) == Outcome.MAY_END_AGAIN).forEach(done::add);
         return story.meanwhile.stream()
                 .filter(turn -> writes.merge(turn.row(), -1, Integer::sum) < 0)
                 .toList();

@@ -1,5 +1,7 @@
 package dev.torc.acceptance.matrix;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.torc.store.Keyspace.Hold;
 import dev.torc.acceptance.ssd.SsdValues;
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.commands.execution.CommandFamilies;
@@ -24,6 +26,7 @@ final class Server implements AutoCloseable {
 
     final Path folder;
     final int port = FreePort.find();
+    private final boolean hasSsd;
     private final String settings;
     private TorcServer server;
     private RespConnection connection;
@@ -31,6 +34,7 @@ final class Server implements AutoCloseable {
     /** @param lines of redis.conf */
     Server(Path folder, boolean hasSsd, String... lines) throws IOException {
         this.folder = Files.createDirectories(folder);
+        this.hasSsd = hasSsd;
         String ssd = "ssd-dir " + Files.createDirectories(folder.resolve("ssd")) + "\nssd-size 256mb\nssd-min-value 1";
         settings = String.join(
                 "\n",
@@ -49,14 +53,17 @@ final class Server implements AutoCloseable {
                 "maxmemory-spared-keys " + Attribute.SPARED + "*",
                 hasSsd ? ssd : "",
                 String.join("\n", lines));
-        server = started();
+        server = started(false);
         connection = new RespConnection(HOST, port, REPLY_MS);
     }
 
-    private TorcServer started() throws IOException {
+    private TorcServer started(boolean isShortOfMemory) throws IOException {
         Settings loaded = new Settings(folder.toString());
-        loaded.load(settings, pattern -> "", name -> true);
+        String pressure = "\nmaxmemory 1" + (hasSsd ? "" : "\nmaxmemory-policy noeviction");
+        loaded.load(settings + (isShortOfMemory ? pressure : ""), pattern -> "", name -> true);
         TorcServer next = new TorcServer(loaded, CommandFamilies.all(), new ReplicatedServer());
+        // An SSD needs a policy that evicts. The hold keeps it from rightly evicting everything after the load.
+        next.state().keyspace().hold(Hold.HANDOVER, isShortOfMemory && hasSsd);
         try {
             next.start();
             return next;
@@ -66,10 +73,27 @@ final class Server implements AutoCloseable {
         }
     }
 
+    /** Restarts with no room for any data. The load must keep everything, and move strings to an SSD as they come. */
     synchronized void restart() throws IOException {
         close();
-        server = started();
+        server = started(true);
         connection = new RespConnection(HOST, port, REPLY_MS);
+        endPressure();
+        keyspace().hold(Hold.HANDOVER, false);
+    }
+
+    /** Lifts the memory limit under which the server has loaded its data. */
+    void endPressure() {
+        if (hasSsd) {
+            assertThat(Long.parseLong(info("ssd", "ssd_keys"))).as("values that the load has moved").isPositive();
+        }
+        expect("CONFIG SET maxmemory 0 maxmemory-policy allkeys-lru");
+    }
+
+    /** Waits until INVALIDATE MATCH has deleted the keys of all patterns that contain this text. */
+    void awaitPatterns(String part) {
+        SsdValues.await("the end of INVALIDATE MATCH", () -> expect("INVALIDATE STATUS").items().getLast().items().stream()
+                .noneMatch(walk -> walk.items().get(1).text().contains(part)));
     }
 
     String address() {

@@ -59,13 +59,14 @@ final class ServerPaths {
         return Arrival.at(server);
     }
 
-    /** The replica gets a full copy, and is read while it follows. */
+    /** The replica gets a full copy with no room for any data, and is read while it follows. */
     static Arrival replica(Play play) throws IOException {
         Server primary = play.fill(play.server());
         Server replica = play.server(
-                "replicaof " + Server.HOST + " " + play.gate(primary, 0.7).port());
+                "maxmemory 1", "replicaof " + Server.HOST + " " + play.gate(primary, 0.7).port());
         Arrival arrival = new Arrival(primary, replica);
         arrival.awaitReader();
+        replica.endPressure();
         play.useSsd(replica);
         play.write(primary, 1);
         return arrival;

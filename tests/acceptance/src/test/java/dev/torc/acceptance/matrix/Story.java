@@ -106,6 +106,7 @@ final class Story {
     }
 
     private void recordStates(Client client, Server server, List<Turn> looks) {
+        server.awaitPatterns("");
         awaitShortTimes();
         record(client, server, looks);
         looks.forEach(look ->

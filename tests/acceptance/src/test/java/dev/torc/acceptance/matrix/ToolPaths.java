@@ -56,6 +56,7 @@ final class ToolPaths {
         play.useSsd(eu);
         play.useSsd(us);
         play.write(eu, 1);
+        eu.awaitPatterns("");
         awaitHeard(relays.getLast(), us);
         relays.forEach(Tool::close);
         us.expect("CONFIG SET region-homes '* us'");
