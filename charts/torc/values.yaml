@@ -10,11 +10,13 @@ image:
   pullSecrets: []
 
 nodes:
-  # What the cluster is formed with. Later: more nodes here, then `torc cluster add-shard`.
+  # The cluster grows and shrinks to these numbers while it serves: see "Size" in docs/kubernetes.md.
   shards: 3
   replicas: 1
   # Nodes beyond those. One replaces a lost replica after two minutes.
   spares: 0
+  # Whether fewer shards are accepted although the data does not fit into them. Keys are evicted then.
+  evictToShrink: false
   # Torc reads the container's limit and chooses maxmemory by it: 1.1 GB of 2Gi, 2.8 GB of 4Gi.
   resources:
     requests: {cpu: 500m, memory: 2Gi}

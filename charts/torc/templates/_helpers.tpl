@@ -75,6 +75,10 @@ Is "true" if a job has to make the passwords. That is so where the chart cannot 
 {{ add (mul .Values.nodes.shards (add1 .Values.nodes.replicas)) .Values.nodes.spares }}
 {{- end }}
 
+{{- define "torc.size" -}}
+shards={{ int .Values.nodes.shards }} replicas={{ int .Values.nodes.replicas }} pods={{ include "torc.nodes" . }}
+{{- end }}
+
 {{- /* A service account as {name, create, annotations}: (list VALUE DEFAULT-NAME). The value may be just a name. */}}
 {{- define "torc.account" -}}
 {{- $account := index . 0 | default dict }}

@@ -30,6 +30,10 @@ data:
     {{ $name }} {{ regexReplaceAll `[\r\n]+` $user.rules " " | trim }}
     {{- end }}
   {{- end }}
+  # What the managers form the cluster with. As their arguments, a new size would restart them.
+  forming.options: --shards {{ int .Values.nodes.shards }} --replicas {{ int .Values.nodes.replicas }}
+  # For the hook of the next upgrade.
+  size: {{ include "torc.size" . }}
   # For torc cluster, in any pod: torc cluster status @/etc/torc/config/cluster.options
   cluster.options: |
     --managers {{ include "torc.managers" . }}

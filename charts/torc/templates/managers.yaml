@@ -44,10 +44,7 @@ spec:
             - $(ID)
             - --dir
             - /var/lib/torc
-            - --shards
-            - {{ .Values.nodes.shards | quote }}
-            - --replicas
-            - {{ .Values.nodes.replicas | quote }}
+            - '@/etc/torc/config/forming.options'
             - --admin-port
             - "9121"
             - --admin-bind

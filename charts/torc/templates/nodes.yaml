@@ -45,6 +45,8 @@ spec:
           {{- /* Pods get their zone's label from Kubernetes 1.35 on. Before that, ZONE is empty. */}}
           {{- $fields := dict
                 "ZONE" "metadata.labels['topology.kubernetes.io/zone']"
+                "MACHINE" "spec.nodeName"
+                "NUMBER" "metadata.labels['apps.kubernetes.io/pod-index']"
                 "POD_IP" "status.podIP"
                 "POD_NAME" "metadata.name" }}
           {{- include "torc.container" (list . "nodes" $fields) | nindent 10 }}
@@ -53,6 +55,10 @@ spec:
             - /etc/torc/config/torc.conf
             - --zone
             - $(ZONE)
+            - --machine
+            - $(MACHINE)
+            - --cluster-node-number
+            - $(NUMBER)
             {{- if (.Values.tls).enabled }}
             - --cluster-announce-hostname
             - $(POD_NAME).{{ $name }}.{{ .Release.Namespace }}.svc
