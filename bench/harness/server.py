@@ -54,12 +54,18 @@ class Kind:
         return self.name
 
 
+def _installed(folder, program):
+    """The newer program that `.ci/run --programs` installs, or else the one on the PATH."""
+    newer = ROOT / ".torc" / folder / "bin" / program
+    return shlex.quote(str(newer)) if newer.exists() else program
+
+
 # No limit, as redis-server has it by default; Torc would take one from the machine, and evict.
 QUIET = {"save": "", "appendonly": "no", "maxmemory": "0"}
 KINDS = {
     "torc": Kind("torc", "./torc server", QUIET | {"event-loops": "1"}),
-    "redis": Kind("redis", "redis-server", QUIET),
-    "valkey": Kind("valkey", "valkey-server", QUIET),
+    "redis": Kind("redis", _installed("newer-redis", "redis-server"), QUIET),
+    "valkey": Kind("valkey", _installed("valkey", "valkey-server"), QUIET),
     "memcached": Kind("memcached", "memcached", {}),
 }
 
@@ -99,9 +105,10 @@ class Server:
     settings: more settings, by name; they replace those of the kind.
     cores: a list for taskset, or None to run anywhere.
     on_start: called with the server when its process has begun, before it answers.
+    rehearses: lets Torc warm itself up, as it does by default. It then takes its core whenever it is idle, until `await_warm`.
     """
 
-    def __init__(self, kind, settings=None, cores="0", environment=None, start_timeout_s=600, on_start=None):
+    def __init__(self, kind, settings=None, cores="0", environment=None, start_timeout_s=600, on_start=None, rehearses=False):
         self.kind = kind
         self.name = kind.name
         self.port = free_port()
@@ -124,7 +131,7 @@ class Server:
             stdin=subprocess.DEVNULL,
             stdout=self.log,
             stderr=subprocess.STDOUT,
-            env=os.environ | (environment or {}),
+            env=os.environ | {"TORC_REHEARSAL": "yes" if rehearses else "no"} | (environment or {}),
             start_new_session=True,  # Ctrl-C is for the script, which then stops its servers
             preexec_fn=_die_with_parent,
         )
@@ -162,6 +169,10 @@ class Server:
             time.sleep(0.01)
         text = Path(self.log.name).read_text(errors="replace")
         raise SystemExit(f"{self.name} did not start: {shlex.join(self.words)}\n{text[-2000:]}")
+
+    def await_warm(self):
+        while not self.kind.memcached and self.info().get("warm") == "0":
+            time.sleep(0.5)
 
     def stop(self):
         """SIGTERM, and SIGKILL when that is not enough; to this process alone."""

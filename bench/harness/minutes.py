@@ -1,0 +1,161 @@
+"""The load and the measurements of bench/first-minutes. Its requests owe nothing to what Torc rehearses."""
+
+import hashlib
+import os
+import random
+import statistics
+import time
+from dataclasses import dataclass
+
+from . import paced
+from .report import percentile, say, table
+from .resp import command
+from .server import Server
+
+RATE = 10_000
+CONNECTIONS = 16
+PHASE_S = 3
+IDLE_S = 30
+KEYS = 100_000
+PHASES = ["GET, SET", "TTLs", "hashes", "sorted sets", "lists", "scripts, streams", "eviction", "snapshot", "then", "last"]
+STATES = {
+    "started": "just started",
+    "idle": f"after {IDLE_S} s without a client",
+    "promoted": "a promoted replica that had followed this load",
+    "served": "after it had served this load once",
+}
+
+WINDOW = """
+local hits = redis.call('INCR', KEYS[1])
+if hits == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end
+if hits > tonumber(ARGV[2]) then return {0, redis.call('PTTL', KEYS[1])} end
+return {1, tonumber(ARGV[2]) - hits}
+"""
+CART = """
+local cart = redis.call('GET', KEYS[1])
+cart = cart and cjson.decode(cart) or {items = {}, total = 0}
+if #cart.items >= 8 then cart.items = {} end
+table.insert(cart.items, {sku = string.upper(ARGV[1]), price = ARGV[2] / 100})
+cart.total = 0
+for _, item in ipairs(cart.items) do cart.total = cart.total + item.price end
+redis.call('SETEX', KEYS[1], 600, cjson.encode(cart))
+return string.format('%.2f', cart.total)
+"""
+
+
+def _digest(script):
+    return hashlib.sha1(script.encode()).hexdigest()
+
+
+# What each phase adds: weights and commands. K is a key's number, N a smaller number, M a member, V a value.
+MIXES = {
+    "shop": [
+        [(30, "GET item:K"), (10, "SET item:K V")],
+        [(5, "SET token:K V PX 2500"), (2, "EXPIRE item:K 300"), (2, "TTL item:K")],
+        [(5, "HSET user:N M V"), (5, "HGET user:N M"), (1, "HGETALL user:N")],
+        [(4, "ZADD board K player:K"), (2, "ZINCRBY rank:N 1 M"), (2, "ZREVRANGE board 0 9 WITHSCORES")],
+        [(3, "LPUSH feed:N V"), (2, "RPOP feed:N"), (1, "LRANGE feed:N 0 9")],
+        [(5, f"EVALSHA {_digest(WINDOW)} 1 rate:N 1000 5"), (4, "XADD log MAXLEN ~ 5000 * what M data V")],
+    ],
+    "social": [
+        [(10, "MGET post:K post:K post:K post:K"), (10, "SETNX post:K V"), (5, "INCRBY views:K 3"), (3, "DEL post:K")],
+        [(5, "PSETEX seen:K 1500 V"), (4, "GETEX post:K EX 90"), (2, "EXISTS seen:K")],
+        [(4, "HINCRBY likes:N M 1"), (4, "HMGET likes:N M M M"), (4, "SADD friends:N K"), (2, "SISMEMBER friends:N K")],
+        [(4, "ZADD wall:N K.5 M"), (2, "ZRANGEBYSCORE wall:N (K +inf LIMIT 0 5"), (2, "ZRANK wall:N M")],
+        [(3, "RPUSH inbox V"), (3, "LMOVE inbox work LEFT RIGHT"), (3, "LPOP work"), (2, "PFADD visitors K")],
+        [(4, f"EVALSHA {_digest(CART)} 1 cart:N M K"), (3, "XADD chat:N * text V"), (2, "XREVRANGE chat:N + - COUNT 3")],
+    ],
+}
+
+
+class Load:
+    """All requests of the phases, encoded, with the commands that begin eviction and the snapshot among them."""
+
+    def __init__(self, mix, value_bytes):
+        self.random = random.Random(7)
+        self.values = [self.random.randbytes(value_bytes).hex()[:value_bytes] for _ in range(1000)]
+        self.requests = []
+        lines = []
+        for phase, added in enumerate(MIXES[mix] + [[]] * (len(PHASES) - len(MIXES[mix]))):
+            lines += added
+            chosen = self.random.choices([line for _, line in lines], [weight for weight, _ in lines], k=RATE * PHASE_S)
+            self.requests += [command(*map(self._fill, line.split())) for line in chosen]
+            if PHASES[phase] == "snapshot":
+                self.requests[phase * RATE * PHASE_S] = command("BGSAVE")
+
+    def _fill(self, word):
+        if word == "V":
+            return self.random.choice(self.values)
+        if word == "M":
+            return f"field{self.random.randrange(10)}"
+        if word.endswith(":N"):
+            return f"{word[:-1]}{self.random.randrange(2000)}"
+        return word if word.isalpha() and word != "K" else word.replace("K", str(self.random.randrange(KEYS)))
+
+    def play(self, server, spin=True):
+        """The latencies of each phase, in milliseconds."""
+        server.call("CONFIG", "SET", "maxmemory", "0", "maxmemory-policy", "allkeys-lru")
+        for script in (WINDOW, CART):
+            server.call("SCRIPT", "LOAD", script)
+        each = RATE * PHASE_S
+        full = PHASES.index("eviction") * each
+        latencies = paced.play(server.port, self.requests[:full], RATE, CONNECTIONS, spin)
+        # Memory is full from here on, whatever this server takes for the data.
+        server.call("CONFIG", "SET", "maxmemory", server.info()["used_memory"])
+        latencies += paced.play(server.port, self.requests[full:], RATE, CONNECTIONS, spin)
+        if server.info()["evicted_keys"] == "0":
+            raise SystemExit(f"{server.name} evicted nothing")
+        return [[1e3 * s for s in latencies[at : at + each]] for at in range(0, len(latencies), each)]
+
+
+@dataclass
+class Result:
+    name: str
+    p99s: list
+    longest: float
+    cpu_s: float
+    resident: int
+
+
+def measure_all(kinds, states, load, server_core, client_core):
+    os.sched_setaffinity(0, {int(client_core)})
+    results = []
+    for kind in kinds:
+        for state in states if kind.name == "torc" else ["started"]:
+            name = f"Torc, {STATES[state]}" if kind.name == "torc" else kind.version().capitalize()
+            say(name)
+            with Server(kind, cores=server_core, rehearses=True) as server:
+                _prepare(server, state, load, client_core)
+                before_s, resident = server.cpu_s(), server.rss_bytes()
+                phases = load.play(server)
+                p99s = [percentile(phase, 99) for phase in phases]
+                results.append(Result(name, p99s, max(map(max, phases)), server.cpu_s() - before_s, resident))
+    return results
+
+
+def _prepare(server, state, load, client_core):
+    if state == "idle":
+        time.sleep(IDLE_S)
+    elif state == "served":
+        load.play(server)
+        server.call("FLUSHALL")
+    elif state == "promoted":
+        with Server(server.kind, cores=client_core) as primary:
+            server.call("REPLICAOF", "127.0.0.1", primary.port)
+            while server.info()["master_link_status"] != "up":
+                time.sleep(0.05)
+            load.play(primary, spin=False)
+        server.call("REPLICAOF", "NO", "ONE")
+
+
+def summary(results):
+    heads = ["server", "p99, median of the phases", "p99, worst phase", "longest", "processor time", "resident before"]
+    rows = []
+    for r in results:
+        latencies = [f"{statistics.median(r.p99s):.2f} ms", f"{max(r.p99s):.2f} ms", f"{r.longest:.0f} ms"]
+        rows.append([r.name, *latencies, f"{r.cpu_s:.1f} s", f"{r.resident / 1e6:.0f} MB"])
+    return table(heads, rows)
+
+
+def by_phase(results):
+    return table(["p99 in ms", *PHASES], [[r.name, *(f"{p99:.2f}" for p99 in r.p99s)] for r in results])
