@@ -15,6 +15,10 @@ step() {
     : >"$work/package.log"
     # Not in a condition: there the shell would ignore `set -e`.
     with_progress "$doing" "$work/package.log" strictly "$@"
+    if [ -f "$stage/untrained" ]; then
+        rm "$stage/untrained"
+        say "the training failed (see $work/training.log): this file has no start-up cache, and starts more slowly"
+    fi
     [ "$status" -ne 0 ] || return 0
     tail -n 5 "$work/package.log" >&2
     unlock
@@ -38,7 +42,7 @@ copy_torc() {
     cp -R "$runtime/torc.jar" "$runtime/lib" "$flags" "$1/runtime"
 }
 
-# Trains the start-up cache of the folder $1 with the Java in $2.
+# Trains the start-up cache of the folder $1 with the Java in $2. The cache only saves time, so a failure ends nothing.
 train_copy() {
     chmod -R u+w,go-w,a+rX "$1"
     # The cache fits only jars with the time that it saw, so all files get one time first.
@@ -46,8 +50,12 @@ train_copy() {
     runtime=$1/runtime
     jdk=$2
     # The cache goes to other machines, so it gets no machine code that was made for this one's processor.
-    (training_run "$work" -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
-    mv "$runtime/torc.aot.new" "$runtime/torc.aot"
+    if (training_run "$work" -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching) >"$work/training.log" 2>&1; then
+        mv "$runtime/torc.aot.new" "$runtime/torc.aot"
+    else
+        rm -f "$runtime"/torc.aot*
+        : >"$stage/untrained"
+    fi
 }
 
 bundle_with_java() {
