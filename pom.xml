@@ -49,7 +49,7 @@
     <nullaway.version>0.13.8</nullaway.version>
     <!-- Flags that every JVM running Torc's code needs (their reasons are in app/src/main/jvm): foreign memory and
          calls, no Unsafe warnings from libraries, TLS. -->
-    <torc.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Djdk.tls.rejectClientInitiatedRenegotiation=true -Djdk.tls.maxHandshakeMessageSize=16384</torc.jvm.flags>
+    <torc.jvm.flags>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Djdk.tls.rejectClientInitiatedRenegotiation=true -Djdk.tls.maxHandshakeMessageSize=16384</torc.jvm.flags>
     <!-- JVMs that run a module's test classes side by side: 2 where tests mostly wait, for servers, disks and
          time-outs. -->
     <torc.test.jvms>1</torc.test.jvms>
@@ -141,8 +141,8 @@
             <!-- With less inlining, tests that use the second compiler need a quarter less processor time. -->
             <argLine>${torc.jvm.flags} -XX:TieredStopAtLevel=${torc.test.compiler} -XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Servers that tests start inherit the checked mode. -->
-            <environmentVariables><TORC_CHECKED>true</TORC_CHECKED></environmentVariables>
+            <!-- Servers that tests start inherit the checked mode, and leave the cores to the tests. -->
+            <environmentVariables><TORC_CHECKED>true</TORC_CHECKED><TORC_REHEARSAL>no</TORC_REHEARSAL></environmentVariables>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <junit.jupiter.extensions.autodetection.include>dev.torc.*</junit.jupiter.extensions.autodetection.include>

@@ -4,7 +4,38 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-memory</artifactId>
   <name>Torc memory</name>
-  <properties><torc.test.compiler>4</torc.test.compiler></properties>
-  <dependencies>
-  </dependencies>
+  <properties>
+    <torc.test.compiler>4</torc.test.compiler>
+    <!-- The compiler's release option forbids the export below. -->
+    <maven.compiler.release/>
+    <maven.compiler.source>25</maven.compiler.source>
+    <maven.compiler.target>25</maven.compiler.target>
+  </properties>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
+            <arg>-Xlint:-options</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>without-the-export</id>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <argLine>--enable-native-access=ALL-UNNAMED</argLine>
+              <includes><include>**/MemoryTest.java</include></includes>
+              <reportNameSuffix>segment</reportNameSuffix>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

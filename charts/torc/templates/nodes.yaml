@@ -76,8 +76,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # An update goes on to the next pod only when this one could take a primary's clients at full speed.
           readinessProbe:
-            httpGet: {path: /health/ready, port: admin}
+            httpGet: {path: /health/warm, port: admin}
             periodSeconds: 2
             timeoutSeconds: 2
           lifecycle:

@@ -7,6 +7,7 @@ import dev.torc.app.process.ReplicatedServer;
 import dev.torc.app.process.Signals;
 import dev.torc.app.process.SystemdNotice;
 import dev.torc.app.process.Version;
+import dev.torc.app.warmup.WarmUp;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.execution.CommandFamilies;
@@ -136,9 +137,10 @@ final class ServerCommand implements Callable<Integer> {
         String notifySocket = System.getenv("NOTIFY_SOCKET");
         try (SystemdNotice systemd = SystemdNotice.of(settings.server.supervised.choice(), notifySocket);
                 PidFile pid = new PidFile(pidFile);
-                TorcServer server = new TorcServer(settings, commands, new Around(configuration.file(), pid))) {
+                WarmUp warmUp = new WarmUp(rehearses(settings));
+                TorcServer server = new TorcServer(settings, commands, new Around(configuration.file(), pid, warmUp))) {
             new StartReport(settings, LOG).write();
-            return run(settings, server, systemd);
+            return run(settings, server, systemd, warmUp);
         } catch (IOException e) {
             return cannotStart(e);
         } catch (InterruptedException e) {
@@ -147,7 +149,7 @@ final class ServerCommand implements Callable<Integer> {
         }
     }
 
-    private static int run(Settings settings, TorcServer server, @Nullable SystemdNotice systemd)
+    private static int run(Settings settings, TorcServer server, @Nullable SystemdNotice systemd, WarmUp warmUp)
             throws InterruptedException {
         AtomicBoolean stopping = new AtomicBoolean();
         Signals.on("HUP", () -> {}); // the server goes on when its terminal is closed, as redis-server does
@@ -166,9 +168,23 @@ final class ServerCommand implements Callable<Integer> {
                     String.join(", ", server.state().process().listeners()),
                     ProcessHandle.current().pid());
             tell(systemd, SystemdNotice::ready);
+            warmUp.begin(server.state());
         }
         server.awaitEnd();
         return ExitCode.OK;
+    }
+
+    private static boolean rehearses(Settings settings) {
+        // The environment speaks for all servers that a test starts, even for versions that lack the setting.
+        if (!settings.server.rehearsal.isOn() || "no".equals(System.getenv("TORC_REHEARSAL"))) {
+            return false;
+        }
+        long memory = MachineMemory.bytes();
+        if (memory != 0 && memory < WarmUp.MACHINE_BYTES) {
+            LOG.info("No rehearsal: it needs a machine or container of {} MB", WarmUp.MACHINE_BYTES / 1_000_000);
+            return false;
+        }
+        return true;
     }
 
     private interface News {
@@ -231,10 +247,12 @@ final class ServerCommand implements Callable<Integer> {
     private static final class Around extends ReplicatedServer {
         private final String configFile;
         private final PidFile pidFile;
+        private final WarmUp warmUp;
 
-        Around(String configFile, PidFile pidFile) {
+        Around(String configFile, PidFile pidFile, WarmUp warmUp) {
             this.configFile = configFile;
             this.pidFile = pidFile;
+            this.warmUp = warmUp;
         }
 
         @Override
@@ -245,6 +263,11 @@ final class ServerCommand implements Callable<Integer> {
         @Override
         public HttpHandler adminPages(TorcServer server) {
             return new ServerConsole(server);
+        }
+
+        @Override
+        public boolean isWarm() {
+            return warmUp.isWarm();
         }
 
         @Override

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "restart",
-        description = "Restart every node in turn: replicas first, primaries after they have handed over.",
+        description =
+                "Restart every node in turn: replicas first, primaries after they have handed over to a warm one.",
         footer = {
             "",
             "The nodes' supervisor has to start a process that ended by itself: Restart=always for systemd,",
@@ -137,6 +138,17 @@ final class RestartCommand extends ClusterCommand.Looking {
         return state == NodeState.PRIMARY || state == NodeState.REPLICA || state == NodeState.SPARE;
     }
 
+    /** Waits until the replicas are warm, because one of them is about to get the primary's clients. */
+    void awaitWarm(ClusterObserver observer, List<Node> members) throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(patience);
+        for (Node replica : members.subList(1, members.size())) {
+            new Waiting(observer, terminal, "Only nodes that were restarted already are new.")
+                    .until(
+                            _ -> System.nanoTime() - deadline >= 0 || !observer.isCold(replica),
+                            _ -> ClusterText.address(replica) + " warms up");
+        }
+    }
+
     private void handOver(ClusterObserver observer, ClusterReport report, Shard shard) throws IOException {
         if (!HandOverCommand.hasReplica(report, shard)) {
             if (!interrupts) {
@@ -145,6 +157,7 @@ final class RestartCommand extends ClusterCommand.Looking {
             }
             return;
         }
+        awaitWarm(observer, report.members(shard));
         observer.request(shard.id(), new Request(Request.Kind.FAILOVER, ""));
         observer.awaitRequest(shard.id(), FAILOVER_NS);
         Shard after = observer.look().shard(shard.id());

@@ -4,8 +4,10 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.spi.FilterReply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.ZoneId;
 import java.util.Locale;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
 
 /**
  * The log's settings, which may change while the process runs. At first the log goes to standard output at level
@@ -61,6 +64,19 @@ public final class Logging {
         RotatedFileAppender appender = new RotatedFileAppender();
         appender.setFile(file.toString());
         install(appender, root(context()));
+    }
+
+    /** Drops all lines that the threads of a group write. */
+    public static void mute(ThreadGroup threads) {
+        TurboFilter filter = new TurboFilter() {
+            @Override
+            public FilterReply decide(
+                    Marker marker, Logger logger, Level level, String format, Object[] values, Throwable cause) {
+                return threads.equals(Thread.currentThread().getThreadGroup()) ? FilterReply.DENY : FilterReply.NEUTRAL;
+            }
+        };
+        filter.start();
+        context().addTurboFilter(filter);
     }
 
     /** Sends the log to standard output, as at the start. */

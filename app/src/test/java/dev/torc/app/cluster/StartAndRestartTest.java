@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,23 @@ class StartAndRestartTest {
                     .isZero();
 
             assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.contains(" was skipped "));
+        }
+    }
+
+    @Test
+    void aPrimaryHandsOverOnlyWhenItsReplicasAreWarm() throws IOException {
+        AtomicInteger coldAnswers = new AtomicInteger(3);
+        try (FakeServer warming = new FakeServer();
+                FakeServer older = new FakeServer()) {
+            List<Node> members = List.of(spare("primary", older), spare("a", older), spare("b", warming));
+            warming.answer(_ -> "$6\r\nwarm:" + (coldAnswers.getAndDecrement() > 0 ? 0 : 1) + "\r\n");
+            older.answer(_ -> "$5\r\nhz:10\r\n");
+            RestartCommand restart = new RestartCommand();
+            new CommandLine(restart).setErr(new PrintWriter(new StringWriter()));
+
+            restart.awaitWarm(observer, members);
+
+            assertThat(coldAnswers).hasValue(-1);
         }
     }
 

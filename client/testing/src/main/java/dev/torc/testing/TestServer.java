@@ -61,8 +61,9 @@ public final class TestServer implements AutoCloseable {
     public synchronized void restart() {
         Path log = directory.resolve("log");
         try {
-            Process started = new ProcessBuilder(line)
-                    .redirectErrorStream(true)
+            ProcessBuilder server = new ProcessBuilder(line);
+            server.environment().put("TORC_REHEARSAL", "no"); // it would take a core from the tests
+            Process started = server.redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
             process = started;

@@ -210,6 +210,15 @@ public final class ClusterObserver implements AutoCloseable {
         nodes.shutDown(node);
     }
 
+    /** Whether a node still warms up. False if it does not answer. */
+    public boolean isCold(Node node) {
+        try {
+            return nodes.isCold(node);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Asks all nodes at the same time, and waits only as long as a healthy node needs. */
     private Map<String, Pulse> pulses(Topology topology) throws IOException {
         Collection<Node> asked = topology.nodes();

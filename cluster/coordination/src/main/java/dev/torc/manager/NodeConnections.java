@@ -74,6 +74,12 @@ final class NodeConnections implements Peers, AutoCloseable {
         }
     }
 
+    boolean isCold(Node node) throws IOException {
+        try (NodeLink link = connect(node)) {
+            return link.isCold();
+        }
+    }
+
     private NodeLink connect(Node node) throws IOException {
         boolean encrypted = tls != null && node.tlsPort() != 0;
         InetSocketAddress address = new InetSocketAddress(node.host(), encrypted ? node.tlsPort() : node.port());

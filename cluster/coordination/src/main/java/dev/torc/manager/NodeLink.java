@@ -91,6 +91,15 @@ final class NodeLink implements AutoCloseable {
         }
     }
 
+    /** Whether the node says that it still warms up. Older versions, and those that refuse INFO, say nothing. */
+    boolean isCold() throws IOException {
+        try {
+            return client.call("INFO", "server").text().lines().anyMatch("warm:0"::equals);
+        } catch (ErrorReplyException e) {
+            return false;
+        }
+    }
+
     int formatLevel() throws IOException {
         return FormatQuestion.ask(client);
     }

@@ -1,10 +1,10 @@
 package dev.torc.replication;
 
-import dev.torc.store.Keyspace;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.server.TestClient;
+import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

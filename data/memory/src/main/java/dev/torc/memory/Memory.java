@@ -5,14 +5,20 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import jdk.internal.misc.Unsafe;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Raw access to memory outside the heap, by absolute address. Multi-byte values are little-endian and need no
  * alignment.
  *
- * <p>One segment spans the whole address space, so an access costs a bounds check against a constant and nothing else.
- * The price is that a wrong address crashes the process: only code that owns an address may use it, and every length is
- * checked before it gets here.
+ * <p>Nothing checks an address, and a wrong one crashes the process. Only code that owns an address may use it, and
+ * every length is checked before it gets here.
+ *
+ * <p>There are two ways to the memory. A segment's access is a chain of about thirty calls, which only the JVM's last
+ * compiler takes away, so a new process is many times slower with it. The JDK's internal {@code Unsafe} is fast from
+ * the start. It is used if the JVM's flags export it, as those of {@code torc} do.
  */
 public final class Memory {
     private static final MemorySegment ALL = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
@@ -25,6 +31,9 @@ public final class Memory {
     private static final VarHandle SHARED =
             ValueLayout.JAVA_LONG.withOrder(ByteOrder.LITTLE_ENDIAN).varHandle();
 
+    /** Null if the segment has to be used. */
+    private static final @Nullable Unsafe UNSAFE = unsafe();
+
     /** Up to this many bytes a few overlapping words beat the bulk copy's set-up. */
     private static final int SMALL_COPY = 32;
 
@@ -33,24 +42,33 @@ public final class Memory {
 
     private Memory() {}
 
+    private static @Nullable Unsafe unsafe() {
+        boolean exported = Object.class.getModule().isExported("jdk.internal.misc", Memory.class.getModule());
+        return exported
+                        && !Unsafe.getUnsafe().isBigEndian()
+                        && Unsafe.getUnsafe().unalignedAccess()
+                ? Unsafe.getUnsafe()
+                : null;
+    }
+
     public static byte getByte(long address) {
-        return ALL.get(BYTE, address);
+        return UNSAFE != null ? UNSAFE.getByte(null, address) : ALL.get(BYTE, address);
     }
 
     public static int getUnsignedByte(long address) {
-        return ALL.get(BYTE, address) & 0xFF;
+        return getByte(address) & 0xFF;
     }
 
     public static short getShort(long address) {
-        return ALL.get(SHORT, address);
+        return UNSAFE != null ? UNSAFE.getShort(null, address) : ALL.get(SHORT, address);
     }
 
     public static int getInt(long address) {
-        return ALL.get(INT, address);
+        return UNSAFE != null ? UNSAFE.getInt(null, address) : ALL.get(INT, address);
     }
 
     public static long getLong(long address) {
-        long word = ALL.get(LONG, address);
+        long word = peekLong(address);
         if (CheckedMode.ON) {
             Poison.refuse(word, address);
         }
@@ -59,44 +77,66 @@ public final class Memory {
 
     /** Reads a word that another thread may have freed. The caller must not rely on the result. */
     public static long peekLong(long address) {
-        return ALL.get(LONG, address);
+        return UNSAFE != null ? UNSAFE.getLong(null, address) : ALL.get(LONG, address);
     }
 
     public static void putByte(long address, int value) {
-        ALL.set(BYTE, address, (byte) value);
+        if (UNSAFE != null) {
+            UNSAFE.putByte(null, address, (byte) value);
+        } else {
+            ALL.set(BYTE, address, (byte) value);
+        }
     }
 
     public static void putShort(long address, int value) {
-        ALL.set(SHORT, address, (short) value);
+        if (UNSAFE != null) {
+            UNSAFE.putShort(null, address, (short) value);
+        } else {
+            ALL.set(SHORT, address, (short) value);
+        }
     }
 
     public static void putInt(long address, int value) {
-        ALL.set(INT, address, value);
+        if (UNSAFE != null) {
+            UNSAFE.putInt(null, address, value);
+        } else {
+            ALL.set(INT, address, value);
+        }
     }
 
     public static void putLong(long address, long value) {
-        ALL.set(LONG, address, value);
+        if (UNSAFE != null) {
+            UNSAFE.putLong(null, address, value);
+        } else {
+            ALL.set(LONG, address, value);
+        }
     }
 
     // Words that threads share without a lock; the address is a multiple of 8.
 
     /** Reads a word; what was written before its {@link #putLongRelease} is seen after it. */
     public static long getLongAcquire(long address) {
-        return (long) SHARED.getAcquire(ALL, address);
+        return UNSAFE != null ? UNSAFE.getLongAcquire(null, address) : (long) SHARED.getAcquire(ALL, address);
     }
 
     public static void putLongRelease(long address, long value) {
-        SHARED.setRelease(ALL, address, value);
+        if (UNSAFE != null) {
+            UNSAFE.putLongRelease(null, address, value);
+        } else {
+            SHARED.setRelease(ALL, address, value);
+        }
     }
 
     /** Reads a word in the one order that all threads' volatile accesses have. */
     public static long getLongVolatile(long address) {
-        return (long) SHARED.getVolatile(ALL, address);
+        return UNSAFE != null ? UNSAFE.getLongVolatile(null, address) : (long) SHARED.getVolatile(ALL, address);
     }
 
     /** Adds to a word; returns what it was. */
     public static long getAndAddLong(long address, long delta) {
-        return (long) SHARED.getAndAdd(ALL, address, delta);
+        return UNSAFE != null
+                ? UNSAFE.getAndAddLong(null, address, delta)
+                : (long) SHARED.getAndAdd(ALL, address, delta);
     }
 
     /**
@@ -108,31 +148,31 @@ public final class Memory {
         if (length > SMALL_COPY) {
             copyInBulk(from, to, length);
         } else if (length > 16) {
-            long first = ALL.get(LONG, from);
-            long second = ALL.get(LONG, from + 8);
-            long third = ALL.get(LONG, from + length - 16);
-            long last = ALL.get(LONG, from + length - 8);
-            ALL.set(LONG, to, first);
-            ALL.set(LONG, to + 8, second);
-            ALL.set(LONG, to + length - 16, third);
-            ALL.set(LONG, to + length - 8, last);
+            long first = peekLong(from);
+            long second = peekLong(from + 8);
+            long third = peekLong(from + length - 16);
+            long last = peekLong(from + length - 8);
+            putLong(to, first);
+            putLong(to + 8, second);
+            putLong(to + length - 16, third);
+            putLong(to + length - 8, last);
         } else if (length >= 8) {
-            long first = ALL.get(LONG, from);
-            long last = ALL.get(LONG, from + length - 8);
-            ALL.set(LONG, to, first);
-            ALL.set(LONG, to + length - 8, last);
+            long first = peekLong(from);
+            long last = peekLong(from + length - 8);
+            putLong(to, first);
+            putLong(to + length - 8, last);
         } else if (length >= 4) {
-            int first = ALL.get(INT, from);
-            int last = ALL.get(INT, from + length - 4);
-            ALL.set(INT, to, first);
-            ALL.set(INT, to + length - 4, last);
+            int first = getInt(from);
+            int last = getInt(from + length - 4);
+            putInt(to, first);
+            putInt(to + length - 4, last);
         } else if (length > 0) {
-            byte first = ALL.get(BYTE, from);
-            byte middle = ALL.get(BYTE, from + (length >> 1));
-            byte last = ALL.get(BYTE, from + length - 1);
-            ALL.set(BYTE, to, first);
-            ALL.set(BYTE, to + (length >> 1), middle);
-            ALL.set(BYTE, to + length - 1, last);
+            byte first = getByte(from);
+            byte middle = getByte(from + (length >> 1));
+            byte last = getByte(from + length - 1);
+            putByte(to, first);
+            putByte(to + (length >> 1), middle);
+            putByte(to + length - 1, last);
         }
     }
 
@@ -140,11 +180,19 @@ public final class Memory {
         if (CheckedMode.ON) {
             Poison.refuseRange(from, length);
         }
-        MemorySegment.copy(ALL, from, ALL, to, length);
+        if (UNSAFE != null) {
+            UNSAFE.copyMemory(from, to, length);
+        } else {
+            MemorySegment.copy(ALL, from, ALL, to, length);
+        }
     }
 
     public static void copy(byte[] from, int offset, long to, int length) {
-        MemorySegment.copy(from, offset, ALL, BYTE, to, length);
+        if (UNSAFE != null) {
+            UNSAFE.copyMemory(from, offsetIn(from, offset, length), null, to, length);
+        } else {
+            MemorySegment.copy(from, offset, ALL, BYTE, to, length);
+        }
     }
 
     /** Returns whether the memory at an address begins with these bytes. */
@@ -158,7 +206,16 @@ public final class Memory {
         if (CheckedMode.ON) {
             Poison.refuseRange(from, length);
         }
-        MemorySegment.copy(ALL, BYTE, from, to, offset, length);
+        if (UNSAFE != null) {
+            UNSAFE.copyMemory(null, from, to, offsetIn(to, offset, length), length);
+        } else {
+            MemorySegment.copy(ALL, BYTE, from, to, offset, length);
+        }
+    }
+
+    /** Checks a range of an array, and returns where it begins in the array's object. */
+    private static long offsetIn(byte[] array, int offset, int length) {
+        return Unsafe.ARRAY_BYTE_BASE_OFFSET + Objects.checkFromIndexSize(offset, length, array.length);
     }
 
     public static void fill(long address, long length, int value) {
@@ -174,21 +231,21 @@ public final class Memory {
         }
         int last = length - 8;
         for (int i = 0; i < last; i += 8) {
-            if (ALL.get(LONG, a + i) != ALL.get(LONG, b + i)) {
+            if (peekLong(a + i) != peekLong(b + i)) {
                 return false;
             }
         }
         // The last eight bytes overlap those before: cheaper than the odd bytes one by one.
-        return ALL.get(LONG, a + last) == ALL.get(LONG, b + last);
+        return peekLong(a + last) == peekLong(b + last);
     }
 
     private static boolean shortEqual(long a, long b, int length) {
         if (length >= 4) {
             int last = length - 4;
-            return ALL.get(INT, a) == ALL.get(INT, b) && ALL.get(INT, a + last) == ALL.get(INT, b + last);
+            return getInt(a) == getInt(b) && getInt(a + last) == getInt(b + last);
         }
         for (int i = 0; i < length; i++) {
-            if (ALL.get(BYTE, a + i) != ALL.get(BYTE, b + i)) {
+            if (getByte(a + i) != getByte(b + i)) {
                 return false;
             }
         }

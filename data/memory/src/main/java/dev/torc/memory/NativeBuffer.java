@@ -3,6 +3,7 @@ package dev.torc.memory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,11 @@ public final class NativeBuffer implements AutoCloseable {
             Guards.surround(address(), size);
         }
         return new NativeBuffer(arena, first);
+    }
+
+    /** Returns a view of the memory, for the JDK's channels. */
+    public ByteBuffer asByteBuffer() {
+        return memory.asByteBuffer();
     }
 
     public byte[] toArray() {

@@ -54,6 +54,11 @@ final class RunningProcess implements ServerProcess {
     }
 
     @Override
+    public boolean isWarm() {
+        return surroundings.isWarm();
+    }
+
+    @Override
     public long residentBytes() {
         return ProcessFacts.residentBytes();
     }
@@ -75,12 +80,12 @@ final class RunningProcess implements ServerProcess {
 
     @Override
     public long loopUserCpuMicros() {
-        return ProcessFacts.threadCpuMicros(TorcServer.LOOP_THREADS, true);
+        return ProcessFacts.threadCpuMicros(surroundings.loopThreads(), true);
     }
 
     @Override
     public long loopSystemCpuMicros() {
-        return ProcessFacts.threadCpuMicros(TorcServer.LOOP_THREADS, false);
+        return ProcessFacts.threadCpuMicros(surroundings.loopThreads(), false);
     }
 
     @Override

@@ -59,9 +59,6 @@ public final class TorcServer implements AutoCloseable {
 
     private static final long PAUSE_CHECK_MS = 10;
 
-    /** Prefix of the names of the threads that serve clients. */
-    static final String LOOP_THREADS = "torc-loop";
-
     /** What the program around provides. The defaults suit a server inside another program, such as a test. */
     public interface Surroundings {
         /** Returns the absolute path of the configuration file; empty if there is none. */
@@ -101,6 +98,16 @@ public final class TorcServer implements AutoCloseable {
          */
         default @Nullable HttpHandler adminPages(TorcServer server) {
             return null;
+        }
+
+        /** Returns the prefix of the names of the threads that serve clients. */
+        default String loopThreads() {
+            return "torc-loop";
+        }
+
+        /** Whether the process has got its code ready for clients, as far as it means to. */
+        default boolean isWarm() {
+            return true;
         }
 
         /** Returns the source of time and random numbers. */
@@ -166,7 +173,7 @@ public final class TorcServer implements AutoCloseable {
         this.transport = choose(new TransportConfig(
                 loops,
                 0,
-                LOOP_THREADS,
+                surroundings.loopThreads(),
                 settings.network.coalescing.isOn(),
                 sessions,
                 loop -> sessions.housekeeping(loop, loop.index(), loops)));
@@ -330,6 +337,7 @@ public final class TorcServer implements AutoCloseable {
         int adminPort = settings.network.adminPort.intValue();
         if (adminPort != 0) {
             admin = new AdminServer(settings.network.adminBind.value(), adminPort, state, this::isReady, LOG);
+            admin.serveHealth("warm", () -> isReady() && surroundings.isWarm());
             HttpHandler pages = surroundings.adminPages(this);
             if (pages != null) {
                 admin.serveOthers(pages);
@@ -481,6 +489,11 @@ public final class TorcServer implements AutoCloseable {
     /** SHUTDOWN ABORT: makes the shutdown that is saving give up. Returns false if there is none. */
     boolean abortShutdown() {
         return persistence.abortLastSave();
+    }
+
+    /** Gives the memory of a closed server back, for a process that goes on. All of its threads must have ended. */
+    public void freeMemory() {
+        pages.close();
     }
 
     /** Removes temporary files, because the process ends without {@link #close}. */

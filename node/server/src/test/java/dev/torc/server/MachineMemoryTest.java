@@ -53,6 +53,20 @@ class MachineMemoryTest {
     }
 
     @Test
+    void processorTimeHasItsLimitsInTheSameGroups() throws IOException {
+        ControlGroups groups = new ControlGroups(root);
+        write("proc/self/cgroup", "5:cpu,cpuacct:/docker/1a2b\n0::/outer/inner\n");
+        write("sys/fs/cgroup/outer/inner/cpu.max", "max 100000\n");
+        write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", "-1\n");
+        write("sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000\n");
+        assertThat(groups.cores()).isInfinite();
+        write("sys/fs/cgroup/outer/cpu.max", "150000 100000\n");
+        assertThat(groups.cores()).isEqualTo(1.5);
+        write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", "25000\n");
+        assertThat(groups.cores()).isEqualTo(0.25);
+    }
+
+    @Test
     void nobodyKnowsElsewhere() throws IOException {
         assertThat(MachineMemory.bytes(root.resolve("nowhere"))).isZero();
     }

@@ -2,6 +2,7 @@ package dev.torc.settings;
 
 import static dev.torc.settings.Spec.notNeeded;
 import static dev.torc.settings.Spec.notYet;
+import static dev.torc.settings.Spec.own;
 import static dev.torc.settings.Spec.used;
 
 /** Databases, log and shutdown. */
@@ -15,6 +16,14 @@ public final class ServerSettings extends SettingGroup {
     public final NumberSetting hz = number(
                     notNeeded("hz", "Background rounds a second; taken as 1 to 500. INFO shows it"), 10, 0, INT_MAX)
             .clampedTo(1, 500);
+
+    public final BooleanSetting rehearsal = flag(
+            own(
+                            "rehearsal",
+                            "Whether a new process gets its code compiled on data of its own while it is idle, so that"
+                                    + " its first clients are served fast")
+                    .asImmutable(),
+            true);
 
     public final ChoiceSetting shutdownOnSigint =
             add(new ChoiceSetting(used("shutdown-on-sigint", "How SIGINT ends the server"), true, "default", SHUTDOWN));

@@ -22,6 +22,7 @@ import org.slf4j.Logger;
  * GET /metrics        200, Prometheus' text format 0.0.4
  * GET /health/live    200 as long as the process answers
  * GET /health/ready   200 while clients are served, 503 otherwise
+ * GET /health/warm    of a server: 200 while it is ready and warm, 503 otherwise
  * </pre>
  *
  * <p>Other paths can belong to pages of the program around, see {@link #serveOthers}.
@@ -70,10 +71,7 @@ public final class AdminServer implements AutoCloseable {
         http.setExecutor(threads);
         serve("/metrics", exchange -> answer(exchange, OK, METRICS_TYPE, metricsText.get()));
         serve("/health/live", exchange -> answer(exchange, OK, TEXT_TYPE, "live\n"));
-        serve("/health/ready", exchange -> {
-            boolean isReady = ready.getAsBoolean();
-            answer(exchange, isReady ? OK : UNAVAILABLE, TEXT_TYPE, isReady ? "ready\n" : "not ready\n");
-        });
+        serveHealth("ready", ready);
         serve("/", exchange -> answer(exchange, NOT_FOUND, TEXT_TYPE, "see /metrics, /health/live, /health/ready\n"));
         http.start();
     }
@@ -81,6 +79,14 @@ public final class AdminServer implements AutoCloseable {
     private static Supplier<String> metricsOf(ServerState server) {
         Metrics metrics = new Metrics(server);
         return () -> metrics.text(server.wallMs());
+    }
+
+    /** Answers {@code /health/NAME} with 200 while a condition holds, and with 503 otherwise. */
+    public void serveHealth(String name, BooleanSupplier condition) {
+        serve("/health/" + name, exchange -> {
+            boolean holds = condition.getAsBoolean();
+            answer(exchange, holds ? OK : UNAVAILABLE, TEXT_TYPE, (holds ? "" : "not ") + name + "\n");
+        });
     }
 
     /** Has a handler answer all other paths. An {@link AutoCloseable} one is closed with this server. */

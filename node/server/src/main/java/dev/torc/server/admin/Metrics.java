@@ -349,6 +349,7 @@ final class Metrics {
         out.gauge("torc_network_memory_max_bytes", "Bytes that clients' buffers may take", process.networkBytesMax());
         out.gauge("torc_java_heap_used_bytes", "Bytes of the Java heap in use", process.heapUsedBytes());
         out.gauge("torc_java_heap_max_bytes", "Bytes that the Java heap may take", process.heapMaxBytes());
+        out.gauge("torc_warm", "Whether the process has warmed up since its start", process.isWarm() ? 1 : 0);
         out.gauge("torc_event_loops", "Threads that serve clients", process.eventLoops());
         out.gauge(
                 "torc_paused_clients",

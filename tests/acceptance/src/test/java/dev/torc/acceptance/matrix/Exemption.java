@@ -1,8 +1,8 @@
 package dev.torc.acceptance.matrix;
 
-import static dev.torc.acceptance.matrix.Exemption.Outcome.MAY_END_AGAIN;
 import static dev.torc.acceptance.matrix.Exemption.Outcome.LEFT_BEHIND;
 import static dev.torc.acceptance.matrix.Exemption.Outcome.MAY_BE_DROPPED;
+import static dev.torc.acceptance.matrix.Exemption.Outcome.MAY_END_AGAIN;
 import static dev.torc.acceptance.matrix.Exemption.Outcome.STAYS;
 import static dev.torc.acceptance.matrix.Exemption.Outcome.WITHOUT_CAS;
 

@@ -1,7 +1,7 @@
 package dev.torc.acceptance.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.torc.store.Keyspace.Hold;
+
 import dev.torc.acceptance.ssd.SsdValues;
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.commands.execution.CommandFamilies;
@@ -11,6 +11,7 @@ import dev.torc.peers.RespReply;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Keyspace.Hold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,15 +86,19 @@ final class Server implements AutoCloseable {
     /** Lifts the memory limit under which the server has loaded its data. */
     void endPressure() {
         if (hasSsd) {
-            assertThat(Long.parseLong(info("ssd", "ssd_keys"))).as("values that the load has moved").isPositive();
+            assertThat(Long.parseLong(info("ssd", "ssd_keys")))
+                    .as("values that the load has moved")
+                    .isPositive();
         }
         expect("CONFIG SET maxmemory 0 maxmemory-policy allkeys-lru");
     }
 
     /** Waits until INVALIDATE MATCH has deleted the keys of all patterns that contain this text. */
     void awaitPatterns(String part) {
-        SsdValues.await("the end of INVALIDATE MATCH", () -> expect("INVALIDATE STATUS").items().getLast().items().stream()
-                .noneMatch(walk -> walk.items().get(1).text().contains(part)));
+        SsdValues.await(
+                "the end of INVALIDATE MATCH",
+                () -> expect("INVALIDATE STATUS").items().getLast().items().stream()
+                        .noneMatch(walk -> walk.items().get(1).text().contains(part)));
     }
 
     String address() {

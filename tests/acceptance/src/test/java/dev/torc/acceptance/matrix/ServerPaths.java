@@ -63,7 +63,8 @@ final class ServerPaths {
     static Arrival replica(Play play) throws IOException {
         Server primary = play.fill(play.server());
         Server replica = play.server(
-                "maxmemory 1", "replicaof " + Server.HOST + " " + play.gate(primary, 0.7).port());
+                "maxmemory 1",
+                "replicaof " + Server.HOST + " " + play.gate(primary, 0.7).port());
         Arrival arrival = new Arrival(primary, replica);
         arrival.awaitReader();
         replica.endPressure();

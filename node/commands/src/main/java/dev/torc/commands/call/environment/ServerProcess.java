@@ -20,6 +20,11 @@ public interface ServerProcess {
     /** Returns Torc's version. */
     String version();
 
+    /** Whether the process has got its code ready for clients, as far as it means to. */
+    default boolean isWarm() {
+        return true;
+    }
+
     /** Returns the resident bytes of the process. */
     long residentBytes();
 

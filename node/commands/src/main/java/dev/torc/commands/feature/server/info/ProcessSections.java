@@ -41,7 +41,8 @@ final class ProcessSections {
                 .field("executable", process.executable())
                 .field("config_file", process.configFile())
                 .field("io_threads_active", 0)
-                .field("event_loops", process.eventLoops());
+                .field("event_loops", process.eventLoops())
+                .field("warm", process.isWarm() ? 1 : 0);
         String zone = now.settings().cluster.zone.value();
         if (!zone.isEmpty()) {
             out.field("availability_zone", zone);

@@ -1,0 +1,66 @@
+package dev.torc.app.warmup;
+
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.client.ReplyScanner;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+
+/** A client of a rehearsal. It only counts its replies, so that the JVM has little of its code to compile. */
+final class Actor implements Closeable {
+    private static final int INPUT_BYTES = 64 << 10;
+
+    private final SocketChannel channel;
+    private final NativeBuffer input = NativeBuffer.confined(INPUT_BYTES);
+    private final ByteBuffer view = input.asByteBuffer();
+    private final ReplyScanner scanner = new ReplyScanner();
+    private int awaited;
+
+    Actor(SocketAddress server) throws IOException {
+        try {
+            channel = SocketChannel.open(server);
+        } catch (IOException e) {
+            input.close();
+            throw e;
+        }
+    }
+
+    void send(Batch batch) throws IOException {
+        channel.write(ByteBuffer.wrap(batch.bytes()));
+        awaited += batch.commands();
+    }
+
+    /** Waits for the replies to all that was sent. */
+    void awaitReplies() throws IOException {
+        while (awaited > 0) {
+            int length = channel.read(view.clear());
+            if (length < 0) {
+                throw new EOFException("the server closed a connection");
+            }
+            for (int at = 0; at < length; ) {
+                at += scanner.scan(input.address() + at, length - at);
+                if (scanner.isComplete()) {
+                    awaited--;
+                }
+            }
+        }
+    }
+
+    /** Throws away what has arrived, and does not wait. Nothing can be sent afterwards. */
+    void listen() throws IOException {
+        channel.configureBlocking(false);
+        while (channel.read(view.clear()) == INPUT_BYTES) {
+            Thread.onSpinWait();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (input) {
+            channel.close();
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.torc.app.warmup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.server.info.Totals;
+import dev.torc.protocol.client.RespClient;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.settings.Settings;
+import java.net.SocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RehearsalTest {
+    @Test
+    void aLineChoosesAndSeparatesCommands() {
+        Line line = Line.parse("SET k \"a b\" ( NX | EX ( 1 | 2 ) | ) ; GET k");
+        Blanks blanks = new Blanks(new Random(1), Play.read().scripts());
+
+        assertThat(line.commands(_ -> 1, blanks))
+                .containsExactly(List.of("SET", "k", "a b", "EX", "2"), List.of("GET", "k"));
+        assertThat(line.commands(alternatives -> alternatives - 1, blanks))
+                .containsExactly(List.of("SET", "k", "a b"), List.of("GET", "k"));
+    }
+
+    /** A rehearsal ignores its replies, so a mistake in the play would rehearse only an error. */
+    @Test
+    void theServerUnderstandsThePlayAndMeetsItsRareEvents(@TempDir Path folder) throws Exception {
+        try (RealServer real = RealServer.start(folder, new WarmUp(false), "appendfsync no");
+                Rehearsal rehearsal = new Rehearsal(real.address());
+                RespClient client = real.connect()) {
+            assertThat(rehearsal.play(9, () -> true)).isTrue();
+
+            Totals totals = new Totals(real.server().state());
+            assertThat(totals.commandsUsed()).hasSizeGreaterThan(150);
+            assertThat(totals.commandsUsed())
+                    .filteredOn(spec -> totals.failed(spec) >= totals.calls(spec))
+                    .extracting(CommandSpec::fullName)
+                    .as("commands that never succeeded")
+                    .isEmpty();
+            List<String> info = client.call("INFO", "everything").text().lines().toList();
+            assertThat(info)
+                    .filteredOn(line -> line.matches("(evicted_keys|expired_keys|rdb_saves|sync_full):.*"))
+                    .hasSize(4)
+                    .noneMatch(line -> line.endsWith(":0"));
+            assertThat(info)
+                    .filteredOn(line -> line.startsWith("errorstat_NOPERM"))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aStageInAClusterServesAllKeys(@TempDir Path folder) throws Exception {
+        FutureTask<String> errors = new FutureTask<>(() -> {
+            try (Stage stage = new Stage(new Settings(folder.toString()), true)) {
+                SocketAddress address = stage.open();
+                try (Rehearsal rehearsal = new Rehearsal(address);
+                        SocketChannel channel = SocketChannel.open(address);
+                        RespClient client = new RespClient(
+                                Channels.newInputStream(channel), Channels.newOutputStream(channel), channel)) {
+                    rehearsal.play(4, () -> true);
+                    return client.call("INFO", "cluster", "errorstats").text();
+                }
+            }
+        });
+        Thread.ofPlatform().group(new ThreadGroup("stage")).start(errors);
+
+        assertThat(errors.get())
+                .contains("cluster_enabled:1", "errorstat_WRONGTYPE")
+                .doesNotContain("MOVED", "CROSSSLOT", "CLUSTERDOWN", "PARTIAL");
+    }
+
+    @Test
+    void eachScriptRunsToItsEnd(@TempDir Path folder) throws Exception {
+        Play play = Play.read();
+        Random random = new Random(1);
+        Blanks blanks = new Blanks(random, play.scripts());
+        try (RealServer real = RealServer.start(folder, new WarmUp(false), "");
+                RespClient client = real.connect()) {
+            for (Line line : play.first()) {
+                client.call(line.commands(random::nextInt, blanks).getFirst().toArray(String[]::new));
+            }
+            List<RespValue> replies = new ArrayList<>();
+            for (Line line : play.requests()) {
+                List<String> words = line.commands(random::nextInt, blanks).getFirst();
+                if (words.getFirst().matches("EVALSHA|FCALL.*") && words.get(1).matches("\\w{6,}")) {
+                    client.send(words.toArray(String[]::new));
+                    replies.add(client.receive());
+                }
+            }
+            assertThat(replies)
+                    .hasSizeGreaterThan(100)
+                    .filteredOn(RespValue::isError)
+                    .isEmpty();
+        }
+    }
+}

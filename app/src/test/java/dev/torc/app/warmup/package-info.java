@@ -1,0 +1,4 @@
+@NullMarked
+package dev.torc.app.warmup;
+
+import org.jspecify.annotations.NullMarked;
