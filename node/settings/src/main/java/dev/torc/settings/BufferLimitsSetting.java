@@ -2,6 +2,8 @@ package dev.torc.settings;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * {@code client-output-buffer-limit}: how far replies may pile up before their client is closed, by class of client.
@@ -76,11 +78,18 @@ public final class BufferLimitsSetting extends Setting<BufferLimitsSetting.Limit
 
     @Override
     void rewrite(Rewriter rewriter) {
+        IntPredicate isNeeded = i ->
+                rewriter.isLast(name()) || !value().get(i).equals(defaultValue().get(i));
+        // Classes with their defaults get only the file's lines that the others leave over.
+        long spareLines = rewriter.linesLeft(name())
+                - IntStream.range(0, CLASSES.size()).filter(isNeeded).count();
         for (int i = 0; i < CLASSES.size(); i++) {
             Limit limit = value().get(i);
             String text = (i == 1 ? "replica" : CLASSES.get(i)) + " " + CText.memoryText(limit.hardBytes()) + " "
                     + CText.memoryText(limit.softBytes()) + " " + limit.softSeconds();
-            rewriter.line(name(), text, !limit.equals(defaultValue().get(i)));
+            if (isNeeded.test(i) || spareLines-- > 0) {
+                rewriter.line(name(), text, true);
+            }
         }
     }
 }

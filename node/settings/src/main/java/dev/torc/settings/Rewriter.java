@@ -89,6 +89,12 @@ final class Rewriter {
         return last.contains(name);
     }
 
+    /** Returns how many of the file's lines for a setting have not been written anew yet. */
+    int linesLeft(String name) {
+        Deque<Integer> places = linesOf.get(name);
+        return places == null ? 0 : places.size();
+    }
+
     /** Returns whether a line of a setting was appended. */
     boolean hasWritten(String name) {
         return written.contains(name);

@@ -119,9 +119,14 @@ class RewrittenSettingsLoadTest {
                 text = running.rewrite(text);
                 assertThat(values(load(text))).as("-Dtorc.seed=" + seed).isEqualTo(values(running));
             }
-            assertThat(running.rewrite(text).lines().filter(line -> !line.isEmpty()))
+            String again = running.rewrite(text);
+            assertThat(values(load(again))).as("-Dtorc.seed=" + seed).isEqualTo(values(running));
+            assertThat(again.lines().filter(line -> !line.isEmpty()))
                     .as("a rewrite without a change adds nothing, -Dtorc.seed=" + seed)
-                    .hasSameSizeAs(text.lines().filter(line -> !line.isEmpty()).toList());
+                    .hasSizeLessThanOrEqualTo(text.lines()
+                            .filter(line -> !line.isEmpty())
+                            .toList()
+                            .size());
         }
         assertThat(changed).containsAll(values(load("")).keySet());
     }
