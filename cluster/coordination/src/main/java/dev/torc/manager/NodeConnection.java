@@ -106,9 +106,9 @@ final class NodeConnection implements AutoCloseable {
             if (!byPeer) {
                 closed = "";
             } else if (!answered.isEmpty()) {
+                // An ending process may accept and close one more connection. That keeps what is known of it.
                 closed = answered;
-            } // } // otherwise an ending process accepted one more connection before its port closed; its known state
-            // stays valid
+            }
             disconnect();
             complain(node, String.valueOf(e.getMessage()));
             return !byPeer;

@@ -3,6 +3,7 @@ package dev.torc.manager;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -16,12 +17,12 @@ final class FakeNode implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private final Function<List<String>, String> reply;
-    private volatile boolean ended;
+    private final Thread accepting;
 
     /** @param reply returns the reply to the words of a command, as sent over the wire, or null for none */
     FakeNode(Function<List<String>, String> reply) throws IOException {
         this.reply = reply;
-        Thread.startVirtualThread(this::accept);
+        accepting = Thread.startVirtualThread(this::accept);
     }
 
     int port() {
@@ -33,9 +34,6 @@ final class FakeNode implements AutoCloseable {
             while (true) {
                 Socket socket = listener.accept();
                 open.add(socket);
-                if (ended) {
-                    socket.close(); // this connection came just before the port was closed
-                }
                 Thread.startVirtualThread(() -> serve(socket));
             }
         } catch (IOException closed) {
@@ -70,8 +68,12 @@ final class FakeNode implements AutoCloseable {
 
     /** Closes the port and all connections, as if the process had ended. */
     void end() throws IOException {
-        ended = true;
         listener.close();
+        try {
+            accepting.join(); // the port takes connections until this thread has left accept
+        } catch (InterruptedException e) {
+            throw new InterruptedIOException();
+        }
         for (Socket socket : open) {
             socket.close();
         }
