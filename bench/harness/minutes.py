@@ -8,6 +8,7 @@ import time
 from dataclasses import dataclass
 
 from . import paced
+from .host import Host
 from .report import percentile, say, table
 from .resp import command
 from .server import Server
@@ -115,6 +116,7 @@ class Result:
     longest: float
     cpu_s: float
     resident: int
+    stolen_percent: float
 
 
 def measure_all(kinds, states, load, server_core, client_core):
@@ -127,9 +129,11 @@ def measure_all(kinds, states, load, server_core, client_core):
             with Server(kind, cores=server_core, rehearses=True) as server:
                 _prepare(server, state, load, client_core)
                 before_s, resident = server.cpu_s(), server.rss_bytes()
-                phases = load.play(server)
+                host = Host(100)
+                phases = host.undisturbed(lambda: load.play(server))
                 p99s = [percentile(phase, 99) for phase in phases]
-                results.append(Result(name, p99s, max(map(max, phases)), server.cpu_s() - before_s, resident))
+                cpu_s = server.cpu_s() - before_s
+                results.append(Result(name, p99s, max(map(max, phases)), cpu_s, resident, host.taken[0]))
     return results
 
 
@@ -150,10 +154,11 @@ def _prepare(server, state, load, client_core):
 
 def summary(results):
     heads = ["server", "p99, median of the phases", "p99, worst phase", "longest", "processor time", "resident before"]
+    heads.append("taken by the host")
     rows = []
     for r in results:
         latencies = [f"{statistics.median(r.p99s):.2f} ms", f"{max(r.p99s):.2f} ms", f"{r.longest:.0f} ms"]
-        rows.append([r.name, *latencies, f"{r.cpu_s:.1f} s", f"{r.resident / 1e6:.0f} MB"])
+        rows.append([r.name, *latencies, f"{r.cpu_s:.1f} s", f"{r.resident / 1e6:.0f} MB", f"{r.stolen_percent:.1f} %"])
     return table(heads, rows)
 
 

@@ -27,7 +27,7 @@ public final class TrainingRun {
     private static final int TIME_LIMIT_SECONDS = 600;
 
     /** Rounds of the rehearsal. */
-    private static final int ROUNDS = Integer.getInteger("trounds", 60);
+    private static final int ROUNDS = 60;
 
     /** Number of keys to save and load. It gets all of that code compiled; four times as many gain nothing. */
     private static final int LOADED_KEYS = 50_000;
