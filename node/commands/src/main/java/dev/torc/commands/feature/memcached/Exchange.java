@@ -167,7 +167,8 @@ final class Exchange {
     /** Returns the seconds until the entry expires, rounded up; -1 if it never does. */
     long secondsLeft() {
         long at = expireAtMs();
-        return at == Record.NEVER ? -1 : Math.max(0, (at - nowMs() + 999) / 1000);
+        // This loop's turn may have begun before another loop set the time. Its clock would then add a second.
+        return at == Record.NEVER ? -1 : Math.max(0, (at - call.server().wallMs() + 999) / 1000);
     }
 
     /** Whether {@link #askedFor} was called since the value was stored. */
