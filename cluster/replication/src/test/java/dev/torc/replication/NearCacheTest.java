@@ -69,6 +69,12 @@ class NearCacheTest {
                 awaitTrue(replica::isLinked);
             }
             write(300);
+            // A fast machine may come here before any link broke under a full cache.
+            for (int i = 0; i < 100 && kept.get() == 0 && wrong.get() == null; i++) {
+                primary.ask("client kill type normal");
+                write(10);
+                LockSupport.parkNanos(3 * HEARTBEAT_NS);
+            }
             over = true;
             for (Thread cache : caches) {
                 cache.join();
@@ -173,6 +179,7 @@ class NearCacheTest {
 
     private void read(Random own) {
         try (NearCache cache = new NearCache(() -> primary, HEARTBEAT_NS)) {
+            long counted = 0;
             while (!over && wrong.get() == null) {
                 String key = "key" + own.nextInt(KEYS);
                 try {
@@ -187,9 +194,10 @@ class NearCacheTest {
                 } catch (IOException e) {
                     LockSupport.parkNanos(1_000_000); // the primary has ended or closed the connection
                 }
+                kept.addAndGet(cache.kept - counted);
+                counted = cache.kept;
                 LockSupport.parkNanos(100_000);
             }
-            kept.addAndGet(cache.kept);
             emptied.addAndGet(cache.emptied);
         } catch (IOException | RuntimeException e) {
             wrong.set(e.toString());
