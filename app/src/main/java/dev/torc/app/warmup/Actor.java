@@ -3,7 +3,6 @@ package dev.torc.app.warmup;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.client.ReplyScanner;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -38,7 +37,7 @@ final class Actor implements Closeable {
         while (awaited > 0) {
             int length = channel.read(view.clear());
             if (length < 0) {
-                throw new EOFException("the server closed a connection");
+                throw new IOException("the server closed a connection");
             }
             for (int at = 0; at < length; ) {
                 at += scanner.scan(input.address() + at, length - at);

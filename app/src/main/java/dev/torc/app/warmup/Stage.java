@@ -40,7 +40,7 @@ final class Stage implements AutoCloseable {
 
     /** The real server's settings that decide which code a request runs. */
     private static final List<String> SHARED_SETTINGS =
-            List.of("transport", "request-coalescing", "latency-tracking", "latency-monitor-threshold", "timeout");
+            List.of("transport", "request-coalescing", "latency-tracking", "latency-monitor-threshold");
 
     private static final String SETTINGS = """
             port 0

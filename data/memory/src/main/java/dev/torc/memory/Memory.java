@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Nothing checks an address, and a wrong one crashes the process. Only code that owns an address may use it, and
  * every length is checked before it gets here.
  *
- * <p>There are two ways to the memory. A segment's access is a chain of about thirty calls, which only the JVM's last
- * compiler takes away, so a new process is many times slower with it. The JDK's internal {@code Unsafe} is fast from
- * the start. It is used if the JVM's flags export it, as those of {@code torc} do.
+ * <p>There are two ways to the memory. A segment's access is a long chain of calls, which only the JVM's last compiler
+ * takes away, so a new process is many times slower with it. The JDK's internal {@code Unsafe} is fast from the start.
+ * It is used if the JVM's flags export it, as those of {@code torc} do.
  */
 public final class Memory {
     private static final MemorySegment ALL = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
