@@ -138,8 +138,8 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${torc.test.jvms}</forkCount>
-            <!-- With less inlining, tests that use the second compiler need a quarter less processor time. -->
-            <argLine>${torc.jvm.flags} -XX:TieredStopAtLevel=${torc.test.compiler} -XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
+            <!-- The limits of inlining are those of a server, so that tests which count allocations see its code. -->
+            <argLine>${torc.jvm.flags} -XX:TieredStopAtLevel=${torc.test.compiler} -XX:InlineSmallCode=600 -XX:FreqInlineSize=100 -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Servers that tests start inherit the checked mode, and leave the cores to the tests. -->
             <environmentVariables><TORC_CHECKED>true</TORC_CHECKED><TORC_REHEARSAL>no</TORC_REHEARSAL></environmentVariables>

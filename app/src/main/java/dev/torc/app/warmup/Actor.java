@@ -28,7 +28,7 @@ final class Actor implements Closeable {
     }
 
     void send(Batch batch) throws IOException {
-        channel.write(ByteBuffer.wrap(batch.bytes()));
+        channel.write(batch.bytes().asByteBuffer());
         awaited += batch.commands();
     }
 

@@ -2,6 +2,7 @@ package dev.torc.app.warmup;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,6 +39,10 @@ public final class Rehearsal implements Closeable {
     private final Random random = new Random(1);
 
     private final Blanks blanks = new Blanks(random, play.scripts());
+
+    /** Holds the batches. On the heap they would stay resident after the rehearsal. */
+    private final Arena arena = Arena.ofConfined();
+
     private final List<Batch> batches = new ArrayList<>();
     private final Deque<Actor> clients = new ArrayDeque<>();
     private final Deque<Actor> listeners = new ArrayDeque<>();
@@ -101,18 +106,20 @@ public final class Rehearsal implements Closeable {
                 Line line = play.requests().get(random.nextInt(play.requests().size()));
                 commands.addAll(line.commands(random::nextInt, blanks));
             }
-            batches.add(Batch.of(commands));
+            batches.add(Batch.of(commands).copyTo(arena));
         }
         return batches.get(sentBatches++ % BATCHES);
     }
 
     @Override
     public void close() throws IOException {
-        while (!clients.isEmpty()) {
-            clients.remove().close();
-        }
-        while (!listeners.isEmpty()) {
-            listeners.remove().close();
+        try (arena) {
+            while (!clients.isEmpty()) {
+                clients.remove().close();
+            }
+            while (!listeners.isEmpty()) {
+                listeners.remove().close();
+            }
         }
     }
 }

@@ -21,7 +21,7 @@ public final class WarmUp implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
 
-    /** Takes about 20 s of one core, half of it in the compilers. */
+    /** Takes about 15 s of one core, half of it in the compilers. */
     private static final int ROUNDS = 80;
 
     /** How long the end of the process waits for the stage to be taken down. */
