@@ -146,6 +146,12 @@ final class RestartCommand extends ClusterCommand.Looking {
                     .until(
                             _ -> System.nanoTime() - deadline >= 0 || !observer.isCold(replica),
                             _ -> ClusterText.address(replica) + " warms up");
+            if (System.nanoTime() - deadline >= 0 && observer.isCold(replica)) {
+                terminal.out()
+                        .println(ClusterText.address(replica) + " is not warm after " + patience
+                                + " s. The restart goes on, and its first requests may be slow.");
+                terminal.out().flush();
+            }
         }
     }
 

@@ -106,6 +106,21 @@ class StartAndRestartTest {
         }
     }
 
+    @Test
+    void aReplicaThatStaysColdIsNamed() throws IOException {
+        try (FakeServer cold = new FakeServer()) {
+            List<Node> members = List.of(spare("primary", cold), spare("a", cold));
+            cold.answer(_ -> "$6\r\nwarm:0\r\n");
+            RestartCommand restart = new RestartCommand();
+            StringWriter out = new StringWriter();
+            new CommandLine(restart).setOut(new PrintWriter(out)).parseArgs("--patience", "0");
+
+            restart.awaitWarm(observer, members);
+
+            assertThat(out.toString()).contains(cold.port() + " is not warm after 0 s");
+        }
+    }
+
     private static Node spare(String id, FakeServer server) {
         server.answer(_ -> "-LOADING this node does not know the users of its cluster yet\r\n");
         return new Node(id, 1, "127.0.0.1", Integer.parseInt(server.port()), 0, "", "");
