@@ -7,7 +7,7 @@ import statistics
 import time
 from dataclasses import dataclass
 
-from . import paced
+from . import client, paced
 from .host import Host
 from .report import percentile, say, table
 from .resp import command
@@ -17,6 +17,7 @@ RATE = 10_000
 CONNECTIONS = 16
 PHASE_S = 3
 IDLE_S = 30
+FULL_LOAD_S = (1, 5, 10, 15)
 KEYS = 100_000
 PHASES = ["GET, SET", "TTLs", "hashes", "sorted sets", "lists", "scripts, streams", "eviction", "snapshot", "then", "last"]
 STATES = {
@@ -115,26 +116,28 @@ class Result:
     p99s: list
     longest: float
     cpu_s: float
-    resident: int
     stolen_percent: float
 
 
-def measure_all(kinds, states, load, server_core, client_core):
-    os.sched_setaffinity(0, {int(client_core)})
+def measure_all(kinds, states, load, chosen):
+    os.sched_setaffinity(0, {int(chosen.client_core)})
     results = []
     for kind in kinds:
         for state in states if kind.name == "torc" else ["started"]:
             name = f"Torc, {STATES[state]}" if kind.name == "torc" else kind.version().capitalize()
             say(name)
-            with Server(kind, cores=server_core, rehearses=True) as server:
-                _prepare(server, state, load, client_core)
-                before_s, resident = server.cpu_s(), server.rss_bytes()
-                host = Host(100)
-                phases = host.undisturbed(lambda: load.play(server))
-                p99s = [percentile(phase, 99) for phase in phases]
-                cpu_s = server.cpu_s() - before_s
-                results.append(Result(name, p99s, max(map(max, phases)), cpu_s, resident, host.taken[0]))
+            host = Host(chosen.most_stolen)
+            phases, cpu_s = host.undisturbed(lambda: _measure(kind, state, load, host, chosen))
+            p99s = [percentile(phase, 99) for phase in phases]
+            results.append(Result(name, p99s, max(map(max, phases)), cpu_s, host.taken[0]))
     return results
+
+
+def _measure(kind, state, load, host, chosen):
+    with Server(kind, cores=chosen.server_core, rehearses=True) as server:
+        _prepare(server, state, load, chosen.client_core)
+        before_s = server.cpu_s()
+        return host.part(lambda: load.play(server)), server.cpu_s() - before_s
 
 
 def _prepare(server, state, load, client_core):
@@ -153,13 +156,30 @@ def _prepare(server, state, load, client_core):
 
 
 def summary(results):
-    heads = ["server", "p99, median of the phases", "p99, worst phase", "longest", "processor time", "resident before"]
-    heads.append("taken by the host")
+    heads = ["server", "p99, median of the phases", "p99, worst phase", "longest", "processor time", "taken by the host"]
     rows = []
     for r in results:
         latencies = [f"{statistics.median(r.p99s):.2f} ms", f"{max(r.p99s):.2f} ms", f"{r.longest:.0f} ms"]
-        rows.append([r.name, *latencies, f"{r.cpu_s:.1f} s", f"{r.resident / 1e6:.0f} MB", f"{r.stolen_percent:.1f} %"])
+        rows.append([r.name, *latencies, f"{r.cpu_s:.1f} s", f"{r.stolen_percent:.1f} %"])
     return table(heads, rows)
+
+
+def full_load(kinds, chosen):
+    """A table of what servers manage whose core is never free from their first PONG on."""
+    rows = []
+    for kind in kinds:
+        say(f"{kind.name} under full load")
+        with Server(kind, cores=chosen.server_core, rehearses=True) as server:
+            start, requests, rounds = time.monotonic(), 100_000, []
+            while (second := time.monotonic() - start) < FULL_LOAD_S[-1] + 1:
+                test = "get" if len(rounds) % 2 else "set"
+                seen = client.redis_benchmark(server.port, test, requests, 64, KEYS, cores=chosen.client_core)
+                rounds.append((second, seen))
+                requests = int(seen.per_second / 2)
+        rates = [[seen.per_second for second, seen in rounds if second < at + 1][-2:] for at in FULL_LOAD_S]
+        longest = max(seen.longest for _, seen in rounds)
+        rows.append([kind.name, *(f"{statistics.mean(rate) / 1e3:,.0f}" for rate in rates), f"{longest:.0f} ms"])
+    return table(["thousand requests a second", *(f"after {at} s" for at in FULL_LOAD_S), "longest wait"], rows)
 
 
 def by_phase(results):
