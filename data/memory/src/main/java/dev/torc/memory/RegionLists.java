@@ -31,10 +31,6 @@ final class RegionLists {
         return heads[length] - 1;
     }
 
-    int next(int region) {
-        return Region.next(region, link) - 1;
-    }
-
     void add(int region, int length) {
         int head = heads[length];
         Region.next(region, link, head);

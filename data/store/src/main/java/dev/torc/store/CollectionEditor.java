@@ -59,11 +59,6 @@ public final class CollectionEditor implements AutoCloseable {
         return collection;
     }
 
-    /** Returns the key that is open. */
-    public Key key() {
-        return key;
-    }
-
     /** Frees the memory that the editor keeps for its next use. */
     public void free() {
         log.close();

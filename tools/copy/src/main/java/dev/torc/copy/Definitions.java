@@ -134,7 +134,7 @@ public final class Definitions {
     public static List<Map<String, String>> libraries(ClusterClient side) throws IOException {
         return side.atAll(node -> {
             Map<String, String> texts = new TreeMap<>();
-            if (Info.of(node, "memory").text("number_of_libraries").equals("0")) {
+            if (node.info("memory").text("number_of_libraries").equals("0")) {
                 return texts; // this user need not have the right to list them
             }
             for (RespValue library : list(node, "FUNCTION", "LIST", "WITHCODE")) {

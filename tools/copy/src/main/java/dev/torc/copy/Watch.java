@@ -25,14 +25,14 @@ public final class Watch {
     /** Returns a text for each primary. It changes if the primary restarts, is replaced, or was a replica meanwhile. */
     static List<String> processes(ClusterClient side) throws IOException {
         side.cluster().forget();
-        return side.atAll(node -> Info.of(node, "server", "replication")).stream()
+        return side.atAll(node -> node.info("server", "replication")).stream()
                 .map(info -> info.text("run_id") + info.text("role") + info.text("master_replid2"))
                 .sorted()
                 .toList();
     }
 
     private long evicted() throws IOException {
-        return target.atAll(node -> Info.of(node, "stats")).stream()
+        return target.atAll(node -> node.info("stats")).stream()
                 .mapToLong(info -> info.number("evicted_keys"))
                 .sum();
     }

@@ -1,7 +1,6 @@
 package dev.torc.sync;
 
 import dev.torc.copy.Copier;
-import dev.torc.copy.Info;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
@@ -77,9 +76,8 @@ final class ChangedKeys implements AutoCloseable {
      */
     void listen() throws IOException {
         List<List<String>> before = silent;
-        silent = target.atAll(node -> SILENT.stream()
-                .map(Info.of(node, "server", "commandstats")::text)
-                .toList());
+        silent = target.atAll(node ->
+                SILENT.stream().map(node.info("server", "commandstats")::text).toList());
         names = areTold && silent.equals(before) ? names : null;
     }
 

@@ -2,10 +2,10 @@ package dev.torc.sync;
 
 import dev.torc.copy.Copier;
 import dev.torc.copy.DatabaseKey;
-import dev.torc.copy.Info;
 import dev.torc.copy.scan.Filter;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
@@ -58,7 +58,7 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         String version = "";
         for (Node node : sources) {
             try (NodeClient client = from.access().connect(node)) {
-                Info info = Info.of(client, "server", "memory", "commandstats");
+                InfoReply info = client.info("server", "memory", "commandstats");
                 version = info.version();
                 sourceBytes += info.number("used_memory");
                 info.fields().keySet().stream()
@@ -76,7 +76,7 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         String targetVersion = "";
         for (Node node : targets) {
             try (NodeClient client = to.access().connect(node)) {
-                Info info = Info.of(client, "server", "memory");
+                InfoReply info = client.info("server", "memory");
                 targetVersion = info.version();
                 long limit = info.number("maxmemory");
                 isLimited &= limit > 0;

@@ -1,8 +1,8 @@
 package dev.torc.sync;
 
-import dev.torc.copy.Info;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -39,9 +39,9 @@ final class SourceServer {
 
     /** Returns a replica that has all that the primary has now and can continue at a position, or else the primary. */
     static SourceServer preferReplica(NodeAccess access, Node primary, Position since) throws IOException {
-        Info info;
+        InfoReply info;
         try (NodeClient client = access.connect(primary, ANSWER_MS)) {
-            info = Info.of(client, "server", "replication");
+            info = client.info("server", "replication");
         }
         String history = info.text("master_replid");
         if (history.isEmpty() || info.isTorc()) {
@@ -62,7 +62,7 @@ final class SourceServer {
 
     private boolean isFit(String history, Position since) {
         try (NodeClient client = access.connect(node, ANSWER_MS)) {
-            Info info = linked(client);
+            InfoReply info = linked(client);
             if (!info.text("master_replid").equals(history)) {
                 return false; // behind address translation, the address may lead to another server
             }
@@ -99,7 +99,7 @@ final class SourceServer {
     /** Returns the offset after the last command that the primary has run. */
     long primaryOffset() throws IOException {
         try (NodeClient client = access.connect(primary, ANSWER_MS)) {
-            return Info.of(client, "replication").number("master_repl_offset");
+            return client.info("replication").number("master_repl_offset");
         }
     }
 
@@ -134,8 +134,8 @@ final class SourceServer {
         }
     }
 
-    private static Info linked(NodeClient replica) throws IOException {
-        Info info = Info.of(replica, "replication");
+    private static InfoReply linked(NodeClient replica) throws IOException {
+        InfoReply info = replica.info("replication");
         if (!info.text("master_link_status").equals("up")) {
             throw new IOException(replica.address() + ": this replica has lost its primary");
         }

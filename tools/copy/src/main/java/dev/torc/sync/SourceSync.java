@@ -2,7 +2,6 @@ package dev.torc.sync;
 
 import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.FatalException;
-import dev.torc.copy.Info;
 import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
@@ -99,7 +98,7 @@ final class SourceSync {
 
     private void read(SourceServer server, Copy copy, ReplicaSource replica) throws IOException {
         try (NodeClient client = server.connect()) {
-            boolean isTorc = Info.of(client, "server").isTorc();
+            boolean isTorc = client.info("server").isTorc();
             try {
                 if (isTorc) {
                     FeedSource.run(server, client, copy);

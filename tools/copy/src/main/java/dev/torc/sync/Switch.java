@@ -3,7 +3,6 @@ package dev.torc.sync;
 import dev.torc.copy.Audit;
 import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.FatalException;
-import dev.torc.copy.Info;
 import dev.torc.copy.Loss;
 import dev.torc.nodes.NodeClient;
 import dev.torc.topology.Node;
@@ -115,7 +114,7 @@ final class Switch {
         pausedNanos = System.nanoTime();
         for (Node node : primaries) {
             try (NodeClient client = job.from().access().connect(node)) {
-                if (Info.of(client, "replication").text("role").equals("slave")) {
+                if (client.info("replication").text("role").equals("slave")) {
                     throw new IOException(client.address()
                             + " is a replica (expected: --from names the primary, whose writers are paused)");
                 }

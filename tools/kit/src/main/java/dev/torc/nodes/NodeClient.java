@@ -1,6 +1,7 @@
 package dev.torc.nodes;
 
 import dev.torc.protocol.client.ErrorReplyException;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.ReplyMemory;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
@@ -99,6 +100,15 @@ public final class NodeClient implements AutoCloseable {
     /** Counts the memory of all further replies there too. */
     public void countRepliesIn(ReplyMemory memory) {
         client.countRepliesIn(memory);
+    }
+
+    /** Asks for sections of INFO one by one, because servers before Redis 7 take only one at a time. */
+    public InfoReply info(String... sections) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String section : sections) {
+            text.append(call("INFO", section).text()).append('\n');
+        }
+        return InfoReply.parse(text.toString());
     }
 
     /** Sets who gets the pushes of RESP3 that arrive before a reply. */

@@ -1,6 +1,7 @@
 package dev.torc.protocol.client;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The fields of a reply to INFO or CLUSTER INFO, which has a line {@code name:value} for each. */
@@ -11,7 +12,7 @@ public record InfoReply(Map<String, String> fields) {
 
     /** @param separator what stands between a name and its value */
     public static InfoReply parse(String text, char separator) {
-        Map<String, String> fields = new HashMap<>();
+        Map<String, String> fields = new LinkedHashMap<>();
         for (String line : text.lines().toList()) {
             int at = line.indexOf(separator);
             if (at > 0) {
@@ -33,5 +34,20 @@ public record InfoReply(Map<String, String> fields) {
         } catch (NumberFormatException e) {
             return 0;
         }
+    }
+
+    /** Returns whether the section {@code server} is Torc's. */
+    public boolean isTorc() {
+        return fields.containsKey("torc_version");
+    }
+
+    /** Returns the product and its version, such as {@code valkey 9.0.3}. */
+    public String version() {
+        for (String name : List.of("torc", "valkey", "redis")) {
+            if (fields.containsKey(name + "_version")) {
+                return name + " " + text(name + "_version");
+            }
+        }
+        return "version unknown";
     }
 }
