@@ -108,7 +108,9 @@ class Server:
     rehearses: lets Torc warm itself up, as it does by default. It then takes its core whenever it is idle, until `await_warm`.
     """
 
-    def __init__(self, kind, settings=None, cores="0", environment=None, start_timeout_s=600, on_start=None, rehearses=False):
+    def __init__(
+        self, kind, settings=None, cores="0", environment=None, start_timeout_s=600, on_start=None, rehearses=False
+    ):
         self.kind = kind
         self.name = kind.name
         self.port = free_port()
@@ -188,9 +190,11 @@ class Server:
         shutil.rmtree(self.directory, ignore_errors=True)
 
     def cpu_s(self):
-        """Processor time used until now by all its threads, user and system; in steps of 10 ms."""
-        fields = Path(f"/proc/{self.process.pid}/stat").read_text().rpartition(")")[2].split()
-        return (int(fields[11]) + int(fields[12])) / CLOCK_TICKS
+        """Processor time used until now by all its threads, user and system."""
+        clock = ctypes.c_int()
+        if ctypes.CDLL(None).clock_getcpuclockid(self.process.pid, ctypes.byref(clock)) != 0:
+            raise RuntimeError(f"{self.name} is gone")
+        return time.clock_gettime(clock.value)
 
     def fill(self, keys, value_bytes, ttl_s=None):
         """Sets `key:000000000000` and so on."""
