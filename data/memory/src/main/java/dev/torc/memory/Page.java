@@ -12,7 +12,7 @@ package dev.torc.memory;
  *   12   previous            in its list             place in Pool.blocks     in the list of runs
  *   16                       first free chunk; -1    isolated, 0 or 1         bytes, long
  *   20                       first never used chunk
- *   24                       live chunks
+ *   24                       live chunks                                      open {@link Loans}, long
  *   28                       below this many live
  *                            chunks it changes list
  *   32                       chunks in the page      bytes in use
@@ -54,6 +54,7 @@ final class Page {
     static final int BLOCK_POOL = 36;
 
     static final int RUN_BYTES = 16;
+    static final int RUN_LOANS = 24;
 
     /** The descriptor of the page at BASE, which is never handed out. */
     static final long NONE = Reservation.PAGES;

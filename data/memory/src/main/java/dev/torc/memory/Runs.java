@@ -40,12 +40,10 @@ final class Runs {
 
     /** Frees a run by its descriptor; returns its bytes. */
     long free(long page) {
-        long capacity = capacity(page);
         list.remove(page);
-        bytes -= capacity;
+        bytes -= capacity(page);
         Page.state(page, Page.UNUSED);
-        pages.free(Page.address(page), PageHeap.pages(capacity));
-        return capacity;
+        return Loans.end(pages, Page.address(page)); // the owner lets go like a borrower
     }
 
     void clear() {

@@ -518,6 +518,7 @@ public final class Partition extends PartitionLock {
             if (!index.isOwed(value)
                     && !LargeCollections.isLarge(old)
                     && !Record.isOnSsd(old)
+                    && !Record.isLent(old)
                     && (Record.size(Record.layout(old)) == size || Heap.roundUp(size) == heap.capacity(old))) {
                 record = old;
                 Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);

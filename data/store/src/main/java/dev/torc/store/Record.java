@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.Loans;
 import dev.torc.memory.Memory;
 import dev.torc.values.Varints;
 
@@ -408,6 +409,11 @@ public final class Record {
             return true;
         }
         return field == 0 && expireAtMs == NEVER;
+    }
+
+    /** Whether a reply is being sent from the record's value, which must not change meanwhile ({@link Loans}). */
+    static boolean isLent(long record) {
+        return valueLength(layout(record)) >= Loans.BYTES_MIN && Loans.isLent(record);
     }
 
     static void setEncoding(long record, int encoding) {

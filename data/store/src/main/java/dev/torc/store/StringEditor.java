@@ -5,7 +5,7 @@ import dev.torc.memory.Memory;
 
 /**
  * Changes strings in place if their chunks allow it. APPEND and SETRANGE write into a string, INCR and similar commands
- * replace its value. If a snapshot still has to save the record, it stays unchanged and the key gets another one.
+ * replace its value. If a snapshot or a reply still needs the record, it stays unchanged and the key gets another one.
  *
  * <p>Guarded by the partition's lock. Records passed to these methods must come from a {@link Partition#find} under the
  * same lock.
@@ -70,7 +70,7 @@ public final class StringEditor {
     private long own(int db, Key key, long record, int newLength) {
         long layout = Record.layout(record);
         boolean grows = newLength > Record.valueLength(layout);
-        if (!isOwed(db, key, record)) {
+        if (!mustStay(db, key, record)) {
             Record.forgetSsd(record);
             if (!grows || resizeInPlace(record, layout, newLength)) {
                 return record;
@@ -89,19 +89,21 @@ public final class StringEditor {
      * @return the record
      */
     public long setValue(int db, Key key, long record, int encoding, long value, int valueLength) {
-        boolean isOwed = isOwed(db, key, record);
-        if (!isOwed) {
+        boolean mustStay = mustStay(db, key, record);
+        if (!mustStay) {
             Record.forgetSsd(record);
         }
         long layout = Record.layout(record);
         long target = record;
-        if (!isOwed && Record.valueLength(layout) == valueLength) {
+        if (!mustStay && Record.valueLength(layout) == valueLength) {
             Record.setEncoding(record, encoding);
         } else {
             long expireAtMs = Record.expireAtMs(record, layout);
             long extension = Record.extension(record, layout);
             long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
-            if (!isOwed && Heap.roundUp(size) == heap.capacity(record) && resizeInPlace(record, layout, valueLength)) {
+            if (!mustStay
+                    && Heap.roundUp(size) == heap.capacity(record)
+                    && resizeInPlace(record, layout, valueLength)) {
                 Record.setEncoding(record, encoding);
             } else {
                 target = heap.allocate(size, Heap.RECORDS);
@@ -118,8 +120,8 @@ public final class StringEditor {
         return target;
     }
 
-    private boolean isOwed(int db, Key key, long record) {
-        return databases.indexForWriting(db).isOwed(key.hash(), record);
+    private boolean mustStay(int db, Key key, long record) {
+        return Record.isLent(record) || databases.indexForWriting(db).isOwed(key.hash(), record);
     }
 
     /**

@@ -29,6 +29,9 @@ final class LoopContext {
     /** Bytes of one read: what a deep pipeline of small requests brings between two polls. */
     static final int READ_BYTES = 64 << 10;
 
+    /** Bytes of one read from a client that sends large values, so that most of them need no buffer of their own. */
+    static final int LARGE_READ_BYTES = 256 << 10;
+
     private static final int REPLY_BYTES = 256 << 10;
 
     /** How often the wall clock is read. In between the loop's monotonic clock is added. */
@@ -79,7 +82,7 @@ final class LoopContext {
         this.memory = new NetworkMemory(pages, budget);
         this.budget = budget;
         this.eviction = eviction;
-        this.readBuffer = NativeBuffer.permanent(READ_BYTES);
+        this.readBuffer = NativeBuffer.permanent(LARGE_READ_BYTES);
         this.replyBuffer = NativeBuffer.permanent(REPLY_BYTES);
         this.mailbox = new Mailbox(loop, loop::inLoop, server.mail());
         this.stats = LoopStats.of(server).add();

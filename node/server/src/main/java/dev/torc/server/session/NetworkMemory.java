@@ -4,6 +4,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Guards;
 import dev.torc.memory.Heap;
+import dev.torc.memory.Loans;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
 import dev.torc.protocol.reply.BufferPool;
@@ -100,23 +101,27 @@ public final class NetworkMemory implements BufferPool {
 
     private static final int KIND = Heap.OTHER;
 
+    private final PageHeap pages;
     private final Heap heap;
     private final Budget budget;
 
     public NetworkMemory(PageHeap pages, Budget budget) {
+        this.pages = pages;
         this.heap = new Heap(pages);
         this.budget = budget;
     }
 
     @Override
     public long acquire(int minBytes) {
-        long bytes = Heap.roundUp(minBytes);
+        // A large buffer takes whole pages. Otherwise each would cost a system call for its last page, and page faults.
+        long wanted = minBytes > PageHeap.PAGE_SIZE ? (long) PageHeap.pages(minBytes) * PageHeap.PAGE_SIZE : minBytes;
+        long bytes = Heap.roundUp(wanted);
         if (!budget.take(bytes)) {
             return 0;
         }
         long address = 0;
         try {
-            address = CheckedMode.ON ? allocateGuarded(bytes) : heap.allocate(minBytes, KIND);
+            address = CheckedMode.ON ? allocateGuarded(bytes) : heap.allocate(wanted, KIND);
         } catch (MemoryExhaustedException e) {
             budget.give(bytes);
             return 0;
@@ -148,5 +153,21 @@ public final class NetworkMemory implements BufferPool {
     public void release(long address) {
         budget.give(size(address));
         heap.free(CheckedMode.ON ? address - Guards.BYTES : address, KIND);
+    }
+
+    /** A borrowed chunk counts like a copy, because it stays in memory even if its key is deleted. */
+    @Override
+    public boolean borrow(long chunk) {
+        long bytes = Loans.bytes(chunk);
+        if (bytes == 0 || !budget.take(bytes)) {
+            return false;
+        }
+        Loans.begin(chunk);
+        return true;
+    }
+
+    @Override
+    public void giveBack(long chunk) {
+        budget.give(Loans.end(pages, chunk));
     }
 }

@@ -50,6 +50,12 @@ class Session implements ConnectionHandler, ClientConnection {
 
     private static final int OWN_BUFFER_MIN = 4 << 10;
 
+    /** How many times the bytes that have come a buffer may hold: an announced length is believed only that far. */
+    private static final int TRUST = 16;
+
+    /** Room behind a large argument for the options that may follow it. */
+    private static final int OPTION_BYTES = 256;
+
     final LoopContext context;
     private final Connection connection;
     final Client client;
@@ -87,6 +93,10 @@ class Session implements ConnectionHandler, ClientConnection {
     private long heldFrom;
 
     private boolean held;
+
+    /** Whether the last request that a read left over was longer than an ordinary read. */
+    private boolean sendsLargeValues;
+
     boolean moreToRun;
     boolean broken;
     private long softLimitSinceMs;
@@ -121,7 +131,7 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public int readCapacity() {
         if (own == 0) {
-            return LoopContext.READ_BYTES;
+            return sendsLargeValues ? LoopContext.LARGE_READ_BYTES : LoopContext.READ_BYTES;
         }
         if (waiting == ownCapacity) {
             growOwn();
@@ -130,11 +140,21 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     /**
-     * Doubles the buffer, at most to what the request needs: an announced length is believed only as its bytes come.
+     * Returns the size of a buffer for a request of which so many bytes have come. The sizes are counted down from what
+     * the request needs, so that the last step is the largest and few bytes are copied.
      */
+    private long roomFor(int bytes) {
+        int trust = context.budget.isTight() ? 2 : TRUST;
+        long room = needed + OPTION_BYTES;
+        while (room > (long) trust * bytes) {
+            room = Math.ceilDiv(room, trust);
+        }
+        return room;
+    }
+
     private void growOwn() {
-        long wanted = Math.min(Math.max(needed, waiting + 1L), 2L * ownCapacity);
-        wanted = Math.max(wanted, ownCapacity + (long) OWN_BUFFER_MIN);
+        // The parser knows only the next argument's end. Without a least step, a long MSET would be copied for each.
+        long wanted = Math.max(roomFor(waiting), ownCapacity + Math.max(ownCapacity / 4L, OWN_BUFFER_MIN));
         long wider = wanted > Integer.MAX_VALUE - 64 ? 0 : context.memory.acquire((int) wanted);
         if (wider == 0) {
             breakOff("there is no room for its request, " + wanted + " bytes of it");
@@ -221,7 +241,8 @@ class Session implements ConnectionHandler, ClientConnection {
         if (length == 0 || broken || client.closeAfterReply()) {
             return;
         }
-        long capacity = Math.max(length, Math.min(needed, 2L * length));
+        sendsLargeValues = !moreToRun && needed > LoopContext.READ_BYTES;
+        long capacity = Math.max(length, roomFor(length));
         own = context.memory.acquire((int) Math.max(capacity, OWN_BUFFER_MIN));
         if (own == 0) {
             breakOff("network memory is used up");

@@ -17,4 +17,19 @@ public interface BufferPool {
 
     /** Gives back a chunk that {@link #acquire} returned. */
     void release(long address);
+
+    /**
+     * Borrows a chunk of the store, so that its bytes stay as they are until {@link #giveBack}. The caller holds the
+     * chunk's lock.
+     *
+     * @return false if the chunk cannot be lent, or the budget does not allow it
+     */
+    default boolean borrow(long chunk) {
+        return false;
+    }
+
+    /** Ends what {@link #borrow} began. Takes no partition's lock. */
+    default void giveBack(long chunk) {
+        throw new IllegalStateException("nothing was borrowed");
+    }
 }

@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  * <p>An idle connection owns no memory. When a connection's turn begins, its loop lends it the loop's chunk
  * ({@link #attach}). Replies are written there and sent from there. Bytes that the socket did not take are moved to a
  * chunk of the connection's own ({@link #detach}), so that the next connection can use the loop's chunk. Chunks from
- * the {@link BufferPool} follow for a reply that does not fit, or that is written outside a turn (a push message). A
- * large value is copied once, into a chunk made for it.
+ * the {@link BufferPool} follow for a reply that does not fit, or that is written outside a turn (a push message).
  *
- * <p>A chunk begins with a header of 32 bytes: next chunk, previous chunk, end of data, stream offset of its first
- * byte. For the last chunk, fields hold the end and the offset; they are written to the header when the chain grows. So
- * lending the loop's chunk touches no memory.
+ * <p>A large value is not copied: its chunk has only the address of its bytes, which the store has lent
+ * ({@link #borrow}). Such a chunk is never the last one, and no mark lies in it or at its end.
+ *
+ * <p>A chunk begins with a header of 40 bytes: next chunk, previous chunk, end of data, stream offset of its first
+ * byte, and the store's chunk that it has borrowed, or 0. For the last chunk, fields hold the end and the offset; they
+ * are written to the header when the chain grows. So lending the loop's chunk touches no memory.
  *
  * <h2>Positions</h2>
  *
@@ -55,7 +57,8 @@ public final class Output {
     private static final int PREVIOUS = 8;
     private static final int END = 16;
     private static final int OFFSET = 24;
-    private static final int HEADER = 32;
+    private static final int BORROWED = 32;
+    private static final int HEADER = 40;
 
     /** Smallest size of a further chunk in bytes. */
     private static final int MIN_CHUNK = 16 << 10;
@@ -182,6 +185,7 @@ public final class Output {
             Memory.putLong(own + OFFSET, sent);
         }
         Memory.putLong(own + PREVIOUS, 0);
+        Memory.putLong(own + BORROWED, 0);
         head = own;
         start = own + HEADER;
         shared = 0;
@@ -262,11 +266,11 @@ public final class Output {
             if (head == shared) {
                 shared = 0;
             } else {
-                release(head);
+                drop(head);
             }
             Memory.putLong(next + PREVIOUS, 0);
             head = next;
-            start = next + HEADER;
+            start = Memory.getLong(next + BORROWED) == 0 ? next + HEADER : Memory.getLong(next + HEADER);
         }
         if (head != tail || start != position || head == 0) {
             return;
@@ -423,7 +427,7 @@ public final class Output {
             position = Memory.getLong(tail + END);
             tailOffset = Memory.getLong(tail + OFFSET) - (tail + HEADER);
             limit = tail == shared ? sharedLimit : tail + pool.capacity(tail);
-            release(dropped);
+            drop(dropped);
         }
         position = mark - tailOffset;
         if (head == tail && start == position && head != 0 && head != shared) {
@@ -560,8 +564,55 @@ public final class Output {
         long chunk = pendingBytes() > pendingMax ? 0 : acquire((int) size);
         if (chunk == 0) {
             overflow();
-            return;
+        } else {
+            link(chunk);
         }
+    }
+
+    /**
+     * Appends bytes of a chunk of the store without copying them. More of the same reply must come before and after
+     * them. Returns false, and appends nothing, if they must be copied.
+     */
+    boolean borrow(long lender, long address, int length) {
+        if (discarding || pendingBytes() > pendingMax) {
+            return false;
+        }
+        long chunk = acquire(HEADER + Long.BYTES);
+        if (chunk == 0) {
+            return false;
+        }
+        long behind = acquire(2 * MAX_RESERVE);
+        if (behind == 0 || !pool.borrow(lender)) {
+            release(chunk);
+            if (behind != 0) {
+                release(behind);
+            }
+            return false;
+        }
+        long offset = tailOffset + position;
+        link(chunk);
+        position = address + length;
+        tailOffset = offset - address;
+        link(behind);
+        Memory.putLong(chunk + OFFSET, offset);
+        Memory.putLong(chunk + BORROWED, lender);
+        Memory.putLong(chunk + HEADER, address);
+        owned += length;
+        return true;
+    }
+
+    /** Frees a chunk that has left the chain, and gives back what it has borrowed. */
+    private void drop(long chunk) {
+        long lender = Memory.getLong(chunk + BORROWED);
+        if (lender != 0) {
+            owned -= Memory.getLong(chunk + END) - Memory.getLong(chunk + HEADER);
+            pool.giveBack(lender);
+        }
+        release(chunk);
+    }
+
+    /** Makes an empty chunk of the pool the last of the chain. */
+    private void link(long chunk) {
         long offset = tailOffset + position;
         if (tail == 0) {
             head = chunk;
@@ -573,6 +624,7 @@ public final class Output {
             Memory.putLong(tail + OFFSET, tailOffset + tail + HEADER);
         }
         Memory.putLong(chunk + PREVIOUS, tail);
+        Memory.putLong(chunk + BORROWED, 0);
         tail = chunk;
         position = chunk + HEADER;
         limit = chunk + pool.capacity(chunk);
@@ -623,7 +675,7 @@ public final class Output {
         for (long chunk = head; chunk != 0; ) {
             long next = chunk == tail ? 0 : Memory.getLong(chunk + NEXT);
             if (chunk != shared) {
-                release(chunk);
+                drop(chunk);
             }
             chunk = next;
         }

@@ -1,5 +1,7 @@
 package dev.torc.protocol.reply;
 
+import dev.torc.memory.CheckedMode;
+import dev.torc.memory.Loans;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Numbers;
 
@@ -35,6 +37,8 @@ public final class Reply {
     private static final int OK = word("+OK\r");
     private static final int NULL_BULK = word("$-1\r");
     private static final int NULL_ARRAY = word("*-1\r");
+
+    private static final int STEP = 32;
 
     private static final BufferPool NO_MEMORY = new BufferPool() {
         @Override
@@ -166,10 +170,39 @@ public final class Reply {
             return;
         }
         p = Digits.line(p, '$', length);
-        Memory.copy(address, p, length);
+        copyApart(address, p, length);
         p += length;
         Memory.putShort(p, CRLF);
         o.position = p + 2;
+    }
+
+    /** Copies between ranges that do not overlap. A short value is copied here, because a call would cost more. */
+    private static void copyApart(long from, long to, int length) {
+        if (length <= STEP || length > 8 * STEP || CheckedMode.ON) {
+            Memory.copy(from, to, length);
+            return;
+        }
+        int last = length - STEP;
+        for (int at = 0; at != last; at = Math.min(at + STEP, last)) {
+            Memory.copy(from + at, to + at, STEP);
+        }
+        Memory.copy(from + last, to + last, STEP);
+    }
+
+    /**
+     * Writes a bulk string that lies in a chunk of the store, whose lock the caller holds. A large one is sent from
+     * there, without a copy.
+     */
+    public void storedBulk(long chunk, long address, int length) {
+        if (length < Loans.BYTES_MIN) {
+            bulk(address, length);
+            return;
+        }
+        header('$', length);
+        if (!output.borrow(chunk, address, length)) {
+            output.write(address, length);
+        }
+        lineEnd();
     }
 
     public void bulk(byte[] value) {

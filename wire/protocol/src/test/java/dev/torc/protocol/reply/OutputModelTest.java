@@ -202,7 +202,7 @@ class OutputModelTest {
 
     private void write(StringBuilder written, int replies) {
         for (int i = 0; i < replies; i++) {
-            switch (random.nextInt(6)) {
+            switch (random.nextInt(7)) {
                 case 0 -> {
                     reply.ok();
                     written.append("+OK\r\n");
@@ -231,6 +231,15 @@ class OutputModelTest {
                     String text = Memory.toLatin1(bulk, random.nextInt(random.nextInt(20) == 0 ? 3000 : 30));
                     reply.bulk(text);
                     append(written, text);
+                }
+                case 5 -> {
+                    int length = 1 + random.nextInt(3000);
+                    reply.beginBulk(length);
+                    if (!reply.output().borrow(bulk, bulk + 1, length)) {
+                        reply.output().write(bulk + 1, length);
+                    }
+                    reply.output().write(new byte[] {'\r', '\n'}, 0, 2);
+                    append(written, Memory.toLatin1(bulk + 1, length));
                 }
                 default -> {
                     int length = random.nextInt(random.nextInt(20) == 0 ? BULK_MAX : 200);

@@ -18,6 +18,7 @@ final class TestPool implements BufferPool, AutoCloseable {
     private final Map<Long, Integer> lent = new HashMap<>();
     private final Map<Integer, java.util.ArrayDeque<Long>> free = new HashMap<>();
     private boolean exact;
+    private int borrowed;
     private int refuseAfter = Integer.MAX_VALUE;
 
     /** Chunks are exactly as large as asked for, not rounded up. */
@@ -32,7 +33,7 @@ final class TestPool implements BufferPool, AutoCloseable {
     }
 
     int lentChunks() {
-        return lent.size();
+        return lent.size() + borrowed;
     }
 
     long lentBytes() {
@@ -72,6 +73,19 @@ final class TestPool implements BufferPool, AutoCloseable {
             }
         }
         Objects.requireNonNull(free.get(capacity)).add(address);
+    }
+
+    @Override
+    public boolean borrow(long chunk) {
+        borrowed++;
+        return true;
+    }
+
+    @Override
+    public void giveBack(long chunk) {
+        if (--borrowed < 0) {
+            throw new IllegalStateException("given back twice or never borrowed: " + chunk);
+        }
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class StringCommands {
             return false;
         }
         long layout = Record.layout(record);
-        call.reply().bulk(Record.valueAddress(record, layout), Record.valueLength(layout));
+        call.reply().storedBulk(record, Record.valueAddress(record, layout), Record.valueLength(layout));
         return true;
     }
 
