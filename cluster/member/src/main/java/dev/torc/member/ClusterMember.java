@@ -162,6 +162,7 @@ public final class ClusterMember implements ServerCluster {
                 control,
                 new ShardSlots(slots, encrypted),
                 clocks,
+                decisions::after,
                 Timing.DEFAULT,
                 server.settings().replication.minReplicasToAck.intValue(),
                 this::adopt,

@@ -53,6 +53,11 @@ final class ShardReplication implements ShardControl {
             replication.processName(process);
             connect(); // the primary must know this node by its registered name
         }
+        askFollowers();
+    }
+
+    @Override
+    public void askFollowers() {
         if (replication.leads(epoch)) {
             replication.askFollowers();
         }

@@ -35,16 +35,12 @@ final class Views {
                 .filter(node -> topology.shardOf(node.id()) == null)
                 .map(this::node)
                 .toList();
-        short[] owners = new short[Topology.SLOTS];
-        for (int slot = 0; slot < owners.length; slot++) {
-            owners[slot] = (short) topology.owner(slot);
-        }
         return new ClusterView(
                 topology.epoch(),
                 myself,
                 topology.shards().stream().map(this::shard).toList(),
                 spares,
-                owners);
+                topology.ownerTable());
     }
 
     private ClusterView.Shard shard(Shard shard) {

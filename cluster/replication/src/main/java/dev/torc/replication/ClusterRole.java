@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ public final class ClusterRole {
     private final Acknowledgements gate;
     private final BooleanSupplier lacksReplicas;
     private final Runnable progress;
+    private final AtomicReference<@Nullable Runnable> onLinked = new AtomicReference<>();
 
     /** An order that could not be carried out yet, or null. */
     private @Nullable Order due;
@@ -346,6 +348,20 @@ public final class ClusterRole {
     /** Returns whether this server follows its primary and has everything up to some position. */
     public boolean isLinked() {
         return role.isLinked();
+    }
+
+    /** Runs a short action once, as soon as {@link #isLinked} holds. It replaces an action that still waits. */
+    public void whenLinked(Runnable action) {
+        onLinked.set(action);
+        noticeLink();
+    }
+
+    /** Called after each message of the primary. */
+    void noticeLink() {
+        Runnable action = onLinked.get();
+        if (action != null && isLinked() && onLinked.compareAndSet(action, null)) {
+            action.run();
+        }
     }
 
     /** Returns for how long nothing was heard of the primary, or 0 without a primary. */

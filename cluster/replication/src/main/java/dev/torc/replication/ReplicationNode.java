@@ -54,6 +54,11 @@ public final class ReplicationNode implements ServerReplication {
     private static final long TICK_MS = 100;
     private static final int TICKS_A_SECOND = 10;
 
+    /** How long a replica's request waits for this node to lead. The replica may have heard of the promotion first. */
+    private static final long PROMOTION_WAIT_MS = 500;
+
+    private static final long FAILOVER_PAUSE_MIN_NS = 200_000;
+
     private final TorcServer torc;
     private final ServerState server;
     private final ReplicationSettings settings;
@@ -182,10 +187,7 @@ public final class ReplicationNode implements ServerReplication {
         shards.look();
         followers.sample();
         postponed.look();
-        Follower next = failover.look();
-        if (next != null) {
-            changePlaces(next);
-        }
+        advanceFailover();
         if (ticks % TICKS_A_SECOND == 0) {
             everySecond();
         }
@@ -251,6 +253,10 @@ public final class ReplicationNode implements ServerReplication {
         if (postponed.any()) {
             postponed.look();
         }
+        ClusterRole inCluster = clusterRole;
+        if (inCluster != null) {
+            inCluster.noticeLink();
+        }
         PrimaryLink current = role.link();
         if (failover.state() == Failover.State.SWITCHING && current != null && current.state() == Link.CONNECTED) {
             failover.end();
@@ -271,8 +277,26 @@ public final class ReplicationNode implements ServerReplication {
         if (!failover.claim()) {
             return Errors.FAILOVER_RUNNING.text();
         }
-        thread.submit(() -> failover.begin(host, port, timeoutMs, force, torc::awaitLoops));
+        thread.submit(() -> {
+            failover.begin(host, port, timeoutMs, force, torc::awaitLoops);
+            hurryFailover(FAILOVER_PAUSE_MIN_NS);
+        });
         return null;
+    }
+
+    /** Looks at a failover that has just begun, with growing pauses, until ticks are as good. */
+    private void hurryFailover(long pauseNs) {
+        advanceFailover();
+        if (failover.state() == Failover.State.WAITING && pauseNs < TimeUnit.MILLISECONDS.toNanos(TICK_MS)) {
+            thread.after(pauseNs, () -> hurryFailover(pauseNs + pauseNs / 4));
+        }
+    }
+
+    private void advanceFailover() {
+        Follower next = failover.look();
+        if (next != null) {
+            changePlaces(next);
+        }
     }
 
     private void changePlaces(Follower next) {
@@ -314,6 +338,9 @@ public final class ReplicationNode implements ServerReplication {
         } catch (LinkException e) {
             server.log().warn("No link for {}: {}", client.connection().remoteAddress(), e.getMessage());
             return "ERR " + e.getMessage();
+        }
+        if (clusterRole != null && !postponed.isOver(client, role::isPrimary, PROMOTION_WAIT_MS)) {
+            return null; // the request will come again
         }
         if (clusterRole != null && !role.isPrimary()) {
             // This process is not primary yet. A replica may have more data, which it would delete to copy this

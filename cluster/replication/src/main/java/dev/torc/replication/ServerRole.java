@@ -204,8 +204,8 @@ final class ServerRole {
         server.settings().replication.replicaOf.now("", 0);
         Leases.of(server)
                 .forget(server.keyspace(), SlotSet.ALL); // since they were granted, another primary may have answered
-        target = null; // writes are accepted from now on
         followers.cutAll(); // replicas connect again and learn the epoch
+        target = null; // writes and replicas are accepted from now on
         server.log().info("This server is a primary now, in epoch {}", epoch);
         progress.run();
     }

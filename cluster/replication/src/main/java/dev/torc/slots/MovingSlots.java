@@ -19,7 +19,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. Only {@link #close} blocks.
  */
 public final class MovingSlots implements AutoCloseable {
-    private static final long PRIMARY_CHECK_MS = 10;
-
     /** Maximum number of simultaneous fetches. Each has a thread, which the journal knows. */
     private static final int FETCHES_MAX = 6;
 
@@ -197,7 +194,7 @@ public final class MovingSlots implements AutoCloseable {
             ended.add(handedOver);
         } else if (!leads && !resting && mine != null && !frozen.has(handedOver)) {
             handedOver = frozen.freezeBriefly(owned);
-            submit(this::awaitPrimary);
+            role.whenLinked(this::endHandover);
         }
         coming.forEach((fetch, hold) -> {
             if (!fetches.contains(fetch)) {
@@ -208,13 +205,10 @@ public final class MovingSlots implements AutoCloseable {
         frozen.show(next, ended);
     }
 
-    private synchronized void awaitPrimary() {
-        if (frozen.has(handedOver) && role.isLinked()) {
+    private synchronized void endHandover() {
+        if (frozen.has(handedOver)) {
             frozen.thaw(handedOver);
             frozen.publish();
-        }
-        if (frozen.has(handedOver) && !closed) {
-            control.schedule(this::awaitPrimary, PRIMARY_CHECK_MS, TimeUnit.MILLISECONDS);
         }
     }
 

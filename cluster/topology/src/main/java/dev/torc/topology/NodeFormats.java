@@ -27,6 +27,7 @@ public record NodeFormats(int highest, Map<String, Integer> lower) {
 
     private static final String KIND = "torc-formats";
     private static final int CHANGES_SHARDS = 3;
+    private static final int APPOINTS = 3;
     private static final int LEVEL_MAX = 9_999;
     private static final int MAX_BYTES = 1_000_000;
 
@@ -70,6 +71,11 @@ public record NodeFormats(int highest, Map<String, Integer> lower) {
      */
     public Optional<String> tooOldToChangeShards(Topology topology) {
         return oldest(topology.nodes().stream().map(Node::id).toList()).filter(node -> level(node) < CHANGES_SHARDS);
+    }
+
+    /** Returns whether a node is known to understand {@link Question.Appoint}. */
+    public boolean canAppoint(String node) {
+        return level(node) >= APPOINTS;
     }
 
     /** Writes {@code torc-formats 1} and the highest level, followed by a line for each node below it. */

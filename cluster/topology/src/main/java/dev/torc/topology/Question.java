@@ -15,11 +15,21 @@ public sealed interface Question {
      */
     record HandOver(long epoch, String successor) implements Question {}
 
-    /** Writes one line, {@code torc-question 1 pulse EPOCH} or {@code torc-question 1 hand-over EPOCH PROCESS}. */
+    /**
+     * Asks a primary to commit its successor's lease itself, as soon as the successor has everything. Writes then wait
+     * for no manager. Nodes below format level 3 do not know this question.
+     *
+     * @param requestVersion version of the operator's request, which the same commit deletes; -1 if there is none
+     */
+    record Appoint(long epoch, String successor, int requestVersion) implements Question {}
+
+    /** Writes one line: {@code torc-question 1}, the kind and the fields. */
     default byte[] encode() {
         String text = switch (this) {
             case Pulse pulse -> "pulse " + pulse.topologyEpoch();
             case HandOver handOver -> "hand-over " + handOver.epoch() + " " + handOver.successor();
+            case Appoint appoint ->
+                "appoint " + appoint.epoch() + " " + appoint.successor() + " " + appoint.requestVersion();
         };
         return ("torc-question 1 " + text).getBytes(StandardCharsets.US_ASCII);
     }
@@ -31,6 +41,9 @@ public sealed interface Question {
         Question question = switch (kind) {
             case "pulse" -> new Pulse(fields.number("epoch", 0, Long.MAX_VALUE));
             case "hand-over" -> new HandOver(fields.number("epoch", 0, Long.MAX_VALUE), fields.name("successor"));
+            case "appoint" ->
+                new Appoint(fields.number("epoch", 0, Long.MAX_VALUE), fields.name("successor"), (int)
+                        fields.number("request's version", -1, Integer.MAX_VALUE));
             default -> throw new MalformedException("unknown question '" + kind + "'");
         };
         fields.end();

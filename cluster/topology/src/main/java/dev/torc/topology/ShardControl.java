@@ -85,6 +85,9 @@ public interface ShardControl {
 
     List<Follower> followers();
 
+    /** Asks the replicas to report their offsets at once. Without this they do so about ten times a second. */
+    void askFollowers();
+
     /**
      * Returns whether this node has had everything of the primary's journal up to some position since it follows that
      * primary.

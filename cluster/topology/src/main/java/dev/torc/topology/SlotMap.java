@@ -37,14 +37,20 @@ final class SlotMap {
         this.isAtGoal = Arrays.equals(owners, this.goal);
         this.maxRate = isAtGoal ? 0 : maxRate;
         this.moves = List.copyOf(moves);
-        int first = 0;
-        for (int slot = 1; slot <= owners.length; slot++) {
-            if (slot == owners.length || owners[slot] != owners[first]) {
-                ranges.computeIfAbsent((int) owners[first], shard -> new ArrayList<>())
-                        .add(new SlotRange(first, slot - 1));
-                first = slot;
-            }
+        for (int first = 0, end; first < owners.length; first = end) {
+            end = endOfRun(owners, first);
+            ranges.computeIfAbsent((int) owners[first], shard -> new ArrayList<>())
+                    .add(new SlotRange(first, end - 1));
         }
+    }
+
+    /**
+     * Returns the first slot after {@code first} that has another shard, or the number of slots. Writes wait for this
+     * during a failover, when a loop over all slots would be interpreted.
+     */
+    static int endOfRun(short[] shards, int first) {
+        int same = Arrays.mismatch(shards, first, shards.length - 1, shards, first + 1, shards.length);
+        return same < 0 ? shards.length : first + same + 1;
     }
 
     /** Returns the slots of a shard in ascending order. */
@@ -155,7 +161,8 @@ final class SlotMap {
     private static void check(String what, short[] numbers, List<Shard> shards) {
         require(numbers.length == Topology.SLOTS, numbers.length + " slots (expected: " + Topology.SLOTS + ")");
         int shardCount = Math.max(1, shards.size());
-        for (short number : numbers) {
+        for (int first = 0; first < numbers.length; first = endOfRun(numbers, first)) {
+            short number = numbers[first];
             if (number < 0 || number >= shardCount) {
                 throw new MalformedException("topology: " + what + " of shard " + number);
             }

@@ -277,6 +277,11 @@ public final class Topology {
         return new Topology(previous.epoch + 1, nodes.values(), shards, marks, slots);
     }
 
+    /** Returns for each slot the index of its shard, in a new array. */
+    public short[] ownerTable() {
+        return slots.owners().clone();
+    }
+
     SlotMap slotMap() {
         return slots;
     }

@@ -1,5 +1,6 @@
 package dev.torc.topology;
 
+import java.util.Arrays;
 import dev.torc.topology.Topology.SlotRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -80,12 +81,9 @@ public final class TopologyFormat {
 
     private static void writeRuns(String kind, short[] shards, StringBuilder text) {
         text.append(kind);
-        int first = 0;
-        for (int slot = 1; slot <= shards.length; slot++) {
-            if (slot == shards.length || shards[slot] != shards[first]) {
-                text.append(' ').append(slot - first).append('*').append(shards[first]);
-                first = slot;
-            }
+        for (int first = 0, end; first < shards.length; first = end) {
+            end = SlotMap.endOfRun(shards, first);
+            text.append(' ').append(end - first).append('*').append(shards[first]);
         }
         text.append('\n');
     }
@@ -204,9 +202,8 @@ public final class TopologyFormat {
             int end = slot + (int) parts.number("length", 1, Topology.SLOTS - slot);
             short owner = (short) parts.number("shard", 0, MAX_SHARDS - 1);
             parts.end();
-            while (slot < end) {
-                owners[slot++] = owner;
-            }
+            Arrays.fill(owners, slot, end, owner);
+            slot = end;
         }
         if (slot != Topology.SLOTS) {
             throw new MalformedException("topology: " + slot + " slots (expected: " + Topology.SLOTS + ")");

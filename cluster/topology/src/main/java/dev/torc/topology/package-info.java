@@ -16,7 +16,8 @@
  *       that write was sent.
  *   <li>A manager replaces a primary with one commit of lease and topology that expects the last version it saw, and
  *       only if the primary gave the lease back, has provably ended, or cannot have a valid lease any more. A renewal
- *       in between wins.
+ *       in between wins. A primary that is asked to leave makes the same commit itself, after it has stopped
+ *       acknowledging.
  *   <li>The lease names the replicas that may follow. Each of them counts from before it is listed until after it is
  *       not.
  *   <li>Processes, not nodes, hold leases and are listed. A node's next process has a higher number, so a restart

@@ -5,6 +5,7 @@ import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Lease;
+import dev.torc.topology.NodeFormats;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Peers;
 import dev.torc.topology.Shard;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -155,6 +157,7 @@ public final class Manager {
         Draft draft = new Draft(topology, maxChanges);
         List<Shard> shards = topology.shards();
         guards.keySet().removeIf(shard -> topology.shard(shard) == null);
+        NodeFormats formats = Objects.requireNonNullElse(view.formats.value(), NodeFormats.NONE);
         turn++;
         for (int i = 0; i < shards.size(); i++) {
             String shard = shards.get((i + turn) % shards.size()).id();
@@ -166,7 +169,7 @@ public final class Manager {
                                 (id, guard) -> guard != null && guard.watches(lease)
                                         ? guard
                                         : new ShardGuard(id, lease, probes, clocks, plan, log))
-                        .tick(election.steadySinceNanos(), view.requests.get(shard), draft);
+                        .tick(election.steadySinceNanos(), view.requests.get(shard), formats, draft);
             }
         }
         Roster roster = new Roster(view, probes, timing, plan, now);

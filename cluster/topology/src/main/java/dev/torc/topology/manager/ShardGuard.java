@@ -4,6 +4,7 @@ import dev.torc.topology.Clocks;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
+import dev.torc.topology.NodeFormats;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Question;
@@ -100,7 +101,7 @@ final class ShardGuard {
      *
      * @param steadySinceNanos since when the coordination service has worked for this manager
      */
-    void tick(long steadySinceNanos, @Nullable Mirror<Request> requested, Draft draft) {
+    void tick(long steadySinceNanos, @Nullable Mirror<Request> requested, NodeFormats formats, Draft draft) {
         Lease lease = mirror.value();
         Shard shard = draft.topology().shard(id);
         // Lease and topology change the epoch in one commit: where they differ, one of them is old.
@@ -110,20 +111,26 @@ final class ShardGuard {
         timing = lease.timing();
         long now = clocks.nanos();
         Request request = requested == null ? null : requested.value();
+        if (request == null) {
+            handoverSinceNanos = 0; // a primary that appoints its successor deletes the request
+        }
         if (cannotAcknowledge(lease, shard, steadySinceNanos, now)) {
             promote(lease, shard, request, draft, now);
         } else {
             freeSinceNanos = 0;
             watch(lease, shard, draft, now);
-            if (request != null && request.kind() == Request.Kind.FAILOVER && state == State.HEALTHY) {
+            if (requested != null
+                    && request != null
+                    && request.kind() == Request.Kind.FAILOVER
+                    && state == State.HEALTHY) {
                 handoverSinceNanos = handoverSinceNanos == 0 ? now : handoverSinceNanos;
-                handOver(request, lease, draft.topology(), now);
+                handOver(request.node(), requested.version(), lease, formats, draft.topology(), now);
             } else if (request == null
                     && state == State.HEALTHY
                     && (leavesAsPrimary(shard, draft.topology()) || !canWrite(shard.primary()))
                     && now >= nextHandoverNanos) {
                 nextHandoverNanos = now + 3 * timing.nodeTimeoutNanos();
-                handOver(new Request(Request.Kind.FAILOVER, ""), lease, draft.topology(), now);
+                handOver("", -1, lease, formats, draft.topology(), now);
             }
         }
         boolean promoted = !shard.equals(draft.topology().shard(id)) && state == State.HEALTHY;
@@ -268,16 +275,25 @@ final class ShardGuard {
         return shard.weight() > 0 && topology.isLeaving(shard.primary());
     }
 
-    /** A planned failover begins with the primary: it gives the lease back when the successor has everything. */
-    private void handOver(Request request, Lease lease, Topology topology, long now) {
+    /**
+     * Asks the primary to leave when the successor has everything. The primary appoints only a successor that could
+     * keep a lease just now. Otherwise it gives the lease back, and {@link Succession} decides.
+     *
+     * @param wanted the node that should become primary, or an empty string for any
+     */
+    private void handOver(
+            String wanted, int requestVersion, Lease lease, NodeFormats formats, Topology topology, long now) {
         Node primary = topology.node(Node.idOf(lease.primary()));
         for (String replica : lease.inSync()) {
             String id = Node.idOf(replica);
-            boolean isWanted = request.node().isEmpty()
-                    ? !topology.isLeaving(id) && canWrite(id)
-                    : request.node().equals(id);
+            boolean isWanted = wanted.isEmpty() ? !topology.isLeaving(id) && canWrite(id) : wanted.equals(id);
             if (primary != null && isWanted) {
-                probes.ask(primary, new Question.HandOver(lease.epoch(), replica), now);
+                Pulse pulse = probes.pulseSince(id, now - timing.renewalNanos());
+                boolean isFit = pulse != null && pulse.process().equals(replica) && pulse.coordinated();
+                Question question = isFit && formats.canAppoint(primary.id())
+                        ? new Question.Appoint(lease.epoch(), replica, requestVersion)
+                        : new Question.HandOver(lease.epoch(), replica);
+                probes.ask(primary, question, now);
                 return;
             }
         }

@@ -169,6 +169,17 @@ final class InSyncList {
         return heard;
     }
 
+    /** Whether a replica has answered a message that was sent at this time or later. */
+    boolean hasAnswered(String process, long sinceNanos) {
+        Follower follower = followers.get(process);
+        return follower != null && follower.lastHeardNanos() >= sinceNanos;
+    }
+
+    /** Whether writes wait for a replica that counts, because it is not connected or has not caught up yet. */
+    boolean awaitsReplica(long now) {
+        return !followers.keySet().containsAll(counted()) || acks == 0 && deadlineNanos() <= now;
+    }
+
     /** Whether the successor and all others that count have the journal up to an offset. */
     boolean allHave(long offset, String successor) {
         return isListed(successor)

@@ -8,6 +8,7 @@ import dev.torc.topology.MalformedException;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Topology;
 import dev.torc.topology.TopologyFormat;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -92,11 +93,17 @@ final class KnownTopology {
         });
     }
 
-    /** Replaces the cluster's topology by {@code next}, unless somebody else has replaced it meanwhile. */
-    void commit(Topology next, CommitReply reply) {
+    /**
+     * Replaces the cluster's topology by {@code next}, unless somebody else has replaced it meanwhile.
+     *
+     * @param others changes that are made together with it, or not at all
+     */
+    void commit(Topology next, List<Change> others, CommitReply reply) {
         int expected = version;
         byte[] value = TopologyFormat.encode(next);
-        coordination.commit(List.of(new Change.Put(Paths.TOPOLOGY, value, expected)), outcome -> {
+        List<Change> changes = new ArrayList<>(others);
+        changes.add(new Change.Put(Paths.TOPOLOGY, value, expected));
+        coordination.commit(changes, outcome -> {
             reply.committed(outcome);
             if (outcome == Outcome.DONE && seenVersion == expected) {
                 adopt(value, expected + 1);

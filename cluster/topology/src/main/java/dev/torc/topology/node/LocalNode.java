@@ -45,6 +45,7 @@ public final class LocalNode {
     private final ShardControl control;
     private final SlotTransfers transfers;
     private final Clocks clocks;
+    private final Hurry hurry;
     private final int acks;
     private final Consumer<Topology> onTopology;
     private final Consumer<String> log;
@@ -84,6 +85,7 @@ public final class LocalNode {
             ShardControl control,
             SlotTransfers transfers,
             Clocks clocks,
+            Timer timer,
             Timing timing,
             int acks,
             Consumer<Topology> onTopology,
@@ -92,6 +94,7 @@ public final class LocalNode {
         this.control = control;
         this.transfers = transfers;
         this.clocks = clocks;
+        this.hurry = new Hurry(timer, this::tickRole);
         this.timing = timing;
         this.acks = acks;
         this.onTopology = onTopology;
@@ -175,6 +178,10 @@ public final class LocalNode {
 
     /** Must be called when a move of slots has reached another stage. Its next step then needs not wait for a tick. */
     public void transfersChanged() {
+        tickRole();
+    }
+
+    private void tickRole() {
         role.tick(clocks.nanos());
     }
 
@@ -186,11 +193,8 @@ public final class LocalNode {
                     known.expire();
                 }
             }
-            case Question.HandOver handOver -> {
-                if (role instanceof PrimaryRole primary && primary.epoch() == handOver.epoch()) {
-                    primary.handOver(handOver.successor());
-                }
-            }
+            case Question.HandOver asked -> handOver(asked.epoch(), asked.successor(), false, -1);
+            case Question.Appoint asked -> handOver(asked.epoch(), asked.successor(), true, asked.requestVersion());
         }
         return new Pulse(
                 process(),
@@ -202,6 +206,12 @@ public final class LocalNode {
                 dataOf(),
                 role instanceof PrimaryRole primary ? primary.leaving() : Progress.NONE,
                 control.health());
+    }
+
+    private void handOver(long epoch, String successor, boolean appoints, int requestVersion) {
+        if (role instanceof PrimaryRole primary && primary.epoch() == epoch) {
+            primary.handOver(successor, appoints, requestVersion);
+        }
     }
 
     /**
@@ -261,6 +271,10 @@ public final class LocalNode {
     }
 
     private void adopt(Topology next) {
+        Shard mine = next.shardOf(id());
+        if (mine != null && mine.primary().equals(id()) && mine.epoch() > role.epoch()) {
+            readLease(); // writes wait for the answer, so it is on its way while the topology is shown
+        }
         role.adopt(next);
         onTopology.accept(next);
         decide();
@@ -391,6 +405,10 @@ public final class LocalNode {
     /** Returns the object that reads and replaces the topology. */
     KnownTopology known() {
         return known;
+    }
+
+    Hurry hurry() {
+        return hurry;
     }
 
     Clocks clocks() {

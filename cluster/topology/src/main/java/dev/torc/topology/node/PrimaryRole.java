@@ -4,7 +4,9 @@ import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Lease.State;
+import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Shard;
 import dev.torc.topology.ShardControl;
 import dev.torc.topology.ShardControl.Follower;
 import dev.torc.topology.SlotTransfers.Progress;
@@ -28,12 +30,6 @@ import org.jspecify.annotations.Nullable;
  * for too long. It is checked when a reply leaves: a thread, a process or a machine that stood still finds it passed.
  */
 final class PrimaryRole implements Role {
-    /** How long a handover waits for replies. A primary whose disk or event loop hangs must still be able to leave. */
-    private static final long REPLIES_WAIT_NANOS = 2_000_000_000;
-
-    /** How long a handover relies on the hold of writes, which ends by itself a little later. */
-    private static final long HOLD_NANOS = 3_000_000_000L;
-
     private final LocalNode node;
     private final ShardControl control;
     private final String shard;
@@ -45,6 +41,7 @@ final class PrimaryRole implements Role {
 
     private int version;
     private boolean leads;
+    private long leadsSinceNanos;
     private boolean busy;
 
     /** How long the lease runs; the shorter time where two are possible. */
@@ -67,8 +64,6 @@ final class PrimaryRole implements Role {
 
     /** The offset that replicas must have to be listed: slots that came from other shards just now hold old data. */
     private long confirmedOffset;
-
-    private record Handover(String successor, long sinceNanos) {}
 
     PrimaryRole(LocalNode node, String shard, Lease granted, int version) {
         this.node = node;
@@ -126,6 +121,19 @@ final class PrimaryRole implements Role {
         if (leads) {
             moves.tick(handover == null && nowNanos < leaseUntilNanos, nowNanos);
         }
+        hurry(nowNanos);
+    }
+
+    /** Asks the replicas, and looks again soon, if writes wait for them at the end or the beginning of this role. */
+    private void hurry(long now) {
+        if (!leads || busy || over) {
+            return;
+        }
+        long waited = handover != null ? handover.waitedNanos(now) : now - leadsSinceNanos;
+        if (waited < timing.maxLagNanos() && (handover != null || inSync.awaitsReplica(now))) {
+            control.askFollowers();
+            node.hurry().tickSoon(waited);
+        }
     }
 
     private void act(long now) {
@@ -134,9 +142,9 @@ final class PrimaryRole implements Role {
                 renewNanos = now + timing.renewalNanos();
                 look();
             }
-        } else if (handover != null && mayRelease(handover, now)) {
-            release();
-        } else if (handover != null && isInVain(handover, now)) {
+        } else if (handover != null && handover.isReady(now)) {
+            leave(handover);
+        } else if (handover != null && handover.isInVain(timing.renewalNanos(), now)) {
             handover = null;
             control.holdWrites(false);
         } else if (now >= renewNanos || inSync.wantsChange()) {
@@ -144,28 +152,18 @@ final class PrimaryRole implements Role {
         }
     }
 
-    /** Asks for replies first: only when none is owed does the journal's end stand still. */
-    private boolean mayRelease(Handover running, long now) {
-        long waited = now - running.sinceNanos;
-        boolean answered = !control.owesReplies() || waited > REPLIES_WAIT_NANOS;
-        return answered && waited <= HOLD_NANOS && inSync.allHave(control.offset(), running.successor);
-    }
-
-    /** Whether the successor lags, or this process has stood still for so long that writes may be running again. */
-    private boolean isInVain(Handover running, long now) {
-        long waited = now - running.sinceNanos;
-        return waited > timing.renewalNanos()
-                && (waited > HOLD_NANOS || !inSync.allHave(control.offset(), running.successor));
-    }
-
     /**
-     * Begins to give the lease back; a process that is not in sync, or is not soon, is no successor, and nothing
-     * happens.
+     * Begins to leave; a process that is not in sync, or is not soon, is no successor, and nothing happens.
+     *
+     * @param appoints whether this process may commit the successor's lease itself
+     * @param requestVersion version of the operator's request that an appointment deletes, or -1
      */
-    void handOver(String successor) {
+    void handOver(String successor, boolean appoints, int requestVersion) {
         if (handover == null && !over && inSync.isListed(successor)) {
-            handover = new Handover(successor, node.clocks().nanos());
+            long now = node.clocks().nanos();
+            handover = new Handover(control, inSync, successor, appoints, requestVersion, now);
             control.holdWrites(true);
+            tick(now);
         }
     }
 
@@ -184,7 +182,7 @@ final class PrimaryRole implements Role {
             leaseUntilNanos = Math.min(leaseUntilNanos, now + asked.leaseNanos());
             openGates(now);
         }
-        write(State.HELD, list, asked, () -> {
+        write(lease(State.HELD, list, asked), () -> {
             inSync.committed(list);
             timing = asked;
             leaseUntilNanos = sentNanos + timing.leaseNanos();
@@ -195,37 +193,62 @@ final class PrimaryRole implements Role {
             offsetAtRenewal = control.offset();
             if (!leads) {
                 leads = true;
+                leadsSinceNanos = node.clocks().nanos();
                 control.lead(epoch, beginsEmpty);
             }
         });
     }
 
-    private void release() {
+    private void leave(Handover ready) {
         // From now on this process acknowledges nothing, whatever becomes of the write: only a later renewal starts the
         // lease again.
         leaseUntilNanos = 0;
         openGates(node.clocks().nanos());
-        write(State.RELEASED, inSync.listed(), timing, () -> over = true);
+        Lease released = lease(State.RELEASED, inSync.listed(), timing);
+        Lease next = ready.leaseAfter(released);
+        String successor = Node.idOf(next.primary());
+        Topology topology = node.topology();
+        Shard mine = topology.shard(shard);
+        if (ready.tryToAppoint()
+                && mine != null
+                && mine.epoch() == epoch
+                && mine.replicas().contains(successor)) {
+            busy = true;
+            node.known()
+                    .commit(
+                            topology.with(mine.ledBy(successor, next.epoch())),
+                            ready.changes(shard, next, version),
+                            outcome -> written(outcome, () -> over = true));
+        } else {
+            write(released, () -> over = true);
+        }
     }
 
-    private void write(State state, List<String> list, Timing runs, Runnable done) {
+    private Lease lease(State state, List<String> list, Timing runs) {
+        return new Lease(epoch, state, node.process(), node.acks(), reached, list, runs.nodeTimeoutMillis());
+    }
+
+    private void write(Lease next, Runnable done) {
         busy = true;
-        Lease next = new Lease(epoch, state, node.process(), node.acks(), reached, list, runs.nodeTimeoutMillis());
         Change change = new Change.Put(Paths.lease(shard), next.encode(), version);
-        node.coordination().commit(List.of(change), outcome -> {
-            busy = false;
-            if (!node.isIn(this)) {
-                return;
-            }
-            if (outcome == Outcome.DONE) {
-                node.heardOfCoordination();
-                version++;
-                done.run();
-                openGates(node.clocks().nanos());
-            } else if (outcome != Outcome.UNAVAILABLE) {
-                look();
-            }
-        });
+        node.coordination().commit(List.of(change), outcome -> written(outcome, done));
+    }
+
+    private void written(Outcome outcome, Runnable done) {
+        busy = false;
+        if (!node.isIn(this)) {
+            return;
+        }
+        if (outcome == Outcome.DONE) {
+            node.heardOfCoordination();
+            version++;
+            done.run();
+            long now = node.clocks().nanos();
+            openGates(now);
+            hurry(now);
+        } else if (outcome != Outcome.UNAVAILABLE) {
+            look();
+        }
     }
 
     /** Finds out what became of the lease, after a write that failed or may have. */

@@ -166,7 +166,7 @@ final class SlotMoves {
         int version = node.known().version();
         transfers.hold(move);
         busy = true;
-        node.known().commit(topology.moved(move), outcome -> {
+        node.known().commit(topology.moved(move), List.of(), outcome -> {
             busy = false;
             if (outcome == Outcome.UNKNOWN) {
                 unknownVersion = version;

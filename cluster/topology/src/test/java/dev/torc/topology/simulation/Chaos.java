@@ -52,6 +52,7 @@ final class Chaos {
             world.isOldVersion = id -> world.random.nextInt(4) == 0;
             spares = 7;
         }
+        world.asksToRelease = seed % 5 == 0;
         for (int i = 1; i <= spares; i++) {
             world.start("s" + i, new Journal());
         }

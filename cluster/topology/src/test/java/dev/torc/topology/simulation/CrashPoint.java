@@ -15,6 +15,8 @@ enum CrashPoint {
     /** The source of a move redirects clients to the new owner. */
     MOVE_RELEASED,
 
+    /** The old primary holds writes. */
+    FAILOVER_HELD,
     /** The old primary has given its lease back. */
     FAILOVER_RELEASED,
     /** Lease and topology name the next primary, but no node has read them. */

@@ -21,15 +21,19 @@ class CrashPointTest {
         for (CrashPoint.Victim victim : CrashPoint.Victim.values()) {
             for (int acks = 0; acks <= 1; acks++) {
                 for (long seed = 1; seed <= 3; seed++) {
-                    crash(point, victim, acks, seed);
+                    crash(point, victim, acks, seed, point == CrashPoint.FAILOVER_RELEASED);
+                    if (point == CrashPoint.FAILOVER_COMMITTED || point == CrashPoint.FAILOVER_LED) {
+                        crash(point, victim, acks, seed, true);
+                    }
                 }
             }
         }
     }
 
-    private static void crash(CrashPoint point, CrashPoint.Victim victim, int acks, long seed) {
+    private static void crash(CrashPoint point, CrashPoint.Victim victim, int acks, long seed, boolean releases) {
         World world = new World(seed, 1, 1, acks, Timing.DEFAULT, null);
         world.awaitWhole();
+        world.asksToRelease = releases;
         world.start("s1", new Journal());
         world.start("s2", new Journal());
         world.run(2 * SECOND);
@@ -42,7 +46,8 @@ class CrashPointTest {
         } else {
             world.request(SHARD, new Request(Request.Kind.FAILOVER, ""));
         }
-        String what = victim + " ends at " + point + ", writes wait for " + acks + ", seed " + seed;
+        String what = victim + " ends at " + point + ", writes wait for " + acks + ", seed " + seed
+                + (releases ? ", released" : "");
         world.await(what, 30 * SECOND, world::hasCrashed);
         world.run(16 * SECOND); // by then the ended process runs again
         world.useAllNodes();

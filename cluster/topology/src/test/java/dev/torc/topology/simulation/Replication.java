@@ -25,6 +25,10 @@ final class Replication implements ShardControl {
     private final Journal journal;
     private final Map<String, Follower> followers = new TreeMap<>();
     private final Map<String, Runnable> parked = new TreeMap<>();
+
+    /** Questions of replicas that came before this node led. */
+    private final Map<String, Runnable> early = new TreeMap<>();
+
     private final Deque<Reply> replies = new ArrayDeque<>();
 
     private long leads;
@@ -123,10 +127,19 @@ final class Replication implements ShardControl {
     Entry append(Entry.Change change) {
         Entry entry = new Entry(leads, change);
         journal.append(entry, node.nanos());
+        answerParked();
+        return entry;
+    }
+
+    @Override
+    public void askFollowers() {
+        node.service.execute(this::answerParked);
+    }
+
+    private void answerParked() {
         List<Runnable> waiting = List.copyOf(parked.values());
         parked.clear();
         waiting.forEach(Runnable::run);
-        return entry;
     }
 
     private void acknowledge() {
@@ -155,6 +168,8 @@ final class Replication implements ShardControl {
         leads = epoch;
         world.invariants.leads(node, epoch);
         world.reached(CrashPoint.FAILOVER_LED, world.invariants.lastPrimary(node), node.id);
+        early.values().forEach(question -> world.events.after(0, () -> node.service.execute(question)));
+        early.clear();
     }
 
     @Override
@@ -223,6 +238,9 @@ final class Replication implements ShardControl {
     }
 
     private void serve(SimulatedNode replica, int number, long epoch, long echo) {
+        if (leads == 0) {
+            early.put(replica.id, () -> serve(replica, number, epoch, echo));
+        }
         if (leads != epoch || replica.replication.fetch != number) {
             return;
         }
@@ -301,6 +319,16 @@ final class Replication implements ShardControl {
     @Override
     public void holdWrites(boolean hold) {
         held = hold;
+        if (hold && leads != 0 && !followers.isEmpty()) {
+            world.reached(
+                    CrashPoint.FAILOVER_HELD,
+                    node.id,
+                    Node.idOf(followers.keySet().iterator().next()));
+        }
+    }
+
+    boolean holdsWrites() {
+        return held;
     }
 
     @Override

@@ -31,6 +31,7 @@ final class SimulatedNode extends SimulatedProcess {
                 replication,
                 transfers,
                 this,
+                (delayNanos, action) -> world.events.after(delayNanos, () -> decisions.execute(action)),
                 world.timing,
                 world.acks,
                 topology -> view = topology,

@@ -77,6 +77,9 @@ final class World {
     /** Chooses the nodes that start as an older version, which neither reads nor writes patches. */
     Predicate<String> isOldVersion = id -> false;
 
+    /** Whether managers ask primaries to give their lease back, as older versions do, and never to appoint. */
+    boolean asksToRelease;
+
     /** The places of the nodes that start from now on, by id. */
     final Map<String, Place> places = new HashMap<>();
 
@@ -346,6 +349,10 @@ final class World {
         coordination
                 .connect(Runnable::run)
                 .commit(List.of(new Change.Create(Paths.request(shard), request.encode())), outcome -> {});
+    }
+
+    void withdrawRequest(String shard) {
+        coordination.connect(Runnable::run).commit(List.of(new Change.Delete(Paths.request(shard), 0)), outcome -> {});
     }
 
     /**
