@@ -25,7 +25,7 @@ def undisturbed_option(parser):
 class Host:
     """Keeps an account of what the host took of the measurements that count."""
 
-    def __init__(self, most_percent):
+    def __init__(self, most_percent=100):
         self.most_percent = most_percent
         self.taken = []
         self.repeated = 0
@@ -47,6 +47,13 @@ class Host:
             self.repeated += 1 if left else 0
         self.taken.append(best[0])
         return best[1]
+
+    def once(self, measure):
+        """What a function returned, however much the host took. That goes into the account."""
+        before = _ticks()
+        result = measure()
+        self.taken.append(_percent(before, _ticks()))
+        return result
 
     def part(self, measure):
         """What a function returned; of a measurement that calls this, only such parts count, and of these the worst."""

@@ -1,9 +1,9 @@
 package dev.torc.topology;
 
-import java.util.Arrays;
 import dev.torc.topology.Topology.SlotRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
