@@ -73,7 +73,8 @@ MIXES = {
 class Load:
     """All requests of the phases, encoded, with the commands that begin eviction and the snapshot among them."""
 
-    def __init__(self, mix, value_bytes):
+    def __init__(self, mix, value_bytes, certificate=None):
+        self.certificate = certificate
         self.random = random.Random(7)
         self.values = [self.random.randbytes(value_bytes).hex()[:value_bytes] for _ in range(1000)]
         self.requests = []
@@ -94,17 +95,22 @@ class Load:
             return f"{word[:-1]}{self.random.randrange(2000)}"
         return word if word.isalpha() and word != "K" else word.replace("K", str(self.random.randrange(KEYS)))
 
+    def start(self, kind, core, rehearses=False):
+        return Server(kind, self.certificate and self.certificate.settings(), core, rehearses=rehearses)
+
     def play(self, server, spin=True):
         """The latencies of each phase, in milliseconds."""
         server.call("CONFIG", "SET", "maxmemory", "0", "maxmemory-policy", "allkeys-lru")
         for script in (WINDOW, CART):
             server.call("SCRIPT", "LOAD", script)
+        tls = self.certificate and self.certificate.client
+        port = int(server.call("CONFIG", "GET", "tls-port")[1]) if tls else server.port
         each = RATE * PHASE_S
         full = PHASES.index("eviction") * each
-        latencies = paced.play(server.port, self.requests[:full], RATE, CONNECTIONS, spin)
+        latencies = paced.play(port, self.requests[:full], RATE, CONNECTIONS, spin, tls)
         # Memory is full from here on, whatever this server takes for the data.
         server.call("CONFIG", "SET", "maxmemory", server.info()["used_memory"])
-        latencies += paced.play(server.port, self.requests[full:], RATE, CONNECTIONS, spin)
+        latencies += paced.play(port, self.requests[full:], RATE, CONNECTIONS, spin, tls)
         if server.info()["evicted_keys"] == "0":
             raise SystemExit(f"{server.name} evicted nothing")
         return [[1e3 * s for s in latencies[at : at + each]] for at in range(0, len(latencies), each)]
@@ -134,7 +140,7 @@ def measure_all(kinds, states, load, chosen):
 
 
 def _measure(kind, state, load, host, chosen):
-    with Server(kind, cores=chosen.server_core, rehearses=True) as server:
+    with load.start(kind, chosen.server_core, rehearses=True) as server:
         _prepare(server, state, load, chosen.client_core)
         before_s = server.cpu_s()
         return host.part(lambda: load.play(server)), server.cpu_s() - before_s
@@ -147,7 +153,7 @@ def _prepare(server, state, load, client_core):
         load.play(server)
         server.call("FLUSHALL")
     elif state == "promoted":
-        with Server(server.kind, cores=client_core) as primary:
+        with load.start(server.kind, client_core) as primary:
             server.call("REPLICAOF", "127.0.0.1", primary.port)
             while server.info()["master_link_status"] != "up":
                 time.sleep(0.05)

@@ -7,6 +7,7 @@ import collections
 import gc
 import select
 import socket
+import ssl
 import time
 
 from .resp import ServerError
@@ -35,15 +36,21 @@ def reply_end(data, at):
 
 
 class _Link:
-    def __init__(self, port):
+    def __init__(self, port, tls):
         self.socket = socket.create_connection(("127.0.0.1", port))
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if tls:
+            self.socket = tls.wrap_socket(self.socket, server_hostname="localhost")
+            self.socket.setblocking(False)
         self.waiting = collections.deque()
         self.rest = b""
 
     def receive(self):
         """The numbers of the requests whose replies have come."""
-        more = self.socket.recv(1 << 16)
+        try:
+            more = self.socket.recv(1 << 16)
+        except ssl.SSLWantReadError:  # a session ticket, or half a record
+            return []
         if not more:
             raise ConnectionError("the server closed a connection")
         data, at, answered = self.rest + more, 0, []
@@ -54,9 +61,9 @@ class _Link:
         return answered
 
 
-def play(port, requests, per_second, connections, spin=True):
+def play(port, requests, per_second, connections, spin=True, tls=None):
     """Each request's latency in seconds. Without `spin` the client leaves its core to others, and is less exact."""
-    links = [_Link(port) for _ in range(connections)]
+    links = [_Link(port, tls) for _ in range(connections)]
     by_descriptor = {link.socket.fileno(): link for link in links}
     latencies = [0.0] * len(requests)
     sent = answered = 0

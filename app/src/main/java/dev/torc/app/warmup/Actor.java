@@ -1,26 +1,25 @@
 package dev.torc.app.warmup;
 
+import dev.torc.load.wire.ServerChannel;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.client.ReplyScanner;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.SocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 
 /** A client of a rehearsal. It only counts its replies, so that the JVM has little of its code to compile. */
 final class Actor implements Closeable {
     private static final int INPUT_BYTES = 64 << 10;
 
-    private final SocketChannel channel;
+    private final ServerChannel channel;
     private final NativeBuffer input = NativeBuffer.confined(INPUT_BYTES);
     private final ByteBuffer view = input.asByteBuffer();
     private final ReplyScanner scanner = new ReplyScanner();
     private int awaited;
 
-    Actor(SocketAddress server) throws IOException {
+    Actor(Entrance entrance) throws IOException {
         try {
-            channel = SocketChannel.open(server);
+            channel = entrance.connect();
         } catch (IOException e) {
             input.close();
             throw e;
@@ -50,8 +49,8 @@ final class Actor implements Closeable {
 
     /** Throws away what has arrived, and does not wait. Nothing can be sent afterwards. */
     void listen() throws IOException {
-        channel.configureBlocking(false);
-        while (channel.read(view.clear()) == INPUT_BYTES) {
+        channel.stopBlocking();
+        while (channel.read(view.clear()) > 0) {
             Thread.onSpinWait();
         }
     }

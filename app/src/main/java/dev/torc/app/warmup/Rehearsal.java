@@ -32,7 +32,7 @@ public final class Rehearsal implements Closeable {
         boolean goesOn() throws InterruptedException;
     }
 
-    private final SocketAddress server;
+    private final List<Entrance> entrances;
     private final Play play = Play.read();
 
     /** A fixed seed: every rehearsal sends the same requests. */
@@ -49,12 +49,17 @@ public final class Rehearsal implements Closeable {
     private int sentBatches;
 
     public Rehearsal(SocketAddress server) {
-        this.server = server;
+        this(List.of(new Entrance(server, null)));
+    }
+
+    /** @param entrances ways into one server; each new client takes one at random */
+    Rehearsal(List<Entrance> entrances) {
+        this.entrances = entrances;
     }
 
     /** Plays so many rounds. Returns false if the pace ended them early. */
     public boolean play(int rounds, Pace pace) throws IOException, InterruptedException {
-        try (Actor director = new Actor(server)) {
+        try (Actor director = new Actor(entrances.getFirst())) {
             direct(director, play.first(), 0);
             for (int round = 0; round < rounds; round++) {
                 direct(director, play.round(), round);
@@ -83,7 +88,7 @@ public final class Rehearsal implements Closeable {
         if (actors.size() == most) {
             actors.remove().close();
         }
-        actors.add(new Actor(server));
+        actors.add(new Actor(entrances.get(random.nextInt(entrances.size()))));
         actors.getLast().send(Batch.of(lines.get(round % lines.size()).commands(random::nextInt, blanks)));
     }
 

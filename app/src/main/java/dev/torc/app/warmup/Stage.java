@@ -7,8 +7,10 @@ import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.storage.FileNames;
 import dev.torc.storage.Storage;
+import dev.torc.transport.TlsConfig;
+import dev.torc.transport.TlsConfig.ClientCertificates;
+import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
-import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -24,13 +26,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The second server, on which a rehearsal plays. It shares only code with the real one. It has no port, and its data
- * reaches no disk. Its one socket lies in a temporary folder that no other user can enter.
+ * reaches no disk. Its sockets lie in a temporary folder that no other user can enter.
  *
  * <p>A thread with a group of its own makes and closes the stage, so that the group has all the stage's threads.
  */
 final class Stage implements AutoCloseable {
     private static final String FOLDER_PREFIX = "torc-rehearsal-";
     private static final String SOCKET = "socket";
+    private static final String TLS_SOCKET = "tls";
 
     /** Age from which a folder counts as left behind by a process that was killed. */
     private static final Duration ABANDONED = Duration.ofHours(1);
@@ -41,6 +44,10 @@ final class Stage implements AutoCloseable {
     /** The real server's settings that decide which code a request runs. */
     private static final List<String> SHARED_SETTINGS =
             List.of("transport", "request-coalescing", "latency-tracking", "latency-monitor-threshold");
+
+    /** The real server's settings that a stage with TLS takes too. Its clients show no certificates. */
+    private static final List<String> TLS_SETTINGS = List.of(
+            "tls-cert-file", "tls-key-file", "tls-key-file-pass", "tls-protocols", "tls-ciphers", "tls-ciphersuites");
 
     private static final String SETTINGS = """
             port 0
@@ -53,15 +60,21 @@ final class Stage implements AutoCloseable {
             auto-aof-rewrite-percentage 0
             cluster-multi-slot-commands yes
             cluster-databases 2
+            tls-auth-clients no
             """;
 
     private final Path folder;
+    private final boolean hasTls;
     private final TorcServer server;
 
     Stage(Settings real, boolean inCluster) throws IOException {
+        hasTls = real.tls.port.intValue() != 0;
         folder = Files.createTempDirectory(FOLDER_PREFIX);
         try {
-            server = new TorcServer(settings(real), CommandFamilies.all(), new Backstage(inCluster));
+            server = new TorcServer(
+                    settings(real),
+                    CommandFamilies.all(),
+                    new Backstage(inCluster, hasTls ? folder.resolve(TLS_SOCKET) : null));
         } catch (IOException | RuntimeException e) {
             remove(folder);
             throw e;
@@ -76,14 +89,28 @@ final class Stage implements AutoCloseable {
         real.get(SHARED_SETTINGS).forEach(pair -> text.append(pair.name() + " " + pair.value() + "\n"));
         Settings settings = new Settings(FileNames.value(folder));
         settings.load(text.toString(), _ -> "", _ -> false);
+        for (Settings.Pair pair : real.get(hasTls ? TLS_SETTINGS : List.of())) {
+            String error = settings.set(List.of(pair.name(), pair.value()), true);
+            if (error != null) {
+                throw new IllegalArgumentException(error);
+            }
+        }
         return settings;
     }
 
-    /** Starts the server, and returns its address. */
-    SocketAddress open() throws IOException {
+    /** Starts the server, and returns the ways into it. The first has no TLS. */
+    List<Entrance> open() throws IOException {
         removeAbandonedFolders();
         server.start();
-        return UnixDomainSocketAddress.of(folder.resolve(SOCKET));
+        Entrance plain = new Entrance(UnixDomainSocketAddress.of(folder.resolve(SOCKET)), null);
+        if (!hasTls) {
+            return List.of(plain);
+        }
+        Path certificate =
+                FileNames.path(server.state().settings().tls.certificateFile.value());
+        TlsConfig trust = TlsConfig.of(Path.of(""), Path.of("")).withClients(ClientCertificates.NO, certificate);
+        return List.of(
+                plain, new Entrance(UnixDomainSocketAddress.of(folder.resolve(TLS_SOCKET)), TlsClient.context(trust)));
     }
 
     private void removeAbandonedFolders() {
@@ -139,9 +166,16 @@ final class Stage implements AutoCloseable {
     private static final class Backstage extends ReplicatedServer {
         private final Map<Path, Storage> storages = new HashMap<>();
         private final boolean inCluster;
+        private final @Nullable Path tlsSocket;
 
-        Backstage(boolean inCluster) {
+        Backstage(boolean inCluster, @Nullable Path tlsSocket) {
             this.inCluster = inCluster;
+            this.tlsSocket = tlsSocket;
+        }
+
+        @Override
+        public @Nullable Path tlsSocket() {
+            return tlsSocket;
         }
 
         @Override

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.server.info.Totals;
+import dev.torc.load.wire.ServerChannel;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.settings.Settings;
-import java.net.SocketAddress;
+import dev.torc.transport.TestCertificates;
 import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,9 +60,9 @@ class RehearsalTest {
     void aStageInAClusterServesAllKeys(@TempDir Path folder) throws Exception {
         FutureTask<String> errors = new FutureTask<>(() -> {
             try (Stage stage = new Stage(new Settings(folder.toString()), true)) {
-                SocketAddress address = stage.open();
-                try (Rehearsal rehearsal = new Rehearsal(address);
-                        SocketChannel channel = SocketChannel.open(address);
+                List<Entrance> entrances = stage.open();
+                try (Rehearsal rehearsal = new Rehearsal(entrances);
+                        ServerChannel channel = entrances.getFirst().connect();
                         RespClient client = new RespClient(
                                 Channels.newInputStream(channel), Channels.newOutputStream(channel), channel)) {
                     rehearsal.play(4, () -> true);
@@ -75,6 +75,32 @@ class RehearsalTest {
         assertThat(errors.get())
                 .contains("cluster_enabled:1", "errorstat_WRONGTYPE")
                 .doesNotContain("MOVED", "CROSSSLOT", "CLUSTERDOWN", "PARTIAL");
+    }
+
+    @Test
+    void aServerWithTlsRehearsesItAndLeavesNoThread(@TempDir Path folder) throws Exception {
+        TestCertificates.Identity identity = TestCertificates.shared().get("server");
+        Settings real = new Settings(folder.toString());
+        real.load(
+                "tls-port 1\ntls-cert-file %s\ntls-key-file %s\ntls-protocols \"TLSv1.2 TLSv1.3\""
+                        .formatted(identity.certificateFile(), identity.keyFile()),
+                _ -> "",
+                _ -> false);
+        FutureTask<Boolean> played = new FutureTask<>(() -> {
+            try (Stage stage = new Stage(real, false)) {
+                Entrance encrypted = stage.open().getLast();
+                assertThat(encrypted.tls()).isNotNull();
+                try (Rehearsal rehearsal = new Rehearsal(List.of(encrypted))) {
+                    return rehearsal.play(4, () -> true);
+                }
+            }
+        });
+        ThreadGroup group = new ThreadGroup("stage");
+        Thread player = Thread.ofPlatform().group(group).start(played);
+
+        assertThat(played.get()).isTrue();
+        player.join();
+        assertThat(group.activeCount()).isZero();
     }
 
     @Test

@@ -22,11 +22,13 @@ import org.slf4j.Logger;
 /** Binds the addresses of the settings: TCP and Unix sockets on one transport, TLS on another. */
 final class Listening {
     private final Settings settings;
+    private final @Nullable Path tlsSocket;
     private final Logger log;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
-    Listening(Settings settings, Logger log) {
+    Listening(Settings settings, @Nullable Path tlsSocket, Logger log) {
         this.settings = settings;
+        this.tlsSocket = tlsSocket;
         this.log = log;
     }
 
@@ -40,20 +42,27 @@ final class Listening {
                         FileNames.path(socket.value()),
                         network.unixSocketPermissions.intValue(),
                         network.unixSocketGroup.value(),
-                        network.tcpBacklog.intValue())));
+                        network.tcpBacklog.intValue(),
+                        false)));
             }
         }
     }
 
-    /** Whether the settings name a port with TLS. */
+    /** Whether there is a port or socket with TLS. */
     boolean needsTls() {
-        return settings.tls.port.intValue() != 0 || settings.network.memcachedTlsPort.intValue() != 0;
+        return tlsSocket != null
+                || settings.tls.port.intValue() != 0
+                || settings.network.memcachedTlsPort.intValue() != 0;
     }
 
     /** Binds the TLS ports. */
     void listenTls(TlsTransport transport) throws IOException {
         transport.tls(tls(settings.tls));
         listenOnTls(transport);
+        if (tlsSocket != null) {
+            listeners.add(transport.listen(
+                    new Endpoint.Unix(tlsSocket, 0, "", settings.network.tcpBacklog.intValue(), true)));
+        }
     }
 
     /** Binds plain TCP as the settings say now, in place of the old addresses. */

@@ -105,6 +105,11 @@ public final class TorcServer implements AutoCloseable {
             return "torc-loop";
         }
 
+        /** Returns the path of a Unix socket that speaks TLS, or null for none. No setting asks for one. */
+        default @Nullable Path tlsSocket() {
+            return null;
+        }
+
         /** Whether the process has got its code ready for clients, as far as it means to. */
         default boolean isWarm() {
             return true;
@@ -169,7 +174,7 @@ public final class TorcServer implements AutoCloseable {
         state.cluster(cluster);
         this.sessions = new SessionFactory(state, network, eviction, pages, persistence);
         this.memoryKeeper = new MemoryKeeper(pages, LOG);
-        this.listening = new Listening(settings, LOG);
+        this.listening = new Listening(settings, surroundings.tlsSocket(), LOG);
         this.transport = choose(new TransportConfig(
                 loops,
                 0,

@@ -8,6 +8,9 @@ public sealed interface Endpoint {
     /** Returns how many connections the kernel may complete before they are accepted (Redis's {@code tcp-backlog}). */
     int backlog();
 
+    /** Returns whether connections start with a TLS handshake. */
+    boolean tls();
+
     /**
      * A TCP port of one address.
      *
@@ -15,7 +18,6 @@ public sealed interface Endpoint {
      * @param port 0 for any free one
      * @param keepAliveSeconds silence after which the kernel probes the peer, three times within as long again; 0 for
      *     never
-     * @param tls whether connections start with a TLS handshake
      */
     record Tcp(InetAddress address, int port, int backlog, int keepAliveSeconds, boolean tls) implements Endpoint {
         @Override
@@ -31,9 +33,9 @@ public sealed interface Endpoint {
      * @param permissions of the socket's file (Redis's {@code unixsocketperm}), 0 to leave them to the umask
      * @param group of the socket's file, "" to leave it to the system
      */
-    record Unix(Path path, int permissions, String group, int backlog) implements Endpoint {
+    record Unix(Path path, int permissions, String group, int backlog, boolean tls) implements Endpoint {
         public Unix(Path path, int permissions, int backlog) {
-            this(path, permissions, "", backlog);
+            this(path, permissions, "", backlog, false);
         }
 
         @Override

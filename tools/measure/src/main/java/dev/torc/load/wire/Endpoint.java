@@ -49,8 +49,7 @@ public record Endpoint(
         Conversation conversation = null;
         try {
             conversation = new Conversation(
-                    tls == null ? new ServerChannel(open()) : new TlsChannel(open(), tls.createSSLEngine(host, port)),
-                    timeout);
+                    ServerChannel.of(open(), tls == null ? null : tls.createSSLEngine(host, port)), timeout);
             greet(conversation);
             return conversation;
         } catch (IOException e) {

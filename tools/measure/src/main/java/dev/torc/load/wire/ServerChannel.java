@@ -6,17 +6,23 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /** The bytes to and from a server. This class passes them on as they are, and {@link TlsChannel} encrypts them. */
 public sealed class ServerChannel implements ByteChannel permits TlsChannel {
     private final SocketChannel socket;
 
-    /** Takes a connected socket that blocks. */
     ServerChannel(SocketChannel socket) {
         this.socket = socket;
     }
 
-    final void stopBlocking() throws IOException {
+    /** Takes a connected socket that blocks. With an engine, the first write begins with the handshake of TLS. */
+    public static ServerChannel of(SocketChannel socket, @Nullable SSLEngine tls) {
+        return tls == null ? new ServerChannel(socket) : new TlsChannel(socket, tls);
+    }
+
+    public final void stopBlocking() throws IOException {
         socket.configureBlocking(false);
     }
 

@@ -90,7 +90,7 @@ public final class EpollTransport implements Transport {
 
     @Override
     public Listener listen(Endpoint endpoint) throws IOException {
-        if (endpoint instanceof Endpoint.Tcp tcp && tcp.tls()) {
+        if (endpoint.tls()) {
             throw new IllegalArgumentException("endpoint, " + endpoint + " (expected: one without TLS)");
         }
         EpollListener listener = new EpollListener(this, endpoint);

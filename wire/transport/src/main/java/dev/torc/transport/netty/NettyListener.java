@@ -116,7 +116,7 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
     public void channelRead(ChannelHandlerContext context, Object message) {
         acceptTroubleLogged = false;
         Channel accepted = (Channel) message;
-        if (isTls() && transport.connections() >= transport.tlsConnectionsMax()) {
+        if (endpoint.tls() && transport.connections() >= transport.tlsConnectionsMax()) {
             refuse(accepted);
             return;
         }
@@ -179,11 +179,7 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
 
     /** Returns the TLS handler of a new connection, or null if connections are plain. */
     @Nullable TlsHandler newTls(ByteBufAllocator allocator) {
-        return isTls() ? transport.newTls(allocator) : null;
-    }
-
-    private boolean isTls() {
-        return endpoint instanceof Endpoint.Tcp tcp && tcp.tls();
+        return endpoint.tls() ? transport.newTls(allocator) : null;
     }
 
     boolean isUnix() {

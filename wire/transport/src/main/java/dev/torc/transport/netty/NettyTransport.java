@@ -104,7 +104,7 @@ public final class NettyTransport implements TlsTransport {
 
     @Override
     public synchronized Listener listen(Endpoint endpoint) throws IOException {
-        if (endpoint instanceof Endpoint.Tcp tcp && tcp.tls() && tls == null) {
+        if (endpoint.tls() && tls == null) {
             throw new IllegalStateException("endpoint, " + endpoint + " (expected: tls() before)");
         }
         if (endpoint instanceof Endpoint.Tcp tcp) {
