@@ -15,6 +15,12 @@ final class NumberParser {
     private static final Pattern SPECIAL =
             Pattern.compile("([+-]?)(inf|infinity|nan(\\([0-9a-z_]*+\\))?)", Pattern.CASE_INSENSITIVE);
 
+    /** So many digits fit into a long. */
+    private static final int DIGITS_MAX = 18;
+
+    /** Whole numbers up to this one are exact as doubles. */
+    private static final long EXACT_MAX = 1L << 53;
+
     private NumberParser() {}
 
     static @Nullable Double parse(LuaString string) {
@@ -33,24 +39,37 @@ final class NumberParser {
         if (start == end) {
             return null;
         }
-        Double whole = parseShortWhole(bytes, start, end);
-        return whole != null ? whole : parse(string.slice(start, end).toString());
+        Double plain = parsePlain(bytes, start, end);
+        return plain != null ? plain : parse(string.slice(start, end).toString());
     }
 
-    /** Reads a whole number of a few digits. Most numbers are like that, and need no general parser. */
-    private static @Nullable Double parseShortWhole(byte[] bytes, int start, int end) {
-        if (end - start > 15) {
+    /**
+     * Reads a few digits with a minus and a point, or returns null. Most numbers are like that, and need no general
+     * parser: a division of two exact doubles is rounded correctly.
+     */
+    private static @Nullable Double parsePlain(byte[] bytes, int start, int end) {
+        int first = bytes[start] == '-' ? start + 1 : start;
+        if (first == end || end - first > DIGITS_MAX) {
             return null;
         }
         long number = 0;
-        for (int i = start; i < end; i++) {
+        long divisor = 0; // until the point has come
+        for (int i = first; i < end; i++) {
             int digit = bytes[i] - '0';
-            if (digit < 0 || digit > 9) {
+            if (digit >= 0 && digit <= 9) {
+                number = 10 * number + digit;
+                divisor *= 10;
+            } else if (bytes[i] == '.' && divisor == 0 && i > first) {
+                divisor = 1;
+            } else {
                 return null;
             }
-            number = 10 * number + digit;
         }
-        return LuaNumber.of((double) number);
+        if (divisor > 1 && number > EXACT_MAX) {
+            return null;
+        }
+        double size = divisor > 1 ? (double) number / (double) divisor : (double) number;
+        return LuaNumber.of(first > start ? -size : size);
     }
 
     private static @Nullable Double parse(String text) {

@@ -4,24 +4,83 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.stream.LongStream;
 
 /** Writes numbers like C's {@code printf}, with the same digits. */
 public final class NumberText {
-    private static final double MAX_PLAIN = 1e14;
     private static final int DEFAULT_PRECISION = 6;
 
+    /** Up to so many digits fit into a long with room to spare. */
+    private static final int SHORT_PRECISION = 17;
+
+    /** Numbers from here on have no exponent in the form {@code %g}. */
+    private static final double PLAIN_START = 1e-4;
+
+    /** Doubles below this have at least three bits behind the point. */
+    private static final double FRACTIONS_END = 1e15;
+
+    private static final int FRACTION_BITS = 52;
+    private static final long[] TENS = powers(10, SHORT_PRECISION);
+    private static final long[] FIVES = powers(5, SHORT_PRECISION + 3);
+
     private NumberText() {}
+
+    private static long[] powers(long base, int exponentMax) {
+        return LongStream.iterate(1, power -> power * base)
+                .limit(exponentMax + 1)
+                .toArray();
+    }
 
     /**
      * Writes a number like {@code %.<precision>g}: with at most so many digits, without trailing zeros, and with an
      * exponent if it is large or small.
      */
     public static String general(double number, int precision) {
-        if (number == (long) number && number < MAX_PLAIN && number > -MAX_PLAIN && precision >= 14) {
+        double size = Math.abs(number);
+        if (precision > 0 && precision <= SHORT_PRECISION && size < (double) TENS[precision]) {
             long whole = (long) number;
-            return whole == 0 && 1 / number < 0 ? "-0" : Long.toString(whole);
+            if ((double) whole == number) {
+                return whole == 0 && 1 / number < 0 ? "-0" : Long.toString(whole);
+            }
+            // A number that rounds up to the next power of ten may need an exponent.
+            if (size >= PLAIN_START && size < Math.min(FRACTIONS_END, (double) (TENS[precision] - 1))) {
+                return fraction(number, precision);
+            }
         }
         return format(number, 'g', precision, false);
+    }
+
+    /**
+     * Writes a number of an everyday size with exact arithmetic in 128 bits. The double is m × 2^e, so its digits are m
+     * × 5^decimals × 2^(e + decimals), rounded half to even.
+     */
+    private static String fraction(double number, int precision) {
+        int decimals = precision - digitsBeforePoint(Math.abs(number));
+        long mantissa = Double.doubleToRawLongBits(number) & (1L << FRACTION_BITS) - 1 | 1L << FRACTION_BITS;
+        int shift = FRACTION_BITS - Math.getExponent(number) - decimals; // 1 to 62
+        long low = mantissa * FIVES[decimals];
+        long digits = Math.multiplyHigh(mantissa, FIVES[decimals]) << Long.SIZE - shift | low >>> shift;
+        long rest = low & (1L << shift) - 1;
+        if (rest + (digits & 1) > 1L << shift - 1) {
+            digits++;
+        }
+        while (decimals > 0 && digits % 10 == 0) {
+            digits /= 10;
+            decimals--;
+        }
+        return BigDecimal.valueOf(number < 0 ? -digits : digits, decimals).toPlainString();
+    }
+
+    /** Returns how many digits stand before the point, or minus the number of zeros that follow it. */
+    private static int digitsBeforePoint(double size) {
+        if (size < 1) { // each of these doubles is the first one above its power of ten
+            return size >= 0.1 ? 0 : size >= 0.01 ? -1 : size >= 0.001 ? -2 : -3;
+        }
+        int digits = 1;
+        while ((long) size >= TENS[digits]) {
+            digits++;
+        }
+        return digits;
     }
 
     /**
