@@ -189,7 +189,7 @@ public final class Memory {
 
     public static void copy(byte[] from, int offset, long to, int length) {
         if (UNSAFE != null) {
-            UNSAFE.copyMemory(from, offsetIn(from, offset, length), null, to, length);
+            copy(UNSAFE, from, offsetIn(from, offset, length), null, to, length);
         } else {
             MemorySegment.copy(from, offset, ALL, BYTE, to, length);
         }
@@ -207,9 +207,23 @@ public final class Memory {
             Poison.refuseRange(from, length);
         }
         if (UNSAFE != null) {
-            UNSAFE.copyMemory(null, from, to, offsetIn(to, offset, length), length);
+            copy(UNSAFE, null, from, to, offsetIn(to, offset, length), length);
         } else {
             MemorySegment.copy(ALL, BYTE, from, to, offset, length);
+        }
+    }
+
+    /** Copies to or from an array. Two overlapping words serve for a short range. */
+    private static void copy(
+            Unsafe unsafe, byte @Nullable [] source, long from, byte @Nullable [] target, long to, int length) {
+        if (length > 16 || length < 4) {
+            unsafe.copyMemory(source, from, target, to, length);
+        } else if (length >= 8) {
+            unsafe.putLong(target, to, unsafe.getLong(source, from));
+            unsafe.putLong(target, to + length - 8, unsafe.getLong(source, from + length - 8));
+        } else {
+            unsafe.putInt(target, to, unsafe.getInt(source, from));
+            unsafe.putInt(target, to + length - 4, unsafe.getInt(source, from + length - 4));
         }
     }
 

@@ -66,8 +66,12 @@ final class ScriptAdmission {
                 : null;
     }
 
-    /** Returns why the command that the call points at must not run, or null. The caller then runs it. */
-    @Nullable String admit(Client client, CommandSpec spec, long nowMs) {
+    /**
+     * Returns why the command that the call points at must not run, or null. The caller then runs it.
+     *
+     * @param hash the hash of its key, if it has exactly one
+     */
+    @Nullable String admit(Client client, CommandSpec spec, long hash, long nowMs) {
         if (!isForScripts(spec)) {
             return "ERR This Redis command is not allowed from script";
         }
@@ -78,10 +82,10 @@ final class ScriptAdmission {
         if (onlyReads && (spec.isWrite() || spec.has(Trait.MAY_REPLICATE))) {
             return "ERR Write commands are not allowed from read-only scripts.";
         }
-        if (!isLocked(spec)) {
+        if (!isLocked(spec, hash)) {
             return "ERR a script's command uses a key that the script does not name (expected: one of KEYS)";
         }
-        String refusal = refusalOfSlots(client, spec);
+        String refusal = refusalOfSlots(client, spec, hash);
         if (refusal == null && !wrote) { // after a write, a refusal would leave half of the script's changes
             refusal = refusalOfState(spec, nowMs);
             wrote = refusal == null && spec.isWrite();
@@ -105,8 +109,12 @@ final class ScriptAdmission {
                 || spec.fullName().equals("debug") && (call.is(1, "protocol") || call.is(1, "sleep"));
     }
 
-    private boolean isLocked(CommandSpec spec) {
+    private boolean isLocked(CommandSpec spec, long hash) {
         LockSet held = Objects.requireNonNull(execution.held());
+        Locking locking = registry.locking(spec, call);
+        if (locking == Locking.KEY) {
+            return held.has(hash);
+        }
         if (held.hasAll()) {
             return true;
         }
@@ -117,15 +125,14 @@ final class ScriptAdmission {
             }
         }
         boolean locksAsItGoes = keys.count() == 0 && (spec.isReadonly() || spec.isWrite());
-        return !locksAsItGoes && registry.locking(spec, call) != Locking.ALL;
+        return !locksAsItGoes && locking != Locking.ALL;
     }
 
-    private @Nullable String refusalOfSlots(Client client, CommandSpec spec) {
+    private @Nullable String refusalOfSlots(Client client, CommandSpec spec, long hash) {
         Cluster cluster = server.cluster();
         if (cluster == null) {
             return null;
         }
-        long hash = admission.hashOfKey(spec);
         String refusal = slots.refusal(cluster.view(), client, spec, call, hash);
         if (slots.hasToWait()) { // a move that froze the slot after the script began waits for the script's end
             refusal = slots.refusalAtOnce(admission.admittedIn(), client, spec, call, hash);

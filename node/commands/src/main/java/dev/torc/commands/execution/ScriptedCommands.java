@@ -74,13 +74,14 @@ final class ScriptedCommands implements InnerCommands {
                 admission.reject(spec == null ? UNKNOWN : WRONG_ARITY, spec);
                 return false;
             }
-            String refusal = rules.admit(client, spec, nowMs);
+            long hash = admission.hashOfKey(spec);
+            String refusal = rules.admit(client, spec, hash, nowMs);
             if (refusal != null) {
                 admission.reject(refusal, spec);
                 return false;
             }
             call.begin(client, spec, nowMs);
-            execution.runLocked(spec, handler, nowMs);
+            execution.runLocked(spec, handler, hash, nowMs);
             return spec.isWrite();
         } finally {
             client.inExec(inExec);

@@ -3,6 +3,8 @@ package dev.torc.commands.feature.scripting;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.BufferPool;
+import dev.torc.protocol.text.Numbers;
+import dev.torc.script.value.Arguments;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.NumberText;
@@ -15,6 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandWords {
     private static final int OWN_BYTES = 32 << 10;
+
+    /** Numbers become text as by C's {@code %.17g}, which writes whole numbers below {@link #PLAIN_END} in full. */
+    private static final int PRECISION = 17;
+
+    private static final double PLAIN_END = 1e17;
+
+    /** Room for a number's text, and for what writing it may overwrite. */
+    private static final int NUMBER_BYTES = 32;
 
     private final NativeBuffer own = NativeBuffer.permanent(OWN_BYTES);
     private long chunk;
@@ -29,8 +39,8 @@ final class CommandWords {
      *
      * @throws LuaError with Redis's text if there are no arguments, or others
      */
-    void take(@Nullable Object[] arguments, BufferPool pool) {
-        count = arguments.length;
+    void take(Arguments arguments, BufferPool pool) {
+        count = arguments.count();
         if (count == 0) {
             throw error("ERR Please specify at least one argument for this redis lib call");
         }
@@ -38,23 +48,38 @@ final class CommandWords {
             addresses = new long[Math.max(count, 2 * addresses.length)];
             lengths = new int[addresses.length];
         }
-        LuaString[] words = new LuaString[count];
         long bytes = 0;
-        for (int i = 0; i < count; i++) {
-            words[i] = switch (arguments[i]) {
-                case LuaString text -> text;
-                case Double number -> LuaString.of(NumberText.general(number, 17));
-                case null, default -> throw error("ERR Lua redis lib command arguments must be strings or integers");
-            };
-            bytes += words[i].length();
+        for (int i = 1; i <= count; i++) {
+            Object word = arguments.get(i);
+            if (word instanceof LuaString text) {
+                bytes += text.length();
+            } else if (word instanceof Double) {
+                bytes += NUMBER_BYTES;
+            } else {
+                throw error("ERR Lua redis lib command arguments must be strings or integers");
+            }
         }
         long to = bytes <= OWN_BYTES ? own.address() : borrow(bytes, pool);
         for (int i = 0; i < count; i++) {
             addresses[i] = to;
-            lengths[i] = words[i].length();
-            Memory.copy(words[i].bytes(), 0, to, lengths[i]);
+            lengths[i] =
+                    arguments.get(i + 1) instanceof LuaString text ? put(to, text) : put(to, arguments.number(i + 1));
             to += lengths[i];
         }
+    }
+
+    /** Writes a word and returns its length. */
+    private static int put(long to, LuaString text) {
+        Memory.copy(text.bytes(), 0, to, text.length());
+        return text.length();
+    }
+
+    private static int put(long to, double number) {
+        long whole = (long) number;
+        boolean isWhole = Double.doubleToRawLongBits(number) == Double.doubleToRawLongBits((double) whole); // -0 is not
+        return isWhole && Math.abs(number) < PLAIN_END
+                ? Numbers.putLong(to, whole)
+                : put(to, LuaString.of(NumberText.general(number, PRECISION)));
     }
 
     /** Returns an error that a script catches as a table, like those of {@code redis.call}. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplyReader {
     static final LuaString ERROR = LuaString.of("err");
+    static final LuaString OK = LuaString.of("ok");
 
     private final LuaState lua;
     private Output output;
@@ -29,21 +30,25 @@ final class ReplyReader {
         this.output = output;
     }
 
-    /** Reads the complete reply in an output. */
+    /** Reads the complete reply in an output. The output is empty afterwards, even if the script's memory ran out. */
     @Nullable Object read(Output from) {
         output = from;
         at = 0;
         end = 0;
         pieceStart = 0;
-        Object value = value();
-        output.sent((int) (at - pieceStart));
-        return value;
+        try {
+            return value();
+        } finally {
+            for (int left = from.pieceLength(); left > 0; left = from.pieceLength()) {
+                from.sent(left);
+            }
+        }
     }
 
     private @Nullable Object value() {
         int type = octet();
         return switch (type) {
-            case '+' -> status(LuaString.wrap(line()));
+            case '+' -> field(OK, LuaString.wrap(line()));
             case '-' -> field(ERROR, LuaString.wrap(line()));
             case ':' -> LuaNumber.of((double) number());
             case '$' -> {
@@ -70,10 +75,6 @@ final class ReplyReader {
             }
             default -> throw new IllegalStateException("a reply that begins with " + type);
         };
-    }
-
-    private LuaTable status(LuaString text) {
-        return field(LuaString.of("ok"), text);
     }
 
     private LuaTable field(LuaString name, @Nullable Object value) {

@@ -20,7 +20,6 @@ final class ReplyWriter {
     /** Maximum number of tables in a reply. The heap holds fewer, unless they repeat. */
     private static final int TABLES_MAX = 5_000_000;
 
-    private static final LuaString OK = LuaString.of("ok");
     private static final LuaString DOUBLE = LuaString.of("double");
     private static final LuaString MAP = LuaString.of("map");
     private static final LuaString SET = LuaString.of("set");
@@ -81,7 +80,7 @@ final class ReplyWriter {
     private boolean writeNamed(LuaTable table, int depth) {
         if (table.get(ReplyReader.ERROR) instanceof LuaString error) {
             reply.error(error.toString());
-        } else if (table.get(OK) instanceof LuaString status) {
+        } else if (table.get(ReplyReader.OK) instanceof LuaString status) {
             reply.simple(withoutLineBreaks(status));
         } else if (table.get(DOUBLE) instanceof Double number) {
             reply.doubleValue(number);

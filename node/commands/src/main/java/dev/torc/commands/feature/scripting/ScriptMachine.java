@@ -6,6 +6,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.script.formats.BitLibrary;
@@ -32,10 +33,14 @@ final class ScriptMachine {
     private static final LuaString KEYS = LuaString.of("KEYS");
     private static final LuaString ARGV = LuaString.of("ARGV");
 
+    /** Replies to a script's commands take memory from the clients' budget only if they are longer than this. */
+    private static final int REPLY_BYTES = 16 << 10;
+
     private final Call call;
     private final ScriptRun run;
     private final LuaState lua;
     private final CommandWords words = new CommandWords();
+    private final NativeBuffer replyMemory = NativeBuffer.permanent(REPLY_BYTES);
     private final LuaTable noWords = new LuaTable();
 
     /** The globals of scripts. {@link #functionGlobals} has those of functions. */
@@ -220,7 +225,8 @@ final class ScriptMachine {
         lua.pollNow(); // the command before may have taken long
         Client client = call.client();
         Output to = Objects.requireNonNull(output);
-        words.take(args.from(1), client.connection().memory());
+        to.attach(replyMemory.address(), REPLY_BYTES);
+        words.take(args, client.connection().memory());
         try {
             if (call.inner().run(words.addresses, words.lengths, words.count, to, protocol)) {
                 run.wrote();
@@ -263,7 +269,7 @@ final class ScriptMachine {
     }
 
     private Object mayRun(Arguments args) {
-        words.take(args.from(1), call.client().connection().memory());
+        words.take(args, call.client().connection().memory());
         try {
             Boolean allowed = call.inner().permits(words.addresses, words.lengths, words.count);
             if (allowed == null) {

@@ -66,7 +66,9 @@ final class ScriptRun implements Budget {
         startNs = call.server().nanoTime();
         allocated = 0;
         wrote = false;
-        killed = false;
+        if (killed) { // reading a volatile field costs far less than writing it
+            killed = false;
+        }
         running = kind;
     }
 
@@ -96,7 +98,9 @@ final class ScriptRun implements Budget {
     }
 
     void wrote() {
-        wrote = true;
+        if (!wrote) {
+            wrote = true;
+        }
     }
 
     /** Returns the running script if it keeps the server busy, else null. */
