@@ -2,7 +2,11 @@ package dev.torc.store;
 
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.values.Kind;
+import dev.torc.values.LeavesAhead;
+import dev.torc.values.Nodes;
 
 /**
  * Loads into the processor's cache what the look-ups of several keys need: first each key's bucket, then each key's
@@ -12,6 +16,8 @@ import dev.torc.memory.PageHeap;
  *
  * <p>While a processor waits for a load, it looks ahead only one or two hundred instructions. So each pass only loads
  * and adds. The next addresses are computed between the passes.
+ *
+ * <p>If a command names an element of a large set or hash, {@link LeavesAhead} goes on from the key's record.
  *
  * <p>Takes no lock, so it may read a bucket or record that another thread is changing or freeing. That is harmless: the
  * results are discarded, and memory stays readable after it was freed. Each thread needs its own object.
@@ -40,7 +46,22 @@ public final class ReadAhead {
     /** Numbers of the keys that are not in their home bucket. They may have spilled into the next one. */
     private final int[] elsewhere = new int[KEYS_MAX];
 
+    /** For each added key, its index in {@link #tags} and the arrays of buckets, or -1 if it has no bucket. */
+    private final int[] located = new int[KEYS_MAX];
+
+    /** The keys that come with the name of an element, and the address and length of that name. */
+    private final int[] namedKeys = new int[KEYS_MAX];
+
+    private final long[] names = new long[KEYS_MAX];
+    private final int[] nameLengths = new int[KEYS_MAX];
+    private final LeavesAhead leaves = new LeavesAhead(KEYS_MAX);
+
+    /** A copy of a record's first word, which stays the same while it is decoded. */
+    private final NativeBuffer header = NativeBuffer.automatic(2 * Long.BYTES);
+
     private int keys;
+    private int named;
+    private int leavesRead;
     private int recordsRead;
     private long read;
 
@@ -61,10 +82,20 @@ public final class ReadAhead {
         keys++;
     }
 
+    /** Adds the name of one field or member of the key that was added last. Its bytes must stay until the run. */
+    public void addName(long name, int length) {
+        namedKeys[named] = keys - 1;
+        names[named] = name;
+        nameLengths[named] = length;
+        named++;
+    }
+
     /** Loads what the look-ups of the added keys need, and removes the keys from the list. */
     public void run() {
         int added = keys;
+        int addedNames = named;
         keys = 0;
+        named = 0;
         recordsRead = 0;
         if (added < 2) {
             return; // a single look-up has nothing to overlap with
@@ -93,6 +124,32 @@ public final class ReadAhead {
             recordBytes = (7 * recordBytes + bytes + 7) >>> 3;
         }
         read = sum; // prevents the compiler from removing the loads
+        if (addedNames > 1) {
+            readLeaves(addedNames);
+        }
+    }
+
+    private void readLeaves(int n) {
+        for (int i = 0; i < n; i++) {
+            int key = namedKeys[i];
+            long record = located[key] < 0 ? 0 : recordOf(located[key]);
+            Memory.putLong(header.address(), record == 0 ? 0 : Memory.peekLong(record));
+            int type = Record.type(header.address());
+            if (type == Record.SET || type == Record.HASH) {
+                long head = Record.valueAddress(record, Record.layout(header.address()));
+                if (LeavesAhead.isWorthwhile(head)) {
+                    Nodes nodes =
+                            keyspace.partitionOf(hashes[key]).collections().nodes();
+                    leaves.add(nodes, Kind.of(type), head, names[i], nameLengths[i]);
+                }
+            }
+        }
+        leavesRead = leaves.run();
+    }
+
+    private long recordOf(int i) {
+        long record = recordIn(buckets[i], tags[i]);
+        return record != 0 ? record : recordIn(nextBuckets[i], tags[i]);
     }
 
     /** Finds the home buckets of the added keys. Returns how many keys have one. */
@@ -103,6 +160,7 @@ public final class ReadAhead {
             Index index = keyspace.partitionOf(hash).index(dbs[i]);
             long entry = index == null ? 0 : index.entryOf(hash);
             int bucketsThere = Directory.buckets(entry);
+            located[i] = bucketsThere != 0 ? n : -1;
             if (bucketsThere != 0) {
                 long segment = PageHeap.BASE + Directory.segmentOffset(entry);
                 int tag = Segment.tag(hash, Directory.depth(entry));
@@ -170,6 +228,11 @@ public final class ReadAhead {
     /** Returns how many records the last run loaded. */
     int recordsRead() {
         return recordsRead;
+    }
+
+    /** Returns how many leaves the last run with names loaded. */
+    int leavesRead() {
+        return leavesRead;
     }
 
     /** Returns a meaningless sum. It prevents the compiler from removing the loads. */

@@ -16,6 +16,9 @@ final class RecordSpace extends Space {
     /** Growing values of at least this many bytes get an eighth more room than they need. */
     private static final int ROOM_FROM = 512;
 
+    /** A set that grows by a number gets up to so many bytes of room. Else every other number would move it. */
+    private static final int ROOM_FOR_NUMBERS = 32;
+
     private final Key key;
     private Partition partition;
     private int db;
@@ -113,7 +116,7 @@ final class RecordSpace extends Space {
             long layout = Record.layout(record);
             long expireAtMs = Record.expireAtMs(record, layout);
             long extension = Record.extension(record, layout);
-            int room = valueLength > length && valueLength >= ROOM_FROM ? valueLength / 8 : 0;
+            int room = valueLength > length ? roomToGrow(valueLength) : 0;
             fresh = partition
                     .heap()
                     .allocate(
@@ -125,6 +128,14 @@ final class RecordSpace extends Space {
             Record.extend(fresh, freshLayout, extension);
         }
         return Record.valueAddress(fresh, Record.layout(fresh));
+    }
+
+    private int roomToGrow(int newLength) {
+        if (newLength >= ROOM_FROM) {
+            return newLength / 8;
+        }
+        boolean growsByNumber = type == Record.SET && newLength - length <= 1 + Integer.BYTES;
+        return growsByNumber ? Math.min(newLength / 4, ROOM_FOR_NUMBERS) : 0;
     }
 
     @Override

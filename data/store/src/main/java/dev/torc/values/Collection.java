@@ -115,12 +115,29 @@ public final class Collection extends CollectionCursor {
         return kind.isScored() ? put(name, length, score) : add(name, length);
     }
 
-    /** Adds a member to a set. Returns false if the set has it already. */
+    /**
+     * Adds a member to a set. Returns false if the set has it already.
+     *
+     * <p>In a packed set an integer goes before the first greater one, because programs rely on ascending order in
+     * Redis's small sets. Other members are added at the end.
+     */
     public boolean add(long member, int length) {
-        if (contains(member, length)) {
+        int code = code(member, length);
+        boolean isInteger = code < 0 || Bytes.isInteger(member, length);
+        long base = space.base();
+        long end = base + packedOffset(count);
+        long place = end;
+        if (isInteger && !isLarge) {
+            long number = code < 0 ? Memory.peekLong(coded) : Bytes.integer(member, length);
+            place = Strings.firstAtLeast(base + CollectionHead.PACKED, end, number);
+            if (BlockSearch.find(form, place, end, coded, code) != 0) { // a set that was large once has no order
+                return false;
+            }
+        } else if (findCoded(code) != 0) {
             return false;
         }
-        insertNamed(0, member, length, 0, 0);
+        insertCoded((int) (place - base), 0, member, length, code, 0, 0);
+        hasAddedText |= !isInteger;
         return true;
     }
 
@@ -401,48 +418,31 @@ public final class Collection extends CollectionCursor {
         note(Operations.PUT, 0, 0, name, length, value, valueLength);
     }
 
+    /** Adds an entry. Unless it has a score, the last search must have been the one that has not found its name. */
     private void insertNamed(double score, long name, int length, long value, int valueLength) {
-        int code = code(name, length);
+        int offset = isLarge ? 0 : packedOffset(kind.isOrdered ? rank(score, name, length) : count);
+        insertCoded(offset, score, name, length, code(name, length), value, valueLength);
+    }
+
+    /** @param offset where the entry belongs if the collection is packed and stays so */
+    private void insertCoded(int offset, double score, long name, int length, int code, long value, int valueLength) {
         long bytes = coded;
         long size = form.sizeFor(code, valueLength);
         reserveLog(kind.form.sizeFor(length, valueLength));
-        boolean isSought = isLarge && kind == Kind.STREAM; // addMissing follows a find that led to this place
+        boolean isSought = isLarge; // a new tree was not searched
         prepareInsert(size);
         if (isLarge) {
             insertInTree(score, bytes, code, value, valueLength, isSought);
         } else {
-            int position = kind.isOrdered ? rank(score, name, length) : kind == Kind.SET ? place(name, length) : count;
-            long at = splice(packedOffset(position), 0, (int) size);
-            form.write(at, score, bytes, code, value, valueLength);
+            form.write(splice(offset, 0, (int) size), score, bytes, code, value, valueLength);
         }
         count++;
         writeHeader();
         longestAdded = Math.max(longestAdded, Math.max(length, valueLength));
-        hasAddedText = hasAddedText || kind == Kind.SET && !Bytes.isInteger(name, length);
         note(Operations.PUT, 0, score, name, length, value, valueLength);
     }
 
-    /**
-     * Returns the position for a new member of a packed set. Integers are in ascending order, because programs rely on
-     * that in Redis's small sets. Other members are added at the end.
-     */
-    private int place(long name, int length) {
-        if (count == 0 || !Bytes.isInteger(name, length)) {
-            return count;
-        }
-        long number = Bytes.integer(name, length);
-        int position = 0;
-        while (position < count) {
-            long entry = entry(position);
-            if (Strings.isGreater(form.name(entry), form.nameCode(entry), number)) {
-                return position;
-            }
-            position++;
-        }
-        return position;
-    }
-
-    /** @param isSought whether {@link EntryTree#seek} has already found the entry's place */
+    /** @param isSought whether a search has already found the entry's place */
     private void insertInTree(double score, long name, int code, long value, int valueLength, boolean isSought) {
         long size = kind.form.sizeFor(code, valueLength);
         long at;
@@ -464,8 +464,10 @@ public final class Collection extends CollectionCursor {
                 throw e;
             }
         } else {
-            tree.seekHash(tree.hash(name, code));
-            at = tree.splice(tree.length(), 0, size, 1);
+            if (!isSought) {
+                tree.seekName(name, code);
+            }
+            at = tree.insertName(size);
         }
         kind.form.write(at, score, name, code, value, valueLength);
         tree.balance();
@@ -507,11 +509,8 @@ public final class Collection extends CollectionCursor {
         if (kind.isScored()) {
             names.own(tree.hash(name, code));
             tree.seek(score, name, code);
-        } else if (kind != Kind.STREAM) { // in a stream, find has led to the entry already
-
-            tree.seekHash(tree.hash(name, code));
         }
-        tree.own();
+        tree.own(); // without scores, find has led to the entry's leaf already
     }
 
     private void removeFromTree(double score, long name, int code) {
@@ -523,8 +522,7 @@ public final class Collection extends CollectionCursor {
             names.remove(tree.hash(name, code), tree.leaf());
             offset = tree.offsetOfSought();
         } else {
-            tree.seekHash(tree.hash(name, code));
-            offset = (int) (tree.findInLeaf(tree.leaf(), name, code) - tree.start());
+            offset = (int) (tree.findName(name, code) - tree.start());
         }
         tree.splice(offset, form.size(tree.start() + offset), 0, -1);
         tree.balance();
@@ -746,7 +744,7 @@ public final class Collection extends CollectionCursor {
             throw e;
         }
         form = kind.form;
-        Memory.putInt(to + 4, seed);
+        Memory.putInt(to + CollectionHead.SEED, seed);
         space.settle();
         writeHeader();
     }

@@ -70,7 +70,7 @@ public abstract class CollectionCursor {
         form = isShort ? ShortScores.FORM : kind.form;
         if (isLarge) {
             long base = space.base();
-            tree.kind(kind, Memory.getInt(base + 4));
+            tree.kind(kind, Memory.getInt(base + CollectionHead.SEED));
             tree.open(space.nodes(), space.view(), base + CollectionHead.TREE);
             if (kind.isScored()) {
                 names.open(space.nodes(), space.view(), base + CollectionHead.NAMES);
@@ -172,13 +172,14 @@ public abstract class CollectionCursor {
 
     /** Returns the {@link Strings} code of a string, and makes {@link #coded} the address of its encoded bytes. */
     final int code(long text, int length) {
-        int code = kind.keepsNumbers() ? Strings.codeOf(text, length) : length;
-        coded = text;
-        if (code < 0) {
-            coded = scratch();
-            Memory.putLong(coded, Bytes.integer(text, length));
+        if (!kind.keepsNumbers() || !Strings.isNumber(text, length)) {
+            coded = text;
+            return length;
         }
-        return code;
+        long number = Bytes.integer(text, length);
+        coded = scratch();
+        Memory.putLong(coded, number);
+        return Strings.codeOf(number);
     }
 
     public final double score(long entry) {
@@ -367,7 +368,7 @@ public abstract class CollectionCursor {
 
     /** Returns the entry with this name, or 0. */
     public final long find(long name, int length) {
-        long entry = count == 0 ? 0 : findCoded(code(name, length));
+        long entry = findCoded(code(name, length));
         return hidden > 0 && entry != 0 && isHidden(entry) ? 0 : entry;
     }
 
@@ -375,7 +376,8 @@ public abstract class CollectionCursor {
         return score(entry) < hiddenUpTo;
     }
 
-    private long findCoded(int code) {
+    /** Returns the entry with the name that {@link #code} has encoded, or 0. */
+    final long findCoded(int code) {
         long name = coded;
         if (!isLarge) {
             return BlockSearch.find(
@@ -385,12 +387,10 @@ public abstract class CollectionCursor {
             tree.seek(0, name, code);
             return tree.findSought();
         }
-        long hash = tree.hash(name, code);
         if (!kind.isScored()) {
-            tree.seekHash(hash);
-            return tree.findInLeaf(tree.leaf(), name, code);
+            return tree.findName(name, code);
         }
-        for (long word = names.find(hash); word != 0; word = names.next(word)) {
+        for (long word = names.find(tree.hash(name, code)); word != 0; word = names.next(word)) {
             long entry = tree.findInLeaf(NameTree.leaf(word), name, code);
             if (entry != 0) {
                 return entry;

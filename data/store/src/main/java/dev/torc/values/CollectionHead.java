@@ -11,6 +11,9 @@ public final class CollectionHead {
     /** Size in bytes of a packed collection's head. Its entries follow. */
     static final int PACKED = 4;
 
+    /** Offset of the seed for a large collection's hashes. */
+    static final int SEED = 4;
+
     /** Offset of the head of the tree of entries. */
     static final int TREE = 8;
 

@@ -13,7 +13,10 @@ final class EntryTree extends Tree {
     private Kind kind = Kind.SET;
     private EntryForm form = kind.form;
     private int seed;
+
+    /** The key of the sought entry. In a set or hash it is the hash of its name. */
     private long soughtKey;
+
     private double soughtScore;
     private long soughtName;
     private int soughtLength;
@@ -32,6 +35,7 @@ final class EntryTree extends Tree {
         form = of.form;
         seed = hashSeed;
         isHashed(!of.isOrdered);
+        tableBytes = of.isOrdered ? 0 : LeafBuckets.BYTES;
     }
 
     @Override
@@ -40,6 +44,10 @@ final class EntryTree extends Tree {
     }
 
     long hash(long name, int code) {
+        return hash(name, code, seed);
+    }
+
+    static long hash(long name, int code, int seed) {
         return Bytes.hash(name, Strings.length(code), seed) & 0xFFFFFFFFL;
     }
 
@@ -85,6 +93,40 @@ final class EntryTree extends Tree {
             case STREAM -> key(form.name(entry), form.nameCode(entry));
             case SET, HASH -> nameHash(entry);
         };
+    }
+
+    /** Finds the leaf where an entry of a set or hash is or belongs. */
+    void seekName(long name, int code) {
+        soughtKey = hash(name, code);
+        seekHash(soughtKey);
+    }
+
+    /** Returns the entry of a set or hash with this name, or 0. Its leaf becomes the current one. */
+    long findName(long name, int code) {
+        seekName(name, code);
+        long node = node();
+        long table = node + Nodes.HEADER;
+        long from = start(node) + LeafBuckets.start(table, soughtKey);
+        long to = start(node) + LeafBuckets.end(table, length(node), soughtKey);
+        return BlockSearch.find(form, from, to, name, code);
+    }
+
+    /** Makes room for the entry of a set or hash whose name was sought last. Returns the address of the room. */
+    long insertName(long size) {
+        long node = node();
+        return splice(LeafBuckets.end(node + Nodes.HEADER, length(node), soughtKey), 0, size, 1);
+    }
+
+    /** {@inheritDoc} In a set or hash, the bytes must be those of the entry whose name was sought last. */
+    @Override
+    long splice(int offset, int removed, long inserted, int more) {
+        long at = super.splice(offset, removed, inserted, more);
+        if (tableBytes > 0 && inserted != removed) {
+            long node = node();
+            int length = length(node);
+            LeafBuckets.resize(node + Nodes.HEADER, soughtKey, (int) (length - inserted + removed), length);
+        }
+        return at;
     }
 
     /** Finds the leaf where an entry of a sorted set or stream is or belongs. */
@@ -192,8 +234,7 @@ final class EntryTree extends Tree {
     /** Returns the entry with this name in a given leaf, or 0. */
     long findInLeaf(int leaf, long name, int code) {
         long node = node(leaf);
-        long start = node + Nodes.HEADER;
-        return BlockSearch.find(form, start, start + Nodes.used(node), name, code);
+        return BlockSearch.find(form, start(node), start(node) + length(node), name, code);
     }
 
     /** Visits the entries of a leaf whose names have this hash. */

@@ -41,7 +41,7 @@ final class InnerNode {
     }
 
     static long key(long node, int slot) {
-        return Memory.getLong(at(node, slot) + KEY);
+        return Memory.peekLong(at(node, slot) + KEY); // LeavesAhead may read a freed node
     }
 
     static void writeChild(long node, int slot, int number, int below, long key) {
@@ -74,12 +74,12 @@ final class InnerNode {
         while (slot + LONG_STEP < children && key(node, slot + LONG_STEP) <= most) {
             slot += LONG_STEP;
         }
-        return slotNear(node, slot, most);
+        return slotNear(node, children, slot, most);
     }
 
     /** Returns the last child whose key is at most {@code key}. The search begins at the child {@code guess}. */
-    static int slotNear(long node, int guess, long key) {
-        int last = Nodes.entries(node) - 1;
+    static int slotNear(long node, int children, int guess, long key) {
+        int last = children - 1;
         int slot = guess;
         while (slot < last && key(node, slot + 1) <= key) {
             slot++;

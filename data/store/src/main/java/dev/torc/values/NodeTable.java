@@ -27,11 +27,23 @@ final class NodeTable {
     }
 
     private long place(int number) {
-        return chunks[number >>> SHIFT] + (long) (number & (1 << SHIFT) - 1) * Long.BYTES;
+        return place(chunks[number >>> SHIFT], number);
+    }
+
+    private static long place(long chunk, int number) {
+        return chunk + (long) (number & (1 << SHIFT) - 1) * Long.BYTES;
     }
 
     long get(int number) {
         return Memory.getLong(place(number));
+    }
+
+    /** Reads an entry without the lock, for any number. The result may be anything. */
+    long peek(int number) {
+        long[] known = chunks;
+        int index = number >>> SHIFT;
+        long chunk = index < known.length ? known[index] : 0;
+        return chunk == 0 ? 0 : Memory.peekLong(place(chunk, number));
     }
 
     void put(int number, long address) {

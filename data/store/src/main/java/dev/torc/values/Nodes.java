@@ -99,6 +99,11 @@ public final class Nodes {
         return table.get(number);
     }
 
+    /** Looks a number up without the lock. The result may be anything. */
+    long peekAddress(int number) {
+        return table.peek(number);
+    }
+
     /** Returns the address of a node's version in a view. */
     long address(int number, int view) {
         long node = table.get(number);

@@ -101,17 +101,21 @@ public final class Strings {
 
     // ---- numbers
 
-    /**
-     * Returns the code for a string: a number's if that is shorter, otherwise the length. So each string has exactly
-     * one form.
-     */
+    /** Returns the code for a string: a number's or the length. */
     static int codeOf(long text, int length) {
-        if (length < 2 || !Bytes.isInteger(text, length)) {
-            return length;
-        }
-        long number = Bytes.integer(text, length);
-        int bytes = (Long.SIZE - Long.numberOfLeadingZeros(number ^ number >> 63)) / Byte.SIZE + 1;
-        return bytes < length ? -bytes : length;
+        return isNumber(text, length) ? codeOf(Bytes.integer(text, length)) : length;
+    }
+
+    /**
+     * Returns whether a string is stored as a number. That is shorter for all integers of two characters or more. So
+     * each string has exactly one form.
+     */
+    static boolean isNumber(long text, int length) {
+        return length > 1 && Bytes.isInteger(text, length);
+    }
+
+    static int codeOf(long number) {
+        return -((Long.SIZE - Long.numberOfLeadingZeros(number ^ number >> 63)) / Byte.SIZE + 1);
     }
 
     private static long number(long at, int code) {
@@ -122,13 +126,40 @@ public final class Strings {
         return number;
     }
 
-    /** Returns whether a stored string is an integer that is greater than {@code number}. */
-    static boolean isGreater(long at, int code, long number) {
-        return code < 0
-                ? number(at, code) > number
-                : code == 1
-                        && Bytes.isInteger(at, 1)
-                        && Bytes.integer(at, 1) > number; // integers of more than one digit are stored as numbers
+    /**
+     * Returns the first integer that is at least {@code number} among the members of a packed set, or {@code end}. It
+     * steps by the size that it expects, like {@link BlockSearch}.
+     */
+    static long firstAtLeast(long start, long end, long number) {
+        long at = start;
+        while (at < end) {
+            int first = Memory.getUnsignedByte(at);
+            if (!isLengthOfNumber(first)) {
+                if (first == 1 && Bytes.isInteger(at + 1, 1) && Bytes.integer(at + 1, 1) >= number) {
+                    return at;
+                }
+                at = end(at);
+                continue;
+            }
+            int bytes = first - NUMBERS + 1;
+            do {
+                if (numberBefore(at + 1 + bytes, bytes) >= number) {
+                    return at;
+                }
+                at += 1 + bytes;
+            } while (at < end && Memory.getUnsignedByte(at) == first);
+        }
+        return end;
+    }
+
+    /**
+     * Reads the stored number that ends at an address. Reads the four bytes before it, even if the number is shorter.
+     */
+    private static long numberBefore(long end, int bytes) {
+        long high = Memory.getInt(end - Integer.BYTES);
+        return bytes <= Integer.BYTES
+                ? high >> Byte.SIZE * (Integer.BYTES - bytes)
+                : high << Byte.SIZE * (bytes - Integer.BYTES) | Integer.toUnsignedLong(Memory.getInt(end - bytes));
     }
 
     /** Writes the decimal digits of a stored number, at most 20 bytes. Returns how many. */

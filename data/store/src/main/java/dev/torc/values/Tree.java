@@ -2,7 +2,6 @@ package dev.torc.values;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
-import java.util.Arrays;
 
 /**
  * A counted B+tree over {@link Nodes}. Leaves are packed blocks of entries. An {@link InnerNode} knows how many entries
@@ -11,7 +10,7 @@ import java.util.Arrays;
  * <p><b>Order.</b> Entries are found by their position or by a key of 64 bits. All keys below a child are at least the
  * child's key. All keys before the child are at most that. The first child's key counts as the smallest possible one.
  * In a <em>hashed</em> tree the key is a hash. All entries with the same hash lie in one leaf, and a leaf's entries
- * need not be in order. Splits and joins keep an order that they have.
+ * need not be in order. Splits and joins keep an order that they have, or that of {@link LeafBuckets}.
  *
  * <p><b>Use.</b> First call a method that seeks: it leads to a leaf. Then {@link #splice} makes room in that leaf, and
  * the caller writes the entry. Finally {@link #balance} splits the leaf if it is too large, or joins it with its
@@ -60,7 +59,7 @@ abstract class Tree extends TreeCursor {
         view = Nodes.LIVE;
         nodeBytes = 0;
         entryBytes = 0;
-        int leaf = newNode(0);
+        int leaf = newLeaf(0);
         try {
             root = newNode(InnerNode.CHILD);
         } catch (MemoryExhaustedException e) {
@@ -131,7 +130,7 @@ abstract class Tree extends TreeCursor {
 
     /** Gives up all nodes of the tree with a given header. */
     static void discard(long header, Nodes of) {
-        of.discard(Memory.getInt(header), Memory.getInt(header + 4), nodeBytes(header));
+        of.discard(root(header), height(header), nodeBytes(header));
     }
 
     // ---- nodes, counted
@@ -140,6 +139,15 @@ abstract class Tree extends TreeCursor {
         int number = nodes.allocate(content);
         nodeBytes += nodes.capacity(number);
         return number;
+    }
+
+    private int newLeaf(long content) {
+        int leaf = newNode(tableBytes + content);
+        describe(leaf, tableBytes, 0);
+        if (tableBytes > 0) {
+            LeafBuckets.clear(nodes.address(leaf) + Nodes.HEADER);
+        }
+        return leaf;
     }
 
     private void freeNode(int number) {
@@ -187,9 +195,9 @@ abstract class Tree extends TreeCursor {
         int used = Nodes.used(nodes.address(leaf));
         long after = (long) used - removed + inserted;
         long node = after > used ? grow(leaf, after) : nodes.address(leaf);
-        long at = node + Nodes.HEADER + offset;
+        long at = start(node) + offset;
         if (after != used) {
-            Memory.copy(at + removed, at + inserted, used - offset - removed);
+            Memory.copy(at + removed, at + inserted, used - tableBytes - offset - removed);
         }
         Nodes.used(node, (int) after);
         Nodes.entries(node, Nodes.entries(node) + more);
@@ -201,11 +209,11 @@ abstract class Tree extends TreeCursor {
         }
         entryBytes += inserted - removed;
         splicedAt = offset;
-        return node + Nodes.HEADER + offset;
+        return start(node) + offset;
     }
 
     /**
-     * Adds a leaf behind all others, and makes it the current one. The caller fills it.
+     * Adds a leaf behind all others, and makes it the current one. The caller fills it. Not for leaves with buckets.
      *
      * @param content size in bytes of its entries
      * @param key of its first entry, not less than any key in the tree
@@ -233,7 +241,7 @@ abstract class Tree extends TreeCursor {
             InnerNode.addBelow(nodes.address(path[level]), slots[level], entries);
         }
         entryBytes += content;
-        return nodes.address(leaf) + Nodes.HEADER;
+        return start(nodes.address(leaf));
     }
 
     /**
@@ -249,7 +257,7 @@ abstract class Tree extends TreeCursor {
                 removeLeaf();
             } else if (used > leafBytes && entries > 1) {
                 split();
-            } else if (used < leafBytes / 4) {
+            } else if (length(node) < leafBytes / 4) {
                 join();
             }
         } catch (MemoryExhaustedException e) {
@@ -261,7 +269,7 @@ abstract class Tree extends TreeCursor {
      * Splits the leaf like {@link #balance}, but joins none. So the entries of all other leaves stay where they are.
      */
     void splitIfLarge() {
-        if (length() > leafBytes) {
+        if (Nodes.used(node()) > leafBytes) {
             balance();
         }
     }
@@ -271,14 +279,14 @@ abstract class Tree extends TreeCursor {
     private void split() {
         makeRoomAbove();
         int left = path[height];
-        int used = Nodes.used(nodes.address(left));
-        int right = newNode(used);
+        int used = length(nodes.address(left));
+        int right = newLeaf(used);
         try {
             long node = nodes.address(left);
-            long start = node + Nodes.HEADER;
+            long start = start(node);
             int entries = Nodes.entries(node);
             int kept = isHashed
-                    ? sortByHalves(start, entries, used, nodes.address(right) + Nodes.HEADER)
+                    ? sortByHalves(start, entries, start(nodes.address(right)))
                     : splitPoint(start, entries, used);
             if (kept == entries) {
                 freeNode(right); // all entries have the same hash
@@ -291,16 +299,25 @@ abstract class Tree extends TreeCursor {
             growForChild(height - 1);
             moving(moved, entries - kept, left, right);
             int keptBytes = (int) (moved - start);
-            Memory.copy(moved, nodes.address(right) + Nodes.HEADER, used - keptBytes);
-            describe(right, used - keptBytes, entries - kept);
+            Memory.copy(moved, start(nodes.address(right)), used - keptBytes);
+            describeLeaf(right, used - keptBytes, entries - kept);
             insertChild(height - 1, right, entries - kept, isHashed ? pivot : key(moved));
-            describe(left, keptBytes, kept);
+            describeLeaf(left, keptBytes, kept);
         } catch (MemoryExhaustedException e) {
             freeNode(right);
+            describeLeaf(left, used, count()); // the entries may have changed their order
             throw e;
         }
         trim(left, 0);
         trim(right, 0);
+    }
+
+    /** Notes the entries that a leaf has now, and moves them into their buckets if it has any. */
+    private void describeLeaf(int number, int length, int entries) {
+        describe(number, tableBytes + length, entries);
+        if (tableBytes > 0) {
+            LeafBuckets.arrange(this, nodes.address(number) + Nodes.HEADER, length);
+        }
     }
 
     private void describe(int number, int used, int entries) {
@@ -348,35 +365,29 @@ abstract class Tree extends TreeCursor {
     }
 
     /**
-     * Moves the entries with lower hashes to the front and returns their number. If all have the same hash, nothing
-     * moves and all are counted.
+     * Moves the entries whose hashes are below the mean to the front, and returns their number. If all have the same
+     * hash, nothing moves and all are counted.
      */
-    private int sortByHalves(long start, int entries, int used, long scratch) {
+    private int sortByHalves(long start, int entries, long scratch) {
         long[] keys = new long[entries];
+        long sum = 0;
         long at = start;
         for (int i = 0; i < entries; i++) {
             keys[i] = key(at);
+            sum += keys[i];
             at += size(at);
         }
-        Arrays.sort(keys);
-        int kept = entries / 2;
-        while (kept < entries && keys[kept] == keys[0]) {
-            kept++;
-        }
-        if (kept == entries) {
-            return entries;
-        }
-        pivot = keys[kept];
-        while (keys[kept - 1] == pivot) {
-            kept--;
-        }
+        pivot = Math.ceilDiv(sum, entries);
+        int kept = 0;
         long low = start;
         long high = scratch;
-        for (at = start; at < start + used; ) {
+        at = start;
+        for (long key : keys) {
             int size = size(at);
-            if (key(at) < pivot) {
+            if (key < pivot) {
                 Memory.copy(at, low, size);
                 low += size;
+                kept++;
             } else {
                 Memory.copy(at, high, size);
                 high += size;
@@ -384,7 +395,7 @@ abstract class Tree extends TreeCursor {
             at += size;
         }
         Memory.copy(scratch, low, high - scratch);
-        return kept;
+        return kept == 0 ? entries : kept;
     }
 
     /** Splits the full inner nodes on the path, from the root down. So each parent has room for one more child. */
@@ -475,16 +486,16 @@ abstract class Tree extends TreeCursor {
         int left = InnerNode.child(parent, leftSlot);
         int right = InnerNode.child(parent, leftSlot + 1);
         long from = nodes.address(right);
-        int leftUsed = Nodes.used(nodes.address(left));
+        int leftUsed = length(nodes.address(left));
         int moved = Nodes.entries(from);
-        int total = leftUsed + Nodes.used(from);
+        int total = leftUsed + length(from);
         if (total > leafBytes * 3 / 4) {
             return;
         }
-        long to = grow(left, total);
-        moving(from + Nodes.HEADER, moved, right, left);
-        Memory.copy(from + Nodes.HEADER, to + Nodes.HEADER + leftUsed, total - leftUsed);
-        describe(left, total, Nodes.entries(to) + moved);
+        long to = grow(left, tableBytes + total);
+        moving(start(from), moved, right, left);
+        Memory.copy(start(from), start(to) + leftUsed, total - leftUsed);
+        describeLeaf(left, total, Nodes.entries(to) + moved);
         InnerNode.addBelow(parent, leftSlot, moved);
         freeNode(right);
         removeChild(height - 1, leftSlot + 1);
@@ -536,7 +547,7 @@ abstract class Tree extends TreeCursor {
         sums[0] += nodes.capacity(number);
         int entries = Nodes.entries(node);
         if (level == height) {
-            long at = node + Nodes.HEADER;
+            long at = start(node);
             for (int i = 0; i < entries; i++) {
                 if (key(at) < least || key(at) > most || isHashed && key(at) == most) {
                     throw new AssertionError("key " + key(at) + " (expected: " + least + " to " + most + ")");
@@ -546,7 +557,7 @@ abstract class Tree extends TreeCursor {
             if (at != node + Nodes.HEADER + Nodes.used(node)) {
                 throw new AssertionError("a leaf's bytes are not those of its entries");
             }
-            sums[1] += Nodes.used(node);
+            sums[1] += length(node);
             return entries;
         }
         int found = 0;

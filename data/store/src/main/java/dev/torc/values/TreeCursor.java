@@ -12,6 +12,9 @@ abstract class TreeCursor {
     /** Upper bound of a tree's height. Even a tree whose nodes have only two children stays below it. */
     static final int HEIGHT_MAX = 32;
 
+    /** Number of different hashes. */
+    static final long HASHES = 1L << Integer.SIZE;
+
     @SuppressWarnings("NullAway.Init") // set by open, create or copy
     Nodes nodes;
 
@@ -23,6 +26,9 @@ abstract class TreeCursor {
     long nodeBytes;
 
     long entryBytes;
+
+    /** Size in bytes of what stands before the entries in each leaf: {@link LeafBuckets}, or nothing. */
+    int tableBytes;
 
     /**
      * Numbers of the nodes on the path from the root to the current leaf. {@link #slots} has the child taken in each.
@@ -47,8 +53,8 @@ abstract class TreeCursor {
     void open(Nodes of, int inView, long header) {
         nodes = of;
         view = inView;
-        root = Memory.getInt(header);
-        height = Memory.getInt(header + 4);
+        root = root(header);
+        height = height(header);
         nodeBytes = Memory.getLong(header + 8);
         entryBytes = Memory.getLong(header + 16);
     }
@@ -58,6 +64,14 @@ abstract class TreeCursor {
         Memory.putInt(header + 4, height);
         Memory.putLong(header + 8, nodeBytes);
         Memory.putLong(header + 16, entryBytes);
+    }
+
+    static int root(long header) {
+        return Memory.getInt(header);
+    }
+
+    static int height(long header) {
+        return Memory.getInt(header + 4);
     }
 
     static long nodeBytes(long header) {
@@ -158,12 +172,12 @@ abstract class TreeCursor {
     /** Seeks the leaf for a hash of 32 bits. Hashes are spread evenly, so a hash tells about where its child is. */
     void seekHash(long hash) {
         hashesStart = 0;
-        hashesEnd = 1L << Integer.SIZE;
+        hashesEnd = HASHES;
         int number = root;
         for (int level = 0; level < height; level++) {
             long node = address(number);
             int children = Nodes.entries(node);
-            int slot = InnerNode.slotNear(node, guess(hash, children), hash);
+            int slot = InnerNode.slotNear(node, children, guess(hash, children), hash);
             if (slot > 0) {
                 hashesStart = InnerNode.key(node, slot);
             }
@@ -208,7 +222,7 @@ abstract class TreeCursor {
         for (int i = level; i < height; i++) {
             node = address(InnerNode.child(node, 0));
         }
-        return node + Nodes.HEADER;
+        return start(node);
     }
 
     /** Moves to the next leaf. Returns false if this was the last one. */
@@ -250,7 +264,11 @@ abstract class TreeCursor {
 
     /** Returns the address of the leaf's first entry. */
     long start() {
-        return node() + Nodes.HEADER;
+        return start(node());
+    }
+
+    final long start(long leafNode) {
+        return leafNode + Nodes.HEADER + tableBytes;
     }
 
     /** Returns the number of entries in the leaf. */
@@ -260,7 +278,11 @@ abstract class TreeCursor {
 
     /** Returns the size in bytes of the leaf's entries. */
     int length() {
-        return Nodes.used(node());
+        return length(node());
+    }
+
+    final int length(long leafNode) {
+        return Nodes.used(leafNode) - tableBytes;
     }
 
     /** Returns the position of the leaf's first entry. */

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.values.Collection;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadAheadTest {
     private static final int KEYS = 20_000;
@@ -67,6 +71,35 @@ class ReadAheadTest {
     @Test
     void whatIsHandedOutCanBeRead() {
         assertThat(store.pages.allocate(1) + PageHeap.PAGE_SIZE).isLessThanOrEqualTo(PageHeap.readableEnd());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Record.SET, Record.HASH})
+    void goesOnToTheLeavesOfLargeCollectionsOnly(int type) {
+        fill("large", type, 5_000);
+        fill("small", type, 100);
+        store.set(1, StoreFixture.bytes("string"), new byte[100], Record.NEVER, 1);
+        long name = store.put(StoreFixture.bytes("1234"));
+        for (String key : List.of("large", "small", "string", "missing", "large")) {
+            ahead.add(1, hash(key));
+            ahead.addName(name, 4);
+        }
+        ahead.run();
+        assertThat(ahead.leavesRead()).isEqualTo(2);
+    }
+
+    private void fill(String name, int type, int entries) {
+        store.locked(StoreFixture.bytes(name), (partition, key) -> {
+            try (CollectionEditor editor = store.editor) {
+                Collection collection = editor.open(1, key, type, 0, 1);
+                for (int i = 0; i < entries; i++) {
+                    byte[] text = StoreFixture.bytes("" + i);
+                    long at = store.put(text);
+                    collection.addEntry(at, text.length, 0, at, text.length);
+                }
+            }
+            return key;
+        });
     }
 
     private int recordsOf(int db, String prefix) {

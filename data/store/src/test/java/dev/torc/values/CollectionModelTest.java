@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -123,6 +125,71 @@ class CollectionModelTest {
             if (!model.isEmpty()) {
                 assertThat(model).contains(name(collection, collection.random(random::nextLong)));
             }
+        }
+    }
+
+    @Test
+    void searchesInLargeSetsReadAFractionOfALeaf() {
+        replica.open(Kind.SET, null);
+        for (int i = 0; i < 30_000; i++) { // leaves are split, and then joined
+            Text member = Text.of("member" + i % 16_000);
+            assertThat(replica.add(member.address(), member.length())
+                            || replica.remove(member.address(), member.length()))
+                    .isTrue();
+        }
+        EntryTree tree = replica.tree;
+        long searched = 0;
+        long whole = 0;
+        for (int i = 14_000; i < 16_000; i++) {
+            Text member = Text.of("member" + i);
+            assertThat(replica.contains(member.address(), member.length())).isTrue();
+            long hash = tree.hash(member.address(), member.length());
+            long table = tree.node() + Nodes.HEADER;
+            searched += LeafBuckets.end(table, tree.length(), hash) - LeafBuckets.start(table, hash);
+            whole += tree.length();
+        }
+        assertThat(searched).isLessThan(whole / 5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"65400", "65536", "140000"})
+    void fieldsAreFoundBesideValuesTooLongForALeafsTable(int bytes) {
+        SplittableRandom random = new SplittableRandom(bytes);
+        Text value = Text.of("v".repeat(bytes));
+        Map<String, Integer> lengths = new HashMap<>();
+        replica.open(Kind.HASH, null);
+        replica.enlarge();
+        for (int i = 0; i < 2_000; i++) {
+            String name = "field" + random.nextInt(150);
+            Text field = Text.of(name);
+            int length = random.nextInt(20) == 0 ? bytes : random.nextInt(20);
+            assertThat(replica.put(field.address(), field.length(), value.address(), length))
+                    .isEqualTo(lengths.put(name, length) == null);
+            replica.check();
+        }
+        replica.scan(
+                0,
+                Integer.MAX_VALUE,
+                entry -> assertThat(replica.valueLength(entry)).isEqualTo(lengths.remove(name(replica, entry))));
+        assertThat(lengths).isEmpty();
+    }
+
+    @Test
+    void integersOfEverySizeAscendInSmallSets() {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int round = 0; round < 50; round++) {
+            Collection set = new Collection(new BufferSpace(pages), 7).open(Kind.SET, null);
+            TreeSet<Long> model = new TreeSet<>();
+            for (int i = 0; i < 100; i++) {
+                long number = random.nextLong() >> random.nextInt(Long.SIZE);
+                Text member = Text.of(i % 10 == 9 ? "text" + i : "" + number);
+                assertThat(set.add(member.address(), member.length())).isEqualTo(i % 10 == 9 || model.add(number));
+            }
+            assertThat(IntStream.range(0, set.count())
+                            .mapToObj(i -> name(set, set.entry(i)))
+                            .filter(name -> !name.startsWith("text"))
+                            .map(Long::valueOf))
+                    .containsExactlyElementsOf(model);
         }
     }
 

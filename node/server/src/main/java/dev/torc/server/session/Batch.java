@@ -62,6 +62,9 @@ final class Batch {
                 int key = spec.firstKey();
                 hashes[i] = keyspace.hasher().hash(call.address(key), call.length(key));
                 ahead.add(client.db(), hashes[i]);
+                if (spec.isOnNames() && key + 1 < call.count()) {
+                    ahead.addName(call.address(key + 1), call.length(key + 1));
+                }
             }
         }
         ahead.run();

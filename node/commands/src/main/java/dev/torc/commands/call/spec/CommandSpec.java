@@ -21,6 +21,7 @@ public final class CommandSpec {
     private final List<String> tips;
     private final List<KeySpec> keySpecs;
     private final KeyRange keyRange;
+    private final boolean isOnNames;
 
     /** The subcommands that have handlers. Set once, by the table. */
     private NameIndex subcommands = NameIndex.EMPTY;
@@ -29,6 +30,7 @@ public final class CommandSpec {
         this.index = index;
         this.file = file;
         this.group = group;
+        this.isOnNames = group.equals("hash") || group.equals("set");
         this.container = container;
         this.fullName = block.fullName;
         this.name = fullName.substring(fullName.indexOf('|') + 1);
@@ -63,6 +65,11 @@ public final class CommandSpec {
 
     public String group() {
         return group;
+    }
+
+    /** Whether the command is for hashes or sets, where the word after the key mostly names a field or member. */
+    public boolean isOnNames() {
+        return isOnNames;
     }
 
     public @Nullable CommandSpec container() {
