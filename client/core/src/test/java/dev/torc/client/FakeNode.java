@@ -24,17 +24,23 @@ final class FakeNode implements Closeable {
 
     /** @param replies as bytes of the protocol, by a command with its arguments */
     FakeNode(Function<String, String> replies) throws IOException {
-        Thread.ofVirtual().start(() -> {
+        inBackground(() -> {
             try {
                 while (true) {
                     Socket connection = listener.accept();
                     connections.add(connection);
-                    Thread.ofVirtual().start(() -> serve(connection, replies));
+                    inBackground(() -> serve(connection, replies));
                 }
             } catch (IOException e) {
                 // Closed.
             }
         });
+    }
+
+    private static void inBackground(Runnable task) {
+        Thread thread = new Thread(task);
+        thread.setDaemon(true);
+        thread.start();
     }
 
     int port() {

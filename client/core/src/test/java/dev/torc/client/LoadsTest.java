@@ -75,7 +75,8 @@ class LoadsTest {
                 one.cache(name, String.class).build(slow),
                 other.cache(name, String.class).build(slow));
         List<Future<String>> values = new ArrayList<>();
-        try (ExecutorService threads = Executors.newFixedThreadPool(20)) {
+        ExecutorService threads = Executors.newFixedThreadPool(20);
+        try {
             for (int i = 0; i < 20; i++) {
                 Cache<String, String> cache = caches.get(i % 2);
                 values.add(threads.submit(() -> cache.get("k")));
@@ -83,6 +84,8 @@ class LoadsTest {
             for (Future<String> value : values) {
                 assertThat(value.get()).isEqualTo("value 1");
             }
+        } finally {
+            threads.shutdownNow();
         }
         assertThat(loads).hasValue(1);
     }
@@ -99,12 +102,15 @@ class LoadsTest {
             invalidated.await();
             return "old";
         });
-        try (ExecutorService threads = Executors.newSingleThreadExecutor()) {
+        ExecutorService threads = Executors.newSingleThreadExecutor();
+        try {
             Future<String> first = threads.submit(() -> cache.get("k"));
             loading.await();
             other.cache(name, String.class).build().invalidate("k");
             invalidated.countDown();
             assertThat(first.get()).isEqualTo("old");
+        } finally {
+            threads.shutdownNow();
         }
         assertThat(cache.get("k")).isEqualTo("new");
     }

@@ -37,9 +37,10 @@ public final class StaleReads {
         this.writer = writer;
         this.reader = reader;
         this.boundNanos = bound.toNanos();
-        threads.add(Thread.ofPlatform().start(() -> write(new Random(seed + 1))));
-        threads.add(Thread.ofPlatform().start(() -> read(new Random(seed + 2))));
-        threads.add(Thread.ofPlatform().start(() -> read(new Random(seed + 3))));
+        threads.add(new Thread(() -> write(new Random(seed + 1))));
+        threads.add(new Thread(() -> read(new Random(seed + 2))));
+        threads.add(new Thread(() -> read(new Random(seed + 3))));
+        threads.forEach(Thread::start);
     }
 
     /** Stops writing and reading, and returns a line for each stale read. */

@@ -167,10 +167,11 @@ class TroubleTest {
                                 .add("PAUSE")
                                 .add(5_000)
                                 .add("WRITE"));
-                Thread breaker = Thread.ofPlatform().start(() -> {
+                Thread breaker = new Thread(() -> {
                     await().until(() -> other.clientList().contains("cmd=set"));
                     other.clientKill(KillArgs.Builder.typeNormal().skipme());
                 });
+                breaker.start();
                 long start = System.nanoTime();
                 assertThatThrownBy(() -> cache.put("k", "w")).isInstanceOf(UnknownOutcomeException.class);
                 assertThat(ofNanos(System.nanoTime() - start)).isLessThan(ofSeconds(30));

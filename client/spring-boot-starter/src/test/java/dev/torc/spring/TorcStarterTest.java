@@ -189,7 +189,8 @@ class TorcStarterTest {
     @Test
     void syncLoadsOnceOverAllProcesses() throws Exception {
         CountDownLatch go = new CountDownLatch(1);
-        try (ExecutorService callers = Executors.newFixedThreadPool(16)) {
+        ExecutorService callers = Executors.newFixedThreadPool(16);
+        try {
             List<Future<Product>> products = IntStream.range(0, 16)
                     .mapToObj(i -> callers.submit(() -> {
                         go.await();
@@ -200,6 +201,8 @@ class TorcStarterTest {
             for (Future<Product> product : products) {
                 assertThat(product.get(20, TimeUnit.SECONDS).name()).isEqualTo("slow 3");
             }
+        } finally {
+            callers.shutdownNow();
         }
         assertThat(asked(one) + asked(two)).isEqualTo(1);
     }

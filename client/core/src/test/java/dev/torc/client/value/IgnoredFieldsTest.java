@@ -217,7 +217,7 @@ class IgnoredFieldsTest {
         ValueCodec<Invoice> codec = ValueCodec.json(Invoice.class);
         Invoice invoice = new Invoice();
         invoice.customers.add(new Entity());
-        invoice.customers.getFirst().orders = new Lazy();
+        invoice.customers.get(0).orders = new Lazy();
         invoice.session.orders = new Lazy();
         assertThat(codec.decode(codec.encode(invoice)).customers).containsExactly(new Entity());
 
