@@ -49,9 +49,10 @@ class WaitingTest {
     }
 
     @Test
+    @SuppressWarnings("try") // The client only has to connect.
     void connectingHasATimeLimitOfItsOwn() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-                Torc _ = Torc.builder("redis://127.0.0.1:" + silent.getLocalPort())
+                Torc torc = Torc.builder("redis://127.0.0.1:" + silent.getLocalPort())
                         .timeout(ofSeconds(600))
                         .connectTimeout(ofSeconds(1))
                         .connect()) {
@@ -63,6 +64,23 @@ class WaitingTest {
                         .as("the client closes the connection")
                         .doesNotThrowAnyException();
             }
+        }
+    }
+
+    @Test
+    void aCallMayTakeLongerThanConnecting() throws IOException {
+        try (LocalServer server = new LocalServer();
+                Torc torc = Torc.builder(server.uri())
+                        .timeout(ofSeconds(60))
+                        .connectTimeout(ofSeconds(1))
+                        .connect()) {
+            Cache<String, String> cache = torc.cache("c", String.class).build();
+            cache.put("k", "v");
+            server.pause(2_000);
+
+            cache.put("k", "w");
+
+            assertThat(cache.getIfPresent("k")).isEqualTo("w");
         }
     }
 

@@ -7,8 +7,10 @@ import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
+import io.lettuce.core.TimeoutOptions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +79,8 @@ public final class Discovery implements AutoCloseable {
         health = new RegionHealth(regionTimeout.toNanos());
         ClientOptions.Builder options = ClientOptions.builder()
                 .autoReconnect(false)
+                // By default Lettuce would end each command after the connection's time-out, which may be the shorter.
+                .timeoutOptions(TimeoutOptions.enabled(Collections.max(List.of(timeout, connectTimeout))))
                 .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
                 .socketOptions(
                         SocketOptions.builder().connectTimeout(connectTimeout).build());
