@@ -399,7 +399,9 @@ final class Execution {
             boolean large = spec.isWrite() && call.requestBytes() >= KeySampler.LARGE_REQUEST;
             KeyPositions keys = call.keys(spec);
             if (keys.count() > 0 && (sampler.isDue(keys.count()) || large)) {
-                lookAtOneOf(keys);
+                do {
+                    lookAtOneOf(keys);
+                } while (sampler.isDue(0));
             }
         } finally {
             if (script) {

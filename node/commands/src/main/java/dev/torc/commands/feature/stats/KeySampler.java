@@ -29,7 +29,10 @@ public final class KeySampler {
         this.random = seed | 1;
     }
 
-    /** Counts the keys of a command. Returns whether one of them must be sampled. */
+    /**
+     * Counts the keys of a command. Returns whether one of them must be sampled. After a command with many keys, this
+     * stays true for several samples.
+     */
     public boolean isDue(int keys) {
         keysToGo -= keys;
         return keysToGo <= 0;
@@ -45,7 +48,7 @@ public final class KeySampler {
 
     /** Records a sampled key. The next one follows in about {@value #PERIOD} keys. */
     public void used(int db, long hash, int slot, long key, int length) {
-        keysToGo = Math.max(1, keysToGo + 1 + choose(2 * PERIOD - 1));
+        keysToGo += 1 + choose(2 * PERIOD - 1);
         hotKeys.add(id(db, hash), db, key, length);
         bySlot[slot]++;
         byDatabase[db]++;

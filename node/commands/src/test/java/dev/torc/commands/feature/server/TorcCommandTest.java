@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.feature.stats.HotKeys;
 import dev.torc.commands.feature.stats.LoopStats;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,21 @@ class TorcCommandTest {
             LoopStats.of(commands.server()).everySecond();
         }
         assertThat(commands.run("TORC", "HOTKEYS")).isEqualTo("*0\r\n");
+    }
+
+    @Test
+    void commandsWithManyKeysCountEachOfThem() {
+        String[] words = new String[801];
+        Arrays.setAll(words, i -> i == 0 ? "MGET" : "steady");
+        for (int second = 0; second < 60; second++) {
+            for (int i = 0; i < 4; i++) {
+                commands.run(words);
+            }
+            LoopStats.of(commands.server()).everySecond();
+        }
+        HotKeys.Entry entry =
+                commands.stats().keys().hotKeys().entries().stream().findAny().orElseThrow();
+        assertThat(entry.perSecond()).as("3200 a second, seed of the fixture").isBetween(2500.0, 3900.0);
     }
 
     @Test
