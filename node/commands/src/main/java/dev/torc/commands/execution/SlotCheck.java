@@ -70,7 +70,7 @@ final class SlotCheck {
                 return refusalOfFrozen(view);
             }
         }
-        if (view.owner(slot) != null && !canServeTogether(keys, slot, view, call)) {
+        if (view.owner(slot) != null && !canServeTogether(spec, keys, slot, view, call)) {
             return Errors.CROSS_SLOT.text();
         }
         return refusalOf(slot, view, client, spec);
@@ -144,10 +144,11 @@ final class SlotCheck {
         return Hasher.slot(call.hash(keys.position(i)));
     }
 
-    /** Whether all keys are in the first key's slot, or in slots of the same shard if the settings allow that. */
-    private boolean canServeTogether(KeyPositions keys, int slot, ClusterView view, Call call) {
+    /** Whether all keys are in the first key's slot, or in slots of the same shard if the spec or settings allow it. */
+    private boolean canServeTogether(CommandSpec spec, KeyPositions keys, int slot, ClusterView view, Call call) {
         for (int i = 1; i < keys.count(); i++) {
-            if (!mayBeTogether(slot, slotOfKey(keys, i, call), view)) {
+            int other = slotOfKey(keys, i, call);
+            if (!(spec.has(Trait.SEVERAL_SLOTS) ? view.areTogether(slot, other) : mayBeTogether(slot, other, view))) {
                 return false;
             }
         }

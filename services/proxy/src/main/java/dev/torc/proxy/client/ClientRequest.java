@@ -32,6 +32,9 @@ final class ClientRequest extends Request {
     /** Whether the request changes nothing, so that it may run twice. */
     boolean readOnly;
 
+    /** Whether no replica may answer, although the request changes nothing. */
+    boolean needsPrimary;
+
     /** Number of replies before the one that counts. A transaction has several. */
     int repliesBefore;
 

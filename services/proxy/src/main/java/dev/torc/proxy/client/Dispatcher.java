@@ -148,6 +148,10 @@ final class Dispatcher {
                         ? splitter.toAll(client, spec, words)
                         : send(client, spec, ClientRequest.ANY_GROUP, false);
             case SPLIT -> {
+                if (loop.placement().hasFormer() && MultiFetch.standsForGet(spec, words)) {
+                    client.queue().answer(MultiFetch.askAlone(words, client.state().resp3));
+                    yield true;
+                }
                 int group = keys.of(spec, words, loop.placement());
                 yield group == KeyGroups.SEVERAL
                         ? splitter.split(client, spec, words, keys)
@@ -221,6 +225,7 @@ final class Dispatcher {
         ClientRequest request = new ClientRequest(client.queue());
         request.group = group;
         request.readOnly = spec.isReadonly();
+        request.needsPrimary = MultiFetch.standsForFetch(spec, words);
         request.keyWord = Math.max(0, spec.firstKey());
         request.alone = alone;
         request.written = hot == null ? null : keys.written(spec, words);
@@ -357,7 +362,7 @@ final class Dispatcher {
             // A read that failed on the replica goes to the primary.
             fromReplica =
                     request.readOnly && request.attempts == 0 && !shard.reader().equals(shard.primary());
-            fromReplica &= !client.tracking().isOn();
+            fromReplica &= !request.needsPrimary && !client.tracking().isOn();
             node = fromReplica ? shard.reader() : shard.primary();
             NodeAddress other = client.links().isDoubtful(node) ? standIn(request, address) : null;
             if (other != null) {

@@ -139,11 +139,12 @@ final class Merges {
     }
 
     /**
-     * Returns the values of MGET in the order of its keys.
+     * Returns the elements of MGET or MFETCH in the order of its keys.
      *
      * @param partOfKey for each key the index of its part; a part has its keys in their original order
+     * @param width number of elements for each key
      */
-    static boolean inOrder(Replies replies, int[] partOfKey, Bytes output) {
+    static boolean inOrder(Replies replies, int[] partOfKey, int width, Bytes output) {
         if (replies.firstError() >= 0) {
             return replies.writePart(replies.firstError(), output);
         }
@@ -155,11 +156,13 @@ final class Merges {
             start += replies.length(i);
             end[i] = start;
         }
-        boolean written = writeLine(output, '*', partOfKey.length);
+        boolean written = writeLine(output, '*', (long) width * partOfKey.length);
         for (int part : partOfKey) {
-            int length = lengthOf(at[part], end[part]);
-            written &= output.append(at[part], length);
-            at[part] += length;
+            for (int i = 0; i < width; i++) {
+                int length = lengthOf(at[part], end[part]);
+                written &= output.append(at[part], length);
+                at[part] += length;
+            }
         }
         return written;
     }

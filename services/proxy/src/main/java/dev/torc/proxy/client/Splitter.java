@@ -33,23 +33,28 @@ final class Splitter {
         }
         int step = spec.keyStep(); // MSET has a value behind each key
         int[] partOfKey = new int[sorted.length];
-        Merge merge = spec.name().equals("mget")
-                ? new Replies(pool, parts, (replies, output) -> Merges.inOrder(replies, partOfKey, output))
-                : Merges.of(spec, pool, parts);
+        Merge merge = switch (spec.name()) {
+            case "mget" -> new Replies(pool, parts, (replies, to) -> Merges.inOrder(replies, partOfKey, 1, to));
+            case "mfetch" -> new Replies(pool, parts, (replies, to) -> Merges.inOrder(replies, partOfKey, 2, to));
+            default -> Merges.of(spec, pool, parts);
+        };
         int part = 0;
         for (int from = 0; from < sorted.length; part++) {
             int to = from;
             while (to < sorted.length && group(sorted[to]) == group(sorted[from])) {
                 partOfKey[(int) sorted[to++]] = part;
             }
-            encoder.command(1 + (to - from) * step).word(words.address(0), words.length(0));
+            encoder.command(spec.firstKey() + (to - from) * step);
+            for (int word = 0; word < spec.firstKey(); word++) {
+                encoder.word(words.address(word), words.length(word));
+            }
             for (int i = from; i < to; i++) {
                 int at = keys.position((int) sorted[i]);
                 for (int word = at; word < at + step; word++) {
                     encoder.word(words.address(word), words.length(word));
                 }
             }
-            send(client, spec, group(sorted[from]), merge, written(spec, words, keys, sorted, from, to));
+            send(client, spec, words, group(sorted[from]), merge, written(spec, words, keys, sorted, from, to));
             from = to;
         }
         return true;
@@ -73,11 +78,13 @@ final class Splitter {
         return (int) (groupAndKey >> 32);
     }
 
-    private void send(Client client, CommandSpec spec, int group, Merge merge, int @Nullable [] written) {
+    private void send(
+            Client client, CommandSpec spec, CommandWords words, int group, Merge merge, int @Nullable [] written) {
         ClientRequest request = new ClientRequest(client.queue());
         request.group = group;
         request.readOnly = spec.isReadonly();
-        request.keyWord = spec.firstKey() > 0 ? 1 : 0;
+        request.needsPrimary = MultiFetch.standsForFetch(spec, words);
+        request.keyWord = Math.max(0, spec.firstKey());
         request.merge = merge;
         request.written = loop.hotKeys() == null ? null : written;
         dispatcher.send(client, request, encoder);
@@ -93,7 +100,7 @@ final class Splitter {
         Merge merge = Merges.of(spec, pool, shards.size());
         for (Shard shard : shards) {
             encoder.all(words);
-            send(client, spec, shard.group(), merge, null);
+            send(client, spec, words, shard.group(), merge, null);
         }
         return true;
     }
@@ -117,7 +124,7 @@ final class Splitter {
         for (int i = 2; i < words.count(); i++) {
             encoder.word(words.address(i), words.length(i));
         }
-        send(client, spec, shards.get(shard).group(), new Merges.Page(shard, shards.size()), null);
+        send(client, spec, words, shards.get(shard).group(), new Merges.Page(shard, shards.size()), null);
         return true;
     }
 }

@@ -109,6 +109,27 @@ class SsdServerTest {
     }
 
     @Test
+    void mfetchLeavesValuesOnTheSsdToFetch() throws IOException {
+        RespConnection server = withSsd("one");
+        fill(server);
+        List<String> words = new ArrayList<>(List.of("MFETCH", "FRESH"));
+        for (int i = 0; i < KEYS; i += 15) {
+            words.add(key(i));
+        }
+        List<RespReply> answers = server.expect(words.toArray(String[]::new)).items();
+        assertThat(figure(server, "ssd_reads")).isZero();
+        assertThat(answers).anyMatch(answer -> answer.kind() == RespReply.NULL_BULK);
+        for (int i = 0; i < KEYS / 15; i++) {
+            RespReply answer = answers.get(2 * i);
+            if (answer.kind() == RespReply.NULL_BULK) {
+                answer = server.expect("FETCH", key(15 * i)).items().getFirst();
+            }
+            assertThat(answer.text()).isEqualTo(value(15 * i));
+        }
+        assertThat(figure(server, "keyspace_hits")).isEqualTo(KEYS / 15);
+    }
+
+    @Test
     void scriptsRunOnceAndFindDeclaredAndUndeclaredKeys() throws IOException {
         RespConnection server = withSsd("one");
         fill(server);

@@ -52,6 +52,8 @@ public enum Trait {
 
     /** A proxy may split the command by key, because its keys do not depend on each other. */
     DIVISIBLE,
+    /** The command's keys may be in several slots of one shard, whatever {@code cluster-multi-slot-commands} says. */
+    SEVERAL_SLOTS,
     /** The command is about one connection or one server, so a proxy refuses it. */
     ONE_SERVER;
 

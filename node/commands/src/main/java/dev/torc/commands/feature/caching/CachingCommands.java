@@ -10,6 +10,7 @@ public final class CachingCommands {
         commands.on("tag", Tags::tag)
                 .on("torc|tags", Tags::count)
                 .on("fetch", Fetch::fetch)
+                .on("mfetch", MultiFetch::run)
                 .on("release", Fetch::release)
                 .onAllShards("invalidate|tag", Locking.ALL, Invalidate::tag)
                 .onAllShards("invalidate|match", Locking.ALL, Invalidate::match)

@@ -86,11 +86,15 @@ final class Fetch implements ValueLoader {
             call.reply().error(Errors.WRONG_TYPE);
             return true;
         }
-        if (call.nowMs() > Extension.freshUntil(Record.extension(record, Record.layout(record)))) {
+        if (!isFresh(call, record)) {
             return false;
         }
         reply(call, record, 0);
         return true;
+    }
+
+    static boolean isFresh(Call call, long record) {
+        return call.nowMs() <= Extension.freshUntil(Record.extension(record, Record.layout(record)));
     }
 
     private void loadOrWait(Call call, long record) {

@@ -62,6 +62,16 @@ class SlotCheckTest {
     }
 
     @Test
+    void mfetchTakesAllSlotsOfOneShardAndNoOthers() {
+        FixedCluster cluster = be(FIRST, true);
+        assertThat(commands.run("MFETCH", "FRESH", "b", "c")).isEqualTo("*4\r\n" + "$-1\r\n".repeat(4));
+        assertThat(commands.run("MFETCH", "FRESH", "b", "a")).isEqualTo(CROSS_SLOT);
+        assertThat(commands.run("MFETCH", "FRESH", "a", "foo")).startsWith("-MOVED 15495 10.0.0.2:");
+        cluster.current().freeze(SlotSet.range(7365, 7365), true);
+        assertThat(commands.run("MFETCH", "FRESH", "b", "c")).isEqualTo("-CLUSTERDOWN Hash slot not served\r\n");
+    }
+
+    @Test
     void waitingCommandsDoNotWriteToSlotsThatAreLeaving() {
         FixedCluster cluster = be(FIRST, true);
         commands.run("CONFIG", "SET", "cluster-multi-slot-commands", "yes");

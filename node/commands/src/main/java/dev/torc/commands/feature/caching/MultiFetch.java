@@ -1,0 +1,63 @@
+package dev.torc.commands.feature.caching;
+
+import dev.torc.commands.call.Call;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Key;
+import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
+
+/**
+ * MFETCH FRESH|ANY key [key ...]: the quick answers of many FETCH (FRESH) or GET (ANY) commands. The reply has two
+ * elements for each key: what GET and PTTL would reply, or two nils if the client must ask for this key alone.
+ *
+ * <p>A key that gets two nils counts neither as hit or miss nor as a use, because the client's next command counts it.
+ * Leases, waiting, errors of single keys and the SSD are left to that command too.
+ */
+final class MultiFetch {
+    /** The most bytes of values in one reply. They are copied while the partitions of all keys are locked. */
+    static final int VALUE_BYTES_MAX = 1 << 20;
+
+    private static final int FIRST_KEY = 2;
+
+    private MultiFetch() {}
+
+    static void run(Call call) {
+        boolean any = call.is(1, "any");
+        if (!any && !call.is(1, "fresh")) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        call.reply().array(2L * (call.count() - FIRST_KEY));
+        int room = VALUE_BYTES_MAX;
+        for (int i = FIRST_KEY; i < call.count(); i++) {
+            Key key = call.key(i);
+            long record = call.findKey(key, Access.PEEK);
+            if (record == 0 ? any : isQuick(record, room) && (any || Fetch.isFresh(call, record))) {
+                room -= reply(call, call.findKey(key, Access.READ));
+            } else {
+                call.reply().nullValue();
+                call.reply().nullValue();
+            }
+        }
+    }
+
+    private static boolean isQuick(long record, int room) {
+        return Record.type(record) == Record.STRING
+                && !Record.isAway(record)
+                && Record.valueLength(Record.layout(record)) <= room;
+    }
+
+    /** Replies with a value and its time to live. Returns the value's length. */
+    private static int reply(Call call, long record) {
+        if (record == 0) {
+            call.reply().nullValue();
+            call.reply().integer(-2);
+            return 0;
+        }
+        long layout = Record.layout(record);
+        long expireAtMs = Record.expireAtMs(record, layout);
+        call.reply().bulk(Record.valueAddress(record, layout), Record.valueLength(layout));
+        call.reply().integer(expireAtMs == Record.NEVER ? -1 : Math.max(0, expireAtMs - call.nowMs()));
+        return Record.valueLength(layout);
+    }
+}
