@@ -4,17 +4,17 @@ import dev.torc.client.error.ValueException;
 import dev.torc.client.node.Request;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads many keys. This takes one round trip to each shard, one call of the bulk loader for missing values, and one
- * round trip to store them.
+ * Reads many keys. This takes one round trip to each shard. Missing values add one for the permissions to load them,
+ * one call of the bulk loader, and one round trip to store them.
  */
 final class BulkReads<K, V> {
     /**
@@ -66,32 +66,31 @@ final class BulkReads<K, V> {
     }
 
     private Map<K, V> getTogether(Collection<? extends K> wanted) {
-        Map<K, V> values = new HashMap<>();
+        Map<K, @Nullable V> values = places(wanted);
         List<Missing<K, V>> missing = new ArrayList<>();
         List<Missing<K, V>> coming = new ArrayList<>();
-        List<K> distinct = new ArrayList<>(new LinkedHashSet<>(wanted));
-        List<K> far = far(distinct, values);
-        List<String> texts = far.stream().map(keys::encode).toList();
-        List<RemoteStore.Outcome<V>> outcomes = store.fetchMany(texts);
-        for (int i = 0; i < far.size(); i++) {
+        Far<K, V> far = far(values);
+        List<RemoteStore.Outcome<V>> outcomes = store.fetchMany(far.texts);
+        for (int i = 0; i < outcomes.size(); i++) {
+            Map.Entry<K, @Nullable V> place = far.places.get(i);
             Fetched<V> found = outcomes.get(i).found();
-            Missing<K, V> one = new Missing<>(far.get(i), texts.get(i), found);
             if (found == null) {
                 counters.failures.increment();
             }
             if (found != null && found.isUsable()) {
-                counters.hits.increment();
-                put(values, one.key, found.value());
-                refresh(one, found);
+                place.setValue(found.value());
+                refresh(place.getKey(), far.texts.get(i), found);
             } else {
-                counters.misses.increment();
+                Missing<K, V> one = new Missing<>(place.getKey(), far.texts.get(i), found);
                 (one.isComing() ? coming : missing).add(one);
             }
         }
+        counters.misses.add(missing.size() + coming.size());
+        counters.hits.add(outcomes.size() - missing.size() - coming.size());
         // Values that others load come last, because this process must not wait while it has permissions to load.
         load(missing, values);
         coming.forEach(one -> loadAlone(one, values));
-        return inOrder(distinct, values);
+        return withoutNulls(values);
     }
 
     /** Returns how many keys are read together when a cache is warmed. More than one only helps with a bulk loader. */
@@ -100,57 +99,62 @@ final class BulkReads<K, V> {
     }
 
     Map<K, V> getAllPresent(Collection<? extends K> wanted) {
-        Map<K, V> values = new HashMap<>();
-        List<K> distinct = new ArrayList<>(new LinkedHashSet<>(wanted));
-        List<K> far = far(distinct, values);
-        List<Fetched<V>> found = store.getMany(far.stream().map(keys::encode).toList());
-        for (int i = 0; i < far.size(); i++) {
+        Map<K, @Nullable V> values = places(wanted);
+        Far<K, V> far = far(values);
+        List<Fetched<V>> found = store.getMany(far.texts);
+        for (int i = 0; i < found.size(); i++) {
             Fetched<V> one = found.get(i);
             (one.isUsable() ? counters.hits : counters.misses).increment();
-            put(values, far.get(i), one.isUsable() ? one.value() : null);
+            far.places.get(i).setValue(one.isUsable() ? one.value() : null);
         }
-        return inOrder(distinct, values);
+        return withoutNulls(values);
     }
 
-    /** Adds the values that are in this process's memory, and returns the other keys. */
-    private List<K> far(List<K> wanted, Map<K, V> values) {
-        List<K> far = new ArrayList<>();
-        for (K key : wanted) {
-            var near = store.near.get(keys.encode(key));
+    /** Returns the result's map: each key once, in the caller's order, still without a value. */
+    private Map<K, @Nullable V> places(Collection<? extends K> wanted) {
+        Map<K, @Nullable V> values = new LinkedHashMap<>(wanted.size() / 3 * 4 + 4);
+        wanted.forEach(key -> values.put(key, null));
+        return values;
+    }
+
+    @SuppressWarnings("NullAway") // The nulls are removed.
+    private Map<K, V> withoutNulls(Map<K, @Nullable V> values) {
+        values.values().removeIf(Objects::isNull);
+        return values;
+    }
+
+    /** The keys that a server must be asked for: their entries in the result, and their texts. */
+    private record Far<K, V>(List<Map.Entry<K, @Nullable V>> places, List<String> texts) {}
+
+    /** Sets the values that are in this process's memory, and returns the other keys. */
+    private Far<K, V> far(Map<K, @Nullable V> values) {
+        Far<K, V> far = new Far<>(new ArrayList<>(values.size()), new ArrayList<>(values.size()));
+        for (Map.Entry<K, @Nullable V> place : values.entrySet()) {
+            String text = keys.encode(place.getKey());
+            var near = store.near.get(text);
             if (near == null) {
-                far.add(key);
+                far.places.add(place);
+                far.texts.add(text);
             } else {
                 counters.nearHits.increment();
-                put(values, key, near.value());
+                place.setValue(near.value());
             }
         }
         return far;
     }
 
-    private static <K, V> Map<K, V> inOrder(List<K> keys, Map<K, V> values) {
-        Map<K, V> ordered = new LinkedHashMap<>();
-        keys.forEach(key -> put(ordered, key, values.get(key)));
-        return ordered;
-    }
-
-    private static <K, V> void put(Map<K, V> values, K key, @Nullable V value) {
-        if (value != null) {
-            values.put(key, value);
-        }
-    }
-
-    private void refresh(Missing<K, V> one, Fetched<V> found) {
+    private void refresh(K key, String text, Fetched<V> found) {
         if (found.token() == null) {
             return;
         }
         if (loader != null) {
-            loads.refresh(one.key, one.text, loader, found);
+            loads.refresh(key, text, loader, found);
         } else {
-            loads.release(one.text, found.token());
+            loads.release(text, found.token());
         }
     }
 
-    private void load(List<Missing<K, V>> missing, Map<K, V> values) {
+    private void load(List<Missing<K, V>> missing, Map<K, @Nullable V> values) {
         if (missing.isEmpty()) {
             return;
         }
@@ -176,13 +180,13 @@ final class BulkReads<K, V> {
             missing.forEach(this::release);
             if (missing.stream().allMatch(one -> one.found != null && one.found.readable())) {
                 counters.staleHits.add(missing.size());
-                missing.forEach(one -> put(values, one.key, one.found == null ? null : one.found.value()));
+                missing.forEach(one -> values.put(one.key, one.found == null ? null : one.found.value()));
                 return;
             }
             throw e;
         }
         store(missing, loaded);
-        missing.forEach(one -> put(values, one.key, loaded.get(one.key)));
+        missing.forEach(one -> values.put(one.key, loaded.get(one.key)));
     }
 
     private void store(List<Missing<K, V>> missing, Map<K, V> loaded) {
@@ -212,7 +216,7 @@ final class BulkReads<K, V> {
         });
     }
 
-    private void loadAlone(Missing<K, V> one, Map<K, V> values) {
+    private void loadAlone(Missing<K, V> one, Map<K, @Nullable V> values) {
         Loader<K, V> single = loader;
         BulkLoader<K, V> bulk = bulkLoader;
         if (single == null && bulk != null) {
@@ -221,7 +225,7 @@ final class BulkReads<K, V> {
         if (single == null) {
             release(one);
         } else {
-            put(values, one.key, loads.find(one.key, one.text, single, one.found));
+            values.put(one.key, loads.find(one.key, one.text, single, one.found));
         }
     }
 

@@ -43,7 +43,7 @@ public interface Cache<K, V> {
     @Nullable V getIfPresent(K key);
 
     /**
-     * Returns the values of many keys with one round trip to each shard, and loads missing ones. With
+     * Returns the values of many keys with one round trip to each shard, and then loads missing ones. With
      * {@link CacheBuilder#bulkLoader}, one call loads them all.
      *
      * @return the existing values in the order of the keys
@@ -78,6 +78,11 @@ public interface Cache<K, V> {
     /** Stores values with one round trip to each shard. If this fails, some values may be stored. */
     void putAll(Map<? extends K, ? extends V> entries);
 
+    /** Stores values like {@link #putAll(Map)}, all with the same options. */
+    default void putAll(Map<? extends K, ? extends V> entries, PutOptions options) {
+        entries.forEach((key, value) -> put(key, value, options));
+    }
+
     /** Stores a value if there is none. Returns whether it was stored. */
     default boolean putIfAbsent(K key, @Nullable V value) {
         return replace(key, null, value, PutOptions.DEFAULT);
@@ -97,6 +102,11 @@ public interface Cache<K, V> {
 
     /** Removes a value. Returns whether there was one. */
     boolean remove(K key);
+
+    /** Removes values like {@link #invalidateAll(Collection)}. Returns how many there were. */
+    default long removeAll(Collection<? extends K> keys) {
+        return keys.stream().filter(this::remove).count();
+    }
 
     /** Removes a value. A load that is running does not store its result. */
     default void invalidate(K key) {

@@ -12,7 +12,7 @@ public interface CallObserver {
      * Called when a call begins.
      *
      * @param cache the cache's name, or an empty string for calls that concern all caches
-     * @param command the server's command, for example {@code FETCH}
+     * @param command the server's command for one key, for example {@code FETCH}
      * @param keys number of keys in the call
      * @return an object that is told of the call's end
      */

@@ -182,13 +182,18 @@ final class RemoteCache<K, V> implements Cache<K, V> {
 
     @Override
     public void putAll(Map<? extends K, ? extends V> entries) {
+        putAll(entries, PutOptions.DEFAULT);
+    }
+
+    @Override
+    public void putAll(Map<? extends K, ? extends V> entries, PutOptions options) {
         List<String> texts = new ArrayList<>(entries.size());
         List<Request> requests = new ArrayList<>(entries.size());
         entries.forEach((key, value) -> {
             writeThrough(key, value);
             String text = keys.encode(key);
             texts.add(text);
-            requests.add(store.set(key, text, value, PutOptions.DEFAULT));
+            requests.add(store.set(key, text, value, options));
         });
         store.writeAll(texts, requests).forEach(Result::get);
         counters.puts.add(entries.size());
@@ -221,18 +226,25 @@ final class RemoteCache<K, V> implements Cache<K, V> {
     public boolean remove(K key) {
         writeThrough(key, null);
         String text = keys.encode(key);
-        return removed(store.write(text, delete(text)));
+        return removed(store.write(text, Request.onKey("DEL", store.name(text)).patient()));
     }
 
     @Override
     public void invalidateAll(Collection<? extends K> keys) {
-        keys.forEach(key -> writeThrough(key, null));
-        List<String> texts = keys.stream().map(this.keys::encode).toList();
-        store.writeAll(texts, texts.stream().map(this::delete).toList()).forEach(result -> removed(result.get()));
+        removeAll(keys);
     }
 
-    private Request delete(String text) {
-        return Request.onKey("DEL", store.name(text)).patient();
+    @Override
+    public long removeAll(Collection<? extends K> keys) {
+        keys.forEach(key -> writeThrough(key, null));
+        long removed = 0;
+        for (Result result :
+                store.deleteAll(keys.stream().map(this.keys::encode).toList())) {
+            long count = (Long) result.get().get(0);
+            counters.removals.add(count);
+            removed += count;
+        }
+        return removed;
     }
 
     private boolean removed(List<Object> reply) {

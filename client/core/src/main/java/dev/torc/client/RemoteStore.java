@@ -2,6 +2,7 @@ package dev.torc.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.client.MultiFetch.Mode;
 import dev.torc.client.error.ServerException;
 import dev.torc.client.error.TorcException;
 import dev.torc.client.error.UnavailableException;
@@ -25,9 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,8 @@ final class RemoteStore<K, V> {
      */
     private static final int PIECE = 1_000;
 
+    private final MultiFetch<V> multiFetch;
+
     final NearCache<V> near;
 
     final CodecFailures codecFailures;
@@ -67,6 +70,7 @@ final class RemoteStore<K, V> {
         prefix = options.name + ":";
         cacheTag = "cache:" + options.name;
         near = torc.nearCaches.add(prefix, options.nearCache, options.onlyHotKeys);
+        multiFetch = new MultiFetch<>(torc, options, this);
     }
 
     byte[] name(String key) {
@@ -128,40 +132,31 @@ final class RemoteStore<K, V> {
     }
 
     /**
-     * Reads many keys like {@link #watched}, with one round trip to each shard.
+     * Reads those keys like {@link #watched} whose values the near cache may keep, with one round trip to each shard.
      *
      * @param requests two requests for each key, the first one PTTL
-     * @return null for each key that must be read in another way
      */
-    private List<@Nullable Outcome<V>> watchedAll(List<String> keys, Function<byte[], List<Request>> requests) {
-        Read[] reads = new Read[keys.size()];
+    private void watchedAll(List<Lookup<V>> lookups, Function<byte[], List<Request>> requests) {
         Map<Route, List<Request>> byRoute = new HashMap<>();
-        for (int i = 0; i < reads.length; i++) {
-            byte[] name = name(keys.get(i));
-            Read read = near.read(keys.get(i), name);
-            if (read != null) {
-                reads[i] = read;
-                byRoute.computeIfAbsent(read.route(), route -> new ArrayList<>())
-                        .addAll(requests.apply(name));
+        for (Lookup<V> lookup : lookups) {
+            if (lookup.near != null) {
+                byRoute.computeIfAbsent(lookup.near.route(), route -> new ArrayList<>())
+                        .addAll(requests.apply(lookup.name));
             }
         }
         if (byRoute.isEmpty()) {
-            return Collections.nCopies(reads.length, null);
+            return;
         }
         List<Request> some = byRoute.values().iterator().next();
-        Map<Route, List<Result>> results = observed(some, keys.size(), () -> torc.servers.callOver(byRoute));
+        Map<Route, List<Result>> results = observed(some, lookups.size(), () -> torc.servers.callOver(byRoute));
         Map<Route, Integer> at = new HashMap<>();
-        List<@Nullable Outcome<V>> found = new ArrayList<>(reads.length);
-        for (int i = 0; i < reads.length; i++) {
-            Read read = reads[i];
-            if (read == null) {
-                found.add(null);
-            } else {
+        for (Lookup<V> lookup : lookups) {
+            Read read = lookup.near;
+            if (read != null) {
                 int from = at.merge(read.route(), 2, Integer::sum) - 2;
-                found.add(keep(keys.get(i), read, results.getOrDefault(read.route(), List.of()), from));
+                lookup.outcome = keep(lookup.key, read, results.getOrDefault(read.route(), List.of()), from);
             }
         }
-        return found;
     }
 
     /**
@@ -174,11 +169,16 @@ final class RemoteStore<K, V> {
             return failure instanceof UnknownOutcomeException ? new Outcome<>(null, failure) : null;
         }
         Fetched<V> found = fetched(results, from);
-        long lifeMs = times.nearLifeMs((Long) results.get(from).reply().get(0));
+        keep(key, read, found, (Long) results.get(from).reply().get(0));
+        return new Outcome<>(found, null);
+    }
+
+    /** Puts a value into the near cache, unless it is time to load it again. {@code leftMs} is the result of PTTL. */
+    void keep(String key, Read read, Fetched<V> found, long leftMs) {
+        long lifeMs = times.nearLifeMs(leftMs);
         if (found.readable() && found.token() == null && lifeMs > 0) {
             near.keep(key, read, found.value(), lifeMs * 1_000_000);
         }
-        return new Outcome<>(found, null);
     }
 
     /** The result of a FETCH, or the reason why there is none. */
@@ -191,36 +191,38 @@ final class RemoteStore<K, V> {
         }
     }
 
-    /** Reads many values, with one round trip to each shard for each thousand. */
+    /** Reads many values like {@link #fetch}. */
     List<Outcome<V>> fetchMany(List<String> keys) {
-        return inPieces(keys, this::fetchPiece);
+        return readMany(keys, Mode.FRESH, name -> fetchRequests(name, true), this::fetchAll);
     }
 
-    private static <T> List<T> inPieces(List<String> keys, Function<List<String>, List<T>> call) {
-        if (keys.size() <= PIECE) {
-            return call.apply(keys);
-        }
-        List<T> all = new ArrayList<>(keys.size());
+    /**
+     * Reads a thousand keys at a time: by MFETCH, and then what is left by a pipeline of commands for single keys.
+     *
+     * @param watching makes the requests for one key whose value the near cache may keep
+     * @param plain reads the other keys
+     */
+    private List<Outcome<V>> readMany(
+            List<String> keys,
+            Mode mode,
+            Function<byte[], List<Request>> watching,
+            Function<List<String>, List<Outcome<V>>> plain) {
+        List<Outcome<V>> outcomes = new ArrayList<>(keys.size());
         for (int from = 0; from < keys.size(); from += PIECE) {
-            all.addAll(call.apply(keys.subList(from, Math.min(keys.size(), from + PIECE))));
+            List<Lookup<V>> lookups = new ArrayList<>();
+            for (String key : keys.subList(from, Math.min(keys.size(), from + PIECE))) {
+                byte[] name = name(key);
+                lookups.add(new Lookup<>(key, name, near.read(key, name)));
+            }
+            multiFetch.read(lookups, mode);
+            List<Lookup<V>> open = Lookup.open(lookups);
+            watchedAll(open, watching);
+            Iterator<Outcome<V>> rest = plain.apply(
+                            Lookup.open(open).stream().map(lookup -> lookup.key).toList())
+                    .iterator();
+            lookups.forEach(lookup -> outcomes.add(lookup.outcome == null ? rest.next() : lookup.outcome));
         }
-        return all;
-    }
-
-    private List<Outcome<V>> fetchPiece(List<String> keys) {
-        List<@Nullable Outcome<V>> watched = watchedAll(keys, name -> fetchRequests(name, true));
-        Iterator<Outcome<V>> others = fetchAll(without(watched, keys)).iterator();
-        return watched.stream()
-                .map(outcome -> outcome == null ? others.next() : outcome)
-                .toList();
-    }
-
-    /** Returns the keys that were not read on a connection that reports changes. */
-    private static <V> List<String> without(List<@Nullable Outcome<V>> watched, List<String> keys) {
-        return IntStream.range(0, keys.size())
-                .filter(i -> watched.get(i) == null)
-                .mapToObj(keys::get)
-                .toList();
+        return outcomes;
     }
 
     private List<Outcome<V>> fetchAll(List<String> keys) {
@@ -241,7 +243,7 @@ final class RemoteStore<K, V> {
         return outcomes;
     }
 
-    private static boolean isUnknownCommand(TorcException failure) {
+    static boolean isUnknownCommand(TorcException failure) {
         return String.valueOf(failure.getMessage()).startsWith("ERR unknown command");
     }
 
@@ -281,16 +283,10 @@ final class RemoteStore<K, V> {
 
     /** Reads values without loading any. If there is no server, they count as missing. */
     List<Fetched<V>> getMany(List<String> keys) {
-        return inPieces(keys, this::getPiece);
-    }
-
-    private List<Fetched<V>> getPiece(List<String> keys) {
-        List<@Nullable Outcome<V>> watched = watchedAll(keys, RemoteStore::getRequests);
-        Iterator<Fetched<V>> others = getAll(without(watched, keys)).iterator();
-        return watched.stream()
-                .map(outcome -> outcome == null
-                        ? others.next()
-                        : outcome.found() == null ? decode(null, false, null) : outcome.found())
+        Function<List<String>, List<Outcome<V>>> plain = some ->
+                getAll(some).stream().map(found -> new Outcome<>(found, null)).toList();
+        return readMany(keys, Mode.ANY, RemoteStore::getRequests, plain).stream()
+                .map(outcome -> outcome.found() == null ? decode(null, false, null) : outcome.found())
                 .toList();
     }
 
@@ -325,6 +321,11 @@ final class RemoteStore<K, V> {
     private Request read(String command, byte[] name) {
         Request request = Request.onKey(command, name);
         return options.readFromReplicas ? request.fromReplica() : request;
+    }
+
+    /** Decodes a value that came without a token. {@code leftMs} is the result of PTTL. */
+    Fetched<V> decode(byte @Nullable [] bytes, long leftMs) {
+        return decode(bytes, times.isExpired(leftMs), null);
     }
 
     Fetched<V> decode(byte @Nullable [] bytes, boolean expired, byte @Nullable [] token) {
@@ -395,16 +396,33 @@ final class RemoteStore<K, V> {
         }
     }
 
+    /** Sends one request for each key like {@link #write}. Returns a result for each. */
     List<Result> writeAll(List<String> keys, List<Request> requests) {
+        return writeInPieces(keys, requests::subList);
+    }
+
+    /** Deletes keys, as many with one command as the servers allow. Returns the commands' results. */
+    List<Result> deleteAll(List<String> keys) {
+        return writeInPieces(keys, (from, to) -> {
+            List<byte[]> names = keys.subList(from, to).stream().map(this::name).toList();
+            return torc.servers.together(names).stream()
+                    .map(some -> Request.of("DEL").onKeys(some).patient())
+                    .toList();
+        });
+    }
+
+    /** @param requests makes the requests for the keys from one index to before another */
+    private List<Result> writeInPieces(List<String> keys, BiFunction<Integer, Integer, List<Request>> requests) {
         keys.forEach(near::forget);
         try {
-            List<Result> results = new ArrayList<>(keys.size());
-            for (int from = 0; from < requests.size(); from += PIECE) {
-                List<Request> some = requests.subList(from, Math.min(requests.size(), from + PIECE));
-                results.addAll(callAll(some, some.size()));
-                if (results.stream().skip(from).anyMatch(result -> isLost(result.failure()))) {
+            List<Result> results = new ArrayList<>();
+            for (int from = 0; from < keys.size(); from += PIECE) {
+                int to = Math.min(keys.size(), from + PIECE);
+                List<Result> some = callAll(requests.apply(from, to), to - from);
+                results.addAll(some);
+                if (some.stream().anyMatch(result -> isLost(result.failure()))) {
                     Result last = new Result(List.of(), new UnavailableException("not sent, as others failed before"));
-                    results.addAll(Collections.nCopies(requests.size() - results.size(), last));
+                    results.addAll(Collections.nCopies(keys.size() - to, last));
                     break;
                 }
             }

@@ -2,11 +2,7 @@ package dev.torc.client.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.lettuce.core.codec.ByteArrayCodec;
-import io.lettuce.core.output.ArrayOutput;
 import io.lettuce.core.protocol.AsyncCommand;
-import io.lettuce.core.protocol.Command;
-import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.ProtocolKeyword;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A command with its arguments. It can be sent several times. */
 public final class Request {
     private final Keyword command;
-    private final byte @Nullable [] key;
+    private byte @Nullable [] key;
     private final List<byte[]> arguments = new ArrayList<>();
     private boolean patient;
     private boolean fromReplica;
@@ -37,6 +33,13 @@ public final class Request {
         Request request = new Request(command, key);
         request.arguments.add(key);
         return request.with(arguments);
+    }
+
+    /** Adds keys that one server has. The first one decides where the request goes. */
+    public Request onKeys(List<byte[]> keys) {
+        key = keys.get(0);
+        arguments.addAll(keys);
+        return this;
     }
 
     /** Adds arguments: byte arrays as they are, anything else as text. */
@@ -95,9 +98,7 @@ public final class Request {
      * The reply is a list: the elements of an array, or a single element. Strings are byte arrays, integers are Long.
      */
     AsyncCommand<byte[], byte[], List<Object>> toLettuce() {
-        CommandArgs<byte[], byte[]> args = new CommandArgs<>(ByteArrayCodec.INSTANCE);
-        arguments.forEach(args::add);
-        return new AsyncCommand<>(new Command<>(command, new ArrayOutput<>(ByteArrayCodec.INSTANCE), args));
+        return new AsyncCommand<>(new EncodedCommand(command, arguments));
     }
 
     private static final class Keyword implements ProtocolKeyword {

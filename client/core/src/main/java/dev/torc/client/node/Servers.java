@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +109,14 @@ public final class Servers implements AutoCloseable {
         Topology now = regions.current().now();
         Shard shard = now == null ? null : now.owner(key);
         return shard == null ? null : shard.primary();
+    }
+
+    /** Divides keys into groups that any command may have: all together, or by slot unless there is only one server. */
+    public Collection<List<byte[]>> together(List<byte[]> keys) {
+        Topology now = regions.current().now();
+        return now != null && now.isAlone()
+                ? List.of(keys)
+                : keys.stream().collect(Collectors.groupingBy(Slots::of)).values();
     }
 
     /** Returns whether the servers are Torc's, which have more commands than Redis. Waits until one has answered. */

@@ -27,6 +27,9 @@ record Topology(long epoch, @Nullable Shard[] owners) {
      */
     static final long CONFIRMED_NANOS = 10_000_000_000L;
 
+    /** The epoch of a server that is in no cluster. */
+    private static final long ALONE = -1;
+
     private static final Pattern EPOCH = Pattern.compile("cluster_current_epoch:(\\d+)");
 
     record Shard(Node primary, List<Node> replicas) {}
@@ -35,7 +38,11 @@ record Topology(long epoch, @Nullable Shard[] owners) {
     static Topology alone(Node node) {
         Shard[] owners = new Shard[Slots.COUNT];
         Arrays.fill(owners, new Shard(node, List.of()));
-        return new Topology(-1, owners);
+        return new Topology(ALONE, owners);
+    }
+
+    boolean isAlone() {
+        return epoch == ALONE;
     }
 
     /**
@@ -48,7 +55,7 @@ record Topology(long epoch, @Nullable Shard[] owners) {
     }
 
     @Nullable Shard owner(byte[] key) {
-        return owners[Slots.of(key)];
+        return owners[isAlone() ? 0 : Slots.of(key)];
     }
 
     /** Returns all primaries and replicas. */

@@ -32,7 +32,7 @@ class TorcClientTest {
             Cache<String, String> fromReplicas =
                     torc.cache("c", String.class).readFromReplicas().build();
             await().until(() -> fromReplicas.getAllPresent(values.keySet()).equals(values));
-            assertThat(nodes.hasRun(2, "get")).as("the replica was read").isTrue();
+            assertThat(nodes.hasRun(2, "mfetch")).as("the replica was read").isTrue();
 
             nodes.primaries(1, 1); // the first server's keys are gone with it
             await().until(() -> cache.get("k1") != null && cache.get("k2") != null && cache.get("k3") != null);
@@ -41,6 +41,37 @@ class TorcClientTest {
 
             cache.invalidateAll();
             assertThat(cache.getAllPresent(values.keySet())).isEmpty();
+        }
+    }
+
+    @Test
+    void manyKeysTakeOneCommandAShardAndFollowTheirSlots() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes();
+                Torc torc = Torc.builder("redis://127.0.0.1:" + nodes.port(0))
+                        .timeout(Duration.ofSeconds(20))
+                        .connect()) {
+            Cache<String, String> cache = torc.cache("c", String.class).build(key -> "loaded");
+            Map<String, String> values = new HashMap<>();
+            for (int i = 0; i < 100; i++) {
+                values.put("k" + i, "v" + i);
+            }
+            cache.putAll(values);
+            assertThat(cache.getAll(values.keySet())).isEqualTo(values);
+            assertThat(nodes.hasRun(0, "fetch") || nodes.hasRun(1, "fetch")).isFalse();
+            assertThat(cache.removeAll(values.keySet())).isEqualTo(100);
+
+            nodes.giveAllSlotsTo(1);
+            cache.putAll(values);
+            await().until(() -> {
+                long before = nodes.moved();
+                assertThat(cache.getAll(values.keySet())).isEqualTo(values);
+                return nodes.moved() == before;
+            });
+
+            nodes.primaries(0, 1); // the client still sends all keys to the second server, which has lost half of them
+            assertThat(cache.getAll(values.keySet())).hasSize(100);
+            assertThat(cache.statistics().loads()).isPositive().isEqualTo(nodes.keys(0));
+            assertThat(cache.statistics().failures()).isZero();
         }
     }
 }
