@@ -51,14 +51,22 @@ final class Counts implements CacheStatisticsMXBean {
     }
 
     void put() {
+        puts(1);
+    }
+
+    void puts(int number) {
         if (enabled) {
-            puts.count.increment();
+            puts.count.add(number);
         }
     }
 
     void removal() {
+        removals(1);
+    }
+
+    void removals(long number) {
         if (enabled) {
-            removals.count.increment();
+            removals.count.add(number);
         }
     }
 

@@ -45,6 +45,18 @@ final class Entries<K, V> {
         });
     }
 
+    void putAll(Map<K, V> entries, Duration expiry) {
+        call(() -> {
+            cache.putAll(entries, options(expiry));
+            return true;
+        });
+    }
+
+    /** Returns how many entries there were. */
+    long removeAll(Collection<K> keys) {
+        return call(() -> cache.removeAll(keys));
+    }
+
     /**
      * Stores a value if nobody has changed the entry.
      *

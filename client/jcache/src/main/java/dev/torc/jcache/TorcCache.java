@@ -159,9 +159,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
     public void put(K key, V value) {
         checkEntry(key, value);
         long start = System.nanoTime();
-        if (listeners.isEmpty()
-                && expiry.isSameForUpdate()
-                && !expiry.forCreation().isZero()) {
+        if (mayPutBlindly()) {
             customizations.write(key, value);
             entries.put(key, value, expiry.forCreation());
             counts.put();
@@ -169,6 +167,13 @@ final class TorcCache<K, V> implements Cache<K, V> {
             changes.change(key, old -> Decision.set(value, true));
         }
         counts.putTook(start);
+    }
+
+    /** Returns whether a value can be stored without reading the old one, because nothing depends on that. */
+    private boolean mayPutBlindly() {
+        return listeners.isEmpty()
+                && expiry.isSameForUpdate()
+                && !expiry.forCreation().isZero();
     }
 
     @Override
@@ -191,7 +196,12 @@ final class TorcCache<K, V> implements Cache<K, V> {
         long start = System.nanoTime();
         Map<K, V> left = new HashMap<>(map);
         RuntimeException failure = customizations.writeAll(left);
-        left.forEach((key, value) -> changes.change(key, old -> new Decision<>(Fate.WRITTEN, value, true)));
+        if (mayPutBlindly()) {
+            entries.putAll(left, expiry.forCreation());
+            counts.puts(left.size());
+        } else {
+            left.forEach((key, value) -> changes.change(key, old -> new Decision<>(Fate.WRITTEN, value, true)));
+        }
         counts.putTook(start);
         if (failure != null) {
             throw failure;
@@ -291,7 +301,11 @@ final class TorcCache<K, V> implements Cache<K, V> {
         checkKeys(keys);
         Set<K> left = new HashSet<>(keys);
         RuntimeException failure = customizations.deleteAll(left);
-        left.forEach(changes::drop);
+        if (listeners.isEmpty()) {
+            counts.removals(entries.removeAll(left));
+        } else {
+            left.forEach(changes::drop);
+        }
         if (failure != null) {
             throw failure;
         }
