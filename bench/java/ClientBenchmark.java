@@ -1,3 +1,5 @@
+import static java.util.stream.Collectors.toMap;
+
 import com.sun.management.OperatingSystemMXBean;
 import dev.torc.client.Torc;
 import io.lettuce.core.RedisClient;
@@ -10,10 +12,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,7 +32,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.serializer.RedisSerializationContext.SerializationPair;
 import org.springframework.data.redis.serializer.RedisSerializer;
 
-/** The Java part of bench/clients. Its arguments are a server's port and the milliseconds of a round. */
+/** The Java part of bench/clients. Its arguments are a port, the milliseconds of a round, calls and clients. */
 final class ClientBenchmark {
     private static final int THREADS = 4;
     private static final int ROUNDS = 3;
@@ -36,16 +40,24 @@ final class ClientBenchmark {
     private static final String VALUE = "v".repeat(100);
     private static final List<String> KEYS =
             IntStream.range(0, 1_000).mapToObj(Integer::toString).toList();
+    private static final Map<String, String> ENTRIES = KEYS.stream().collect(toMap(key -> "put" + key, _ -> VALUE));
     private static final AtomicLong NEW_KEYS = new AtomicLong(KEYS.size());
 
-    private enum Read {
+    private enum Call {
         NEAR_HIT,
         REMOTE_HIT,
         MISS,
-        ALL_OF_1000
+        ALL_OF_1000,
+        PUT_1000,
+        REMOVE_1000;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
     }
 
-    private record Case(Read read, String client, UnaryOperator<String> get) {}
+    private record Case(Call call, String client, UnaryOperator<String> get) {}
 
     private record Round(double callsASecond, double cpuMicros) {}
 
@@ -59,12 +71,16 @@ final class ClientBenchmark {
         });
         String uri = "redis://127.0.0.1:" + arguments[0];
         long roundNanos = Long.parseLong(arguments[1]) * 1_000_000;
-        addTorc(uri);
-        addLettuce(uri);
-        addRedisson(uri);
-        addSpring(uri);
-        cases.sort(Comparator.comparing(Case::read));
-        System.out.println("| read | client | calls a second | CPU microseconds a call |\n|---|---|---:|---:|");
+        List<String> chosen = List.of(arguments);
+        Map<String, Consumer<String>> clients = Map.of(
+                "Torc", this::addTorc,
+                "Lettuce", this::addLettuce,
+                "Redisson", this::addRedisson,
+                "Spring", this::addSpring);
+        chosen.stream().filter(clients::containsKey).forEach(client -> clients.get(client).accept(uri));
+        cases.removeIf(one -> !chosen.contains(one.call.toString()));
+        cases.sort(Comparator.comparing(Case::call));
+        System.out.println("| call | client | calls a second | CPU microseconds a call |\n|---|---|---:|---:|");
         for (Case one : cases) {
             run(one, WARM_UP_ROUNDS * roundNanos);
             Round median = Stream.generate(() -> run(one, roundNanos))
@@ -72,9 +88,8 @@ final class ClientBenchmark {
                     .sorted(Comparator.comparingDouble(Round::cpuMicros))
                     .toList()
                     .get(ROUNDS / 2);
-            String read = one.read.name().toLowerCase(Locale.ROOT).replace('_', ' ');
             String row = "| %s | %s | %,.0f | %.2f |%n";
-            System.out.printf(Locale.ROOT, row, read, one.client, median.callsASecond, median.cpuMicros);
+            System.out.printf(Locale.ROOT, row, one.call, one.client, median.callsASecond, median.cpuMicros);
         }
         System.exit(0);
     }
@@ -82,9 +97,16 @@ final class ClientBenchmark {
     /** @param loading reads a key from the server, and stores it if it is missing */
     private void add(String client, UnaryOperator<String> loading, UnaryOperator<String> all) {
         KEYS.forEach(loading::apply);
-        cases.add(new Case(Read.REMOTE_HIT, client, loading));
-        cases.add(new Case(Read.MISS, client, loading));
-        cases.add(new Case(Read.ALL_OF_1000, client, all));
+        cases.add(new Case(Call.REMOTE_HIT, client, loading));
+        cases.add(new Case(Call.MISS, client, loading));
+        cases.add(new Case(Call.ALL_OF_1000, client, all));
+    }
+
+    private void addWrite(Call call, String client, Runnable write) {
+        cases.add(new Case(call, client, _ -> {
+            write.run();
+            return VALUE;
+        }));
     }
 
     private void addTorc(String uri) {
@@ -92,8 +114,10 @@ final class ClientBenchmark {
         var near = torc.cache("near", String.class).nearCache(2 * KEYS.size()).build(_ -> VALUE);
         var far = torc.cache("torc", String.class).build(_ -> VALUE);
         add("Torc", far::get, key -> far.getAll(KEYS).get(key));
+        addWrite(Call.PUT_1000, "Torc", () -> far.putAll(ENTRIES));
+        addWrite(Call.REMOVE_1000, "Torc", () -> far.invalidateAll(ENTRIES.keySet()));
         KEYS.forEach(near::get);
-        cases.add(new Case(Read.NEAR_HIT, "Torc", near::get));
+        cases.add(new Case(Call.NEAR_HIT, "Torc", near::get));
     }
 
     private void addLettuce(String uri) {
@@ -102,9 +126,12 @@ final class ClientBenchmark {
         String[] all = KEYS.toArray(String[]::new);
         UnaryOperator<String> loading = key -> orStore(commands.get(key), () -> commands.set(key, VALUE));
         add("Lettuce", loading, _ -> commands.mget(all).getLast().getValue());
+        String[] written = ENTRIES.keySet().toArray(String[]::new);
+        addWrite(Call.PUT_1000, "Lettuce", () -> commands.mset(ENTRIES));
+        addWrite(Call.REMOVE_1000, "Lettuce", () -> commands.del(written));
         var near = ClientSideCaching.enable(
                 CacheAccessor.forMap(new ConcurrentHashMap<>()), client.connect(), TrackingArgs.Builder.enabled());
-        cases.add(new Case(Read.NEAR_HIT, "Lettuce, CacheFrontend", near::get));
+        cases.add(new Case(Call.NEAR_HIT, "Lettuce, CacheFrontend", near::get));
     }
 
     private void addRedisson(String uri) {
@@ -119,7 +146,7 @@ final class ClientBenchmark {
         add("Redisson, RLocalCachedMap", loading, key -> far.getAll(all).get(key));
         var near = client.getLocalCachedMap(LocalCachedMapOptions.<String, String>name("near"));
         KEYS.forEach(key -> near.fastPut(key, VALUE));
-        cases.add(new Case(Read.NEAR_HIT, "Redisson, RLocalCachedMap", near::get));
+        cases.add(new Case(Call.NEAR_HIT, "Redisson, RLocalCachedMap", near::get));
     }
 
     /** Spring's cache has no near cache and no call for many keys, so its template reads those. */
@@ -163,7 +190,7 @@ final class ClientBenchmark {
         int next = first;
         do {
             next = next + 1 == KEYS.size() ? 0 : next + 1;
-            String key = one.read == Read.MISS ? Long.toString(NEW_KEYS.incrementAndGet()) : KEYS.get(next);
+            String key = one.call == Call.MISS ? Long.toString(NEW_KEYS.incrementAndGet()) : KEYS.get(next);
             if (!VALUE.equals(one.get.apply(key))) {
                 throw new AssertionError(one.client + " has a wrong value for " + key);
             }
