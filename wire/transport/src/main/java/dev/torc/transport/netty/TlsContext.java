@@ -56,14 +56,15 @@ final class TlsContext {
         SSLParameters supported;
         try {
             supported = SSLContext.getDefault().getSupportedSSLParameters();
-            SslContextBuilder builder = SslContextBuilder.forServer(key, chain)
+            List<String> ciphers = CipherList.select(
+                    settings.ciphers(),
+                    settings.cipherSuites(),
+                    SSLContext.getDefault().getDefaultSSLParameters().getCipherSuites(),
+                    supported.getCipherSuites());
+            SslContextBuilder builder = builder(key, chain, ciphers)
                     .sslProvider(SslProvider.JDK)
                     .protocols(protocols(settings.protocols()))
-                    .ciphers(CipherList.select(
-                            settings.ciphers(),
-                            settings.cipherSuites(),
-                            SSLContext.getDefault().getDefaultSSLParameters().getCipherSuites(),
-                            supported.getCipherSuites()))
+                    .ciphers(ciphers)
                     .clientAuth(
                             switch (settings.clientCertificates()) {
                                 case NO -> ClientAuth.NONE;
@@ -80,6 +81,16 @@ final class TlsContext {
         } catch (NoSuchAlgorithmException | IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** Lets OpenSSL sign, unless a cipher suite would also decrypt with the key. */
+    private static SslContextBuilder builder(PrivateKey key, List<X509Certificate> chain, List<String> ciphers) {
+        boolean decrypts = ciphers.stream().anyMatch(cipher -> cipher.contains("_RSA_") && !cipher.contains("DHE_"));
+        OpenSslKey faster =
+                decrypts ? null : OpenSslKey.of(key, chain.getFirst().getPublicKey());
+        return faster == null
+                ? SslContextBuilder.forServer(key, chain)
+                : SslContextBuilder.forServer(new ServerKey(faster, chain));
     }
 
     private static List<String> protocols(List<String> named) throws IOException {
