@@ -67,8 +67,8 @@ class HandoverTest {
             primary.replication.stallReplies(false);
 
             awaitRelease(world);
+            world.await("another primary", SECOND, () -> !primary.replication.leads());
             world.awaitWhole();
-            assertThat(primary.replication.leads()).isFalse();
         });
     }
 
