@@ -5,7 +5,7 @@ package dev.torc.replication.primary;
  * once. Under steady load they gather for {@value #INTERVAL_NS} ns. This is a token bucket. Not thread-safe.
  */
 final class MessagePace {
-    static final long INTERVAL_NS = 500_000;
+    static final long INTERVAL_NS = 200_000;
 
     /** Number of messages after a quiet time that no pause follows. */
     static final int BURST = 8;
