@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.PageHeap;
 import dev.torc.values.BufferSpace;
 import dev.torc.values.Collection;
+import dev.torc.values.CollectionBuilder;
 import dev.torc.values.EncodingLimits;
 import dev.torc.values.Kind;
 
@@ -13,6 +14,7 @@ import dev.torc.values.Kind;
 public final class CollectionBuffer implements AutoCloseable {
     private final BufferSpace space;
     private final Collection collection;
+    private final CollectionBuilder builder;
     private final EncodingLimits limits;
     private int type;
 
@@ -24,6 +26,7 @@ public final class CollectionBuffer implements AutoCloseable {
     public CollectionBuffer(PageHeap pages, int seed, EncodingLimits limits) {
         this.space = new BufferSpace(pages);
         this.collection = new Collection(space, seed);
+        this.builder = new CollectionBuilder(collection);
         this.limits = limits;
     }
 
@@ -31,13 +34,27 @@ public final class CollectionBuffer implements AutoCloseable {
     public Collection begin(int ofType) {
         type = ofType;
         space.clear();
-        return collection.open(Kind.of(ofType), null);
+        collection.open(Kind.of(ofType), null);
+        builder.begin();
+        return collection;
+    }
+
+    /** Returns an object that fills the collection which {@link #begin} has just started. */
+    public CollectionBuilder builder() {
+        return builder;
+    }
+
+    /** Returns the encoding that a record of the collection has. */
+    public int encoding() {
+        return builder.exceeds(limits) ? Record.LARGE : Record.COMPACT;
     }
 
     /** Copies another collection into this buffer, for reading. */
     public Collection copy(Collection of) {
         space.copy(of);
-        return collection.open(of.kind(), null);
+        collection.open(of.kind(), null);
+        builder.begin(); // forgets what it has added to the collection before
+        return collection;
     }
 
     public Collection collection() {
@@ -57,13 +74,12 @@ public final class CollectionBuffer implements AutoCloseable {
      * caller holds the lock of the key's partition.
      */
     public void store(int db, Key key, Partition partition, long expireAtMs, long extension, long nowMs) {
-        int encoding = collection.exceeds(limits) ? Record.LARGE : Record.COMPACT;
-        partition.setCollection(db, key, type, encoding, collection, expireAtMs, extension, nowMs);
+        partition.setCollection(db, key, type, encoding(), collection, expireAtMs, extension, nowMs);
     }
 
     /** Stores a copy of the collection with the expiry time and extension of a SET. A large encoding stays so. */
     public void store(int db, Key key, Partition partition, Change set, long nowMs) {
-        int encoding = collection.exceeds(limits) ? Record.LARGE : set.encoding();
+        int encoding = builder.exceeds(limits) ? Record.LARGE : set.encoding();
         partition.setCollection(db, key, type, encoding, collection, set.expireAtMs(), set.extension(), nowMs);
     }
 

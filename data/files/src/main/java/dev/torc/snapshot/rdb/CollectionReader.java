@@ -5,8 +5,8 @@ import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Record;
-import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
+import dev.torc.values.CollectionBuilder;
 import dev.torc.values.Kind;
 import java.util.List;
 
@@ -15,9 +15,8 @@ import java.util.List;
  * Valkey 9 write. One thread at a time uses it.
  */
 public final class CollectionReader implements AutoCloseable {
-    private static final int SCORE_MAX = 40;
-
     private final CollectionBuffer buffer;
+    private final CollectionBuilder builder;
     private final PackedStrings packed = new PackedStrings();
     private final RdbString string = new RdbString();
     private final RdbString second = new RdbString();
@@ -29,6 +28,7 @@ public final class CollectionReader implements AutoCloseable {
     /** @param buffer the caller's buffer, in which collections are built */
     public CollectionReader(PageHeap pages, CollectionBuffer buffer) {
         this.buffer = buffer;
+        this.builder = buffer.builder();
         this.names = new Scratch(pages);
         this.values = new Scratch(pages);
         this.shared = new Scratch(pages);
@@ -50,6 +50,7 @@ public final class CollectionReader implements AutoCloseable {
         long start = from.beginCollection();
         try {
             read(from, to);
+            builder.end();
         } catch (RdbFormatException e) {
             if (e.isUnsupported()) {
                 throw e;
@@ -76,7 +77,7 @@ public final class CollectionReader implements AutoCloseable {
                         fill(to, open(PackedStrings.Form.LISTPACK, from));
                     } else if (container == Rdb.NODE_PLAIN) {
                         from.string(string, Record.VALUE_MAX);
-                        to.insert(to.count(), string.decoded(names), string.length());
+                        builder.add(string.decoded(names), string.length(), 0, 0, 0);
                     } else {
                         throw damaged();
                     }
@@ -94,11 +95,11 @@ public final class CollectionReader implements AutoCloseable {
                 from.bytes(from.code() == Rdb.TYPE_HASH_EXPIRING_LISTPACK ? Long.BYTES : 0); // the earliest time
                 expiringHash(to, open(PackedStrings.Form.LISTPACK, from));
             }
-            case Rdb.TYPE_HASH_NAMED_LISTPACK, Rdb.TYPE_HASH_SHARED_LISTPACK -> packedValues(from, to);
+            case Rdb.TYPE_HASH_NAMED_LISTPACK, Rdb.TYPE_HASH_SHARED_LISTPACK -> packedValues(from);
             case Rdb.TYPE_HASH_NAMED, Rdb.TYPE_HASH_SHARED -> {
                 for (byte[] name : from.templates().names(from)) {
                     from.string(second, Record.VALUE_MAX);
-                    require(to.put(shared.copyOf(name), name.length, second.decoded(values), second.length()));
+                    require(builder.add(shared.copyOf(name), name.length, 0, second.decoded(values), second.length()));
                 }
             }
             case Rdb.TYPE_HASH_LISTPACK, Rdb.TYPE_SET_LISTPACK, Rdb.TYPE_SORTED_SET_LISTPACK ->
@@ -122,12 +123,12 @@ public final class CollectionReader implements AutoCloseable {
             }
             double score = to.kind().isScored() ? requireNumber(from.score()) : 0;
             long value = hasValue ? second.decoded(values) : 0;
-            require(to.addEntry(name, string.length(), score, value, second.length()));
+            require(builder.add(name, string.length(), score, value, second.length()));
         }
     }
 
     /** Reads a compact hash whose values are a listpack. Its first string is the id of a template. */
-    private void packedValues(RdbReader from, Collection to) {
+    private void packedValues(RdbReader from) {
         List<byte[]> fields = from.templates().names(from);
         PackedStrings all = open(PackedStrings.Form.LISTPACK, from);
         if (from.code() == Rdb.TYPE_HASH_SHARED_LISTPACK) {
@@ -136,7 +137,7 @@ public final class CollectionReader implements AutoCloseable {
             require(all.next());
         }
         for (byte[] name : fields) {
-            require(all.next() && to.put(shared.copyOf(name), name.length, all.address(), all.length()));
+            require(all.next() && builder.add(shared.copyOf(name), name.length, 0, all.address(), all.length()));
         }
         require(!all.next());
     }
@@ -166,43 +167,21 @@ public final class CollectionReader implements AutoCloseable {
             long value = from.address();
             int valueLength = from.length();
             require(from.next());
-            double time = requireNumber(number(from.address(), from.length()));
+            double time = requireNumber(ScoreText.parse(from.address(), from.length()));
             require(to.put(name, length, time == 0 ? Kind.NEVER : time, value, valueLength));
         }
     }
 
-    private static void fill(Collection to, PackedStrings from) {
+    private void fill(Collection to, PackedStrings from) {
         while (from.next()) {
             long name = from.address();
             int length = from.length();
             if (to.kind().hasValue() || to.kind().isScored()) {
                 require(from.next());
             }
-            double score = to.kind().isScored() ? requireNumber(number(from.address(), from.length())) : 0;
-            require(to.addEntry(name, length, score, from.address(), from.length()));
+            double score = to.kind().isScored() ? requireNumber(ScoreText.parse(from.address(), from.length())) : 0;
+            require(builder.add(name, length, score, from.address(), from.length()));
         }
-    }
-
-    /** Parses a score's text. Returns NaN if it is not a number. */
-    static double number(long address, int length) {
-        if (length == 0 || length > SCORE_MAX) {
-            return Double.NaN;
-        }
-        if (Bytes.isInteger(address, length)) {
-            return (double) Bytes.integer(address, length);
-        }
-        String text = Memory.toLatin1(address, length);
-        return switch (text) {
-            case "inf" -> Double.POSITIVE_INFINITY;
-            case "-inf" -> Double.NEGATIVE_INFINITY;
-            default -> {
-                try {
-                    yield Double.parseDouble(text);
-                } catch (NumberFormatException e) {
-                    yield Double.NaN;
-                }
-            }
-        };
     }
 
     private static double requireNumber(double score) {

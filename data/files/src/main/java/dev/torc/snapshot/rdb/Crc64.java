@@ -70,15 +70,16 @@ public final class Crc64 {
     }
 
     private static long step(long word) {
+        return halfStep((int) word, 1024) ^ halfStep((int) (word >>> 32), 0);
+    }
+
+    /** Looks up four bytes in the four tables from {@code first} on. A whole step would be too long to be inlined. */
+    private static long halfStep(int bytes, int first) {
         long[] t = TABLES;
-        return t[1792 + ((int) word & 0xFF)]
-                ^ t[1536 + ((int) (word >>> 8) & 0xFF)]
-                ^ t[1280 + ((int) (word >>> 16) & 0xFF)]
-                ^ t[1024 + ((int) (word >>> 24) & 0xFF)]
-                ^ t[768 + ((int) (word >>> 32) & 0xFF)]
-                ^ t[512 + ((int) (word >>> 40) & 0xFF)]
-                ^ t[256 + ((int) (word >>> 48) & 0xFF)]
-                ^ t[(int) (word >>> 56)];
+        return t[first + 768 + (bytes & 0xFF)]
+                ^ t[first + 512 + (bytes >>> 8 & 0xFF)]
+                ^ t[first + 256 + (bytes >>> 16 & 0xFF)]
+                ^ t[first + (bytes >>> 24)];
     }
 
     /** Returns the checksum of two adjacent ranges. {@code length} is the size in bytes of the second one. */

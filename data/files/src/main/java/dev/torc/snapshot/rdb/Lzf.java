@@ -22,6 +22,9 @@ public final class Lzf {
     private static final int DISTANCE_MAX = 1 << 13;
     private static final int MATCH_MAX = 264;
 
+    /** Most references are at most this long. */
+    private static final int SHORT_RUN = 16;
+
     private final int[] lastSeen = new int[1 << HASH_BITS];
 
     /** Position of the current input's first byte. Smaller positions belong to earlier inputs. */
@@ -152,7 +155,12 @@ public final class Lzf {
                 if (run > length - in || run > size - out) {
                     return false;
                 }
-                Memory.copy(from + in, to + out, run);
+                if (LITERALS_MAX <= length - in && LITERALS_MAX <= size - out) {
+                    copySixteen(from + in, to + out); // later runs overwrite the surplus
+                    copySixteen(from + in + SHORT_RUN, to + out + SHORT_RUN);
+                } else {
+                    Memory.copy(from + in, to + out, run);
+                }
                 in += run;
                 out += run;
                 continue;
@@ -170,10 +178,22 @@ public final class Lzf {
             if (distance > out || run > size - out) {
                 return false;
             }
-            copyWithin(to + out, distance, run);
+            if (run <= SHORT_RUN && distance >= run && SHORT_RUN <= size - out) {
+                copySixteen(to + out - distance, to + out);
+            } else {
+                copyWithin(to + out, distance, run);
+            }
             out += run;
         }
         return out == size;
+    }
+
+    /** Copies a fixed length, which needs no branches. */
+    private static void copySixteen(long from, long to) {
+        long first = Memory.peekLong(from);
+        long second = Memory.peekLong(from + Long.BYTES);
+        Memory.putLong(to, first);
+        Memory.putLong(to + Long.BYTES, second);
     }
 
     /**

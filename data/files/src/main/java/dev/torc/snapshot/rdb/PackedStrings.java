@@ -210,12 +210,16 @@ final class PackedStrings {
 
     private void integer(long value) {
         lastText = (lastText + 1) % TEXTS;
-        address = text.address() + (long) lastText * TEXT;
-        String digits = Long.toString(value);
-        length = digits.length();
-        for (int i = 0; i < length; i++) {
-            Memory.putByte(address + i, digits.charAt(i));
-        }
+        long textEnd = text.address() + (lastText + 1L) * TEXT;
+        long first = textEnd;
+        long rest = value < 0 ? value : -value; // the smallest integer has no positive counterpart
+        do {
+            Memory.putByte(--first, '0' - (int) (rest % 10));
+            rest /= 10;
+        } while (rest != 0);
+        Memory.putByte(first - 1, '-');
+        address = value < 0 ? first - 1 : first;
+        length = (int) (textEnd - address);
     }
 
     private void require(long bytes) {

@@ -511,7 +511,7 @@ public final class RdbReader {
                     yield 0;
                 }
                 at += length;
-                yield CollectionReader.number(at - length, length);
+                yield ScoreText.parse(at - length, length);
             }
         };
     }

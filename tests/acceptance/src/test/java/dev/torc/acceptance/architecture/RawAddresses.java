@@ -37,7 +37,7 @@ final class RawAddresses {
             snapshot.Copies
             # RESTORE's checksum, compression and decoders, which a start uses too. They check each length themselves.
             snapshot.rdb.Crc64 snapshot.rdb.Lzf snapshot.rdb.RdbReader snapshot.rdb.RdbString
-            snapshot.rdb.CollectionReader snapshot.rdb.PackedStrings snapshot.rdb.StreamReader
+            snapshot.rdb.CollectionReader snapshot.rdb.PackedStrings snapshot.rdb.ScoreText snapshot.rdb.StreamReader
             """);
 
     /** Those who may use an arena, or turn a segment into an address and back: they hand memory to the system. */
