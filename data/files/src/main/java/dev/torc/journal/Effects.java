@@ -5,6 +5,8 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
 import dev.torc.store.History;
+import dev.torc.store.Keyspace;
+import dev.torc.store.ReadAhead;
 import dev.torc.store.Slots;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
@@ -61,6 +63,7 @@ public final class Effects {
     private long at;
     private long end;
     private int passed;
+    private int highestDatabase;
     private final Change change = new Change();
 
     /** Returns how many bytes the effect of a change takes. */
@@ -185,7 +188,7 @@ public final class Effects {
 
     /** Returns the hash slot of the next effect's key. */
     public int slot() {
-        return (int) (Memory.getLong(at) >>> 32) & 0xFFFF;
+        return slot(at);
     }
 
     /** Returns whether the next effect has no key: FLUSH, SWAP, INVALIDATE, NOTE. */
@@ -217,6 +220,12 @@ public final class Effects {
         if (!problem.isEmpty()) {
             throw new IllegalStateException(problem);
         }
+        return checkedAt(at);
+    }
+
+    /** Returns the effect at an address like {@link #next}. It must be checked already. */
+    Change checkedAt(long address) {
+        at = address;
         long first = Memory.getLong(at);
         int kind = (int) first & 0xFF;
         int detail = (int) first >>> 8 & 0xFF;
@@ -259,11 +268,16 @@ public final class Effects {
      */
     public String problemOfRest() {
         passed = 0;
+        highestDatabase = 0;
         while (hasNext()) {
             String problem = problem();
             if (!problem.isEmpty()) {
                 return problem;
             }
+            long first = Memory.getLong(at);
+            int db = (int) (first >>> 16) & 0xFFFF;
+            db = (first & 0xFF) == SWAP ? Math.max(db, Memory.getInt(at + 16)) : db;
+            highestDatabase = Math.max(highestDatabase, db == Keyspace.HIDDEN ? 0 : db);
             skip();
             passed++;
         }
@@ -273,6 +287,24 @@ public final class Effects {
     /** Returns the number of effects that {@link #problemOfRest} has found valid. */
     int passed() {
         return passed;
+    }
+
+    /** Returns the highest database that {@link #problemOfRest} has seen, without the hidden one. */
+    int highestDatabase() {
+        return highestDatabase;
+    }
+
+    /** Returns the hash slot of the effect at an address. */
+    static int slot(long effect) {
+        return Memory.getShort(effect + 4) & 0xFFFF;
+    }
+
+    /** Adds the key of a checked effect to the next run of a read-ahead. */
+    static void readAhead(long effect, Keyspace keyspace, ReadAhead ahead) {
+        int db = Memory.getShort(effect + 2) & 0xFFFF;
+        if (db < keyspace.databases()) {
+            ahead.add(db, keyspace.hasher().hash(effect + HEADER, Memory.getInt(effect + 8), slot(effect)));
+        }
     }
 
     private static int extensionLength(long first) {

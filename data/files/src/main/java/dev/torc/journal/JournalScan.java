@@ -6,6 +6,7 @@ import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a journal's files from a position on, at a start or for an inspection. Changes nothing.
@@ -15,10 +16,18 @@ import java.util.List;
  * written. So a valid frame after a bad place proves that the place was once correctly on disk.
  */
 public final class JournalScan {
+    /** Hears how much of a journal was handed to a replay since the last call. The scan's own thread calls it. */
+    @FunctionalInterface
+    public interface Progress {
+        void passed(long frames, long effects, long bytes);
+    }
+
     private final Storage storage;
     private final PageHeap pages;
     private final FrameHandler handler;
     private final long from;
+    private @Nullable Replay replay;
+    private Progress progress = (_, _, _) -> {};
 
     private final Effects checked = new Effects();
     private long frames;
@@ -45,14 +54,32 @@ public final class JournalScan {
     /** Hands out frames, but ignores files that begin at or after {@code voidFrom}. */
     public static JournalCheck run(Storage storage, long from, long voidFrom, FrameHandler handler) throws IOException {
         try (PageHeap pages = new PageHeap(PageHeap.RANGE)) {
-            List<LogSegment> files = Segments.list(storage).stream()
-                    .filter(file -> file.firstPosition() < voidFrom)
-                    .toList();
-            return new JournalScan(storage, pages, from, handler).run(files);
+            return new JournalScan(storage, pages, from, handler).run(voidFrom);
         }
     }
 
-    private JournalCheck run(List<LogSegment> files) throws IOException {
+    /**
+     * Hands frames to a replay, whose workers read and check them. The caller finishes the replay.
+     *
+     * @param voidFrom files that begin at or after this position are ignored
+     * @param doubtful sees each valid frame that the workers have not taken, before it is applied. It must throw if the
+     *     frame names a database that the keyspace lacks
+     */
+    public static JournalCheck replay(
+            Storage storage, long from, long voidFrom, Replay to, FrameHandler doubtful, Progress progress)
+            throws IOException {
+        try (PageHeap pages = new PageHeap(PageHeap.RANGE)) {
+            JournalScan scan = new JournalScan(storage, pages, from, doubtful);
+            scan.replay = to;
+            scan.progress = progress;
+            return scan.run(voidFrom);
+        }
+    }
+
+    private JournalCheck run(long voidFrom) throws IOException {
+        List<LogSegment> files = Segments.list(storage).stream()
+                .filter(file -> file.firstPosition() < voidFrom)
+                .toList();
         if (files.isEmpty()) {
             return result(0, from);
         }
@@ -114,7 +141,7 @@ public final class JournalScan {
             }
             throw damaged(cursor, 0, wrong);
         }
-        long position = first;
+        long position = replay == null ? first : cursor.replay(replay, from, end, this::passed);
         while (position < end) {
             switch (cursor.next(position)) {
                 case FRAME -> position = take(cursor, position);
@@ -151,11 +178,19 @@ public final class JournalScan {
             throw damaged(cursor, cursor.offset(), wrong);
         }
         if (position >= from) {
-            frames++;
-            effects += checked.passed();
             handler.frame(frame, Frame.length(word), position, next);
+            if (replay != null) {
+                replay.frame(frame, Frame.length(word));
+            }
+            passed(1, checked.passed(), Frame.length(word));
         }
         return next;
+    }
+
+    private void passed(long moreFrames, long moreEffects, long bytes) {
+        frames += moreFrames;
+        effects += moreEffects;
+        progress.passed(moreFrames, moreEffects, bytes);
     }
 
     private static JournalDamagedException damaged(SegmentCursor cursor, long offset, String what) {

@@ -1,40 +1,42 @@
 package dev.torc.journal;
 
 import dev.torc.memory.Memory;
-import dev.torc.memory.PageHeap;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Slots;
+import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a journal's changes to a keyspace with several threads. The thread that scans the journal passes frame after
- * frame, and these are collected in chunks. Each worker reads all chunks and applies the changes of its own partitions.
- * So the changes of a key stay in order, and two workers never need the same partition. Changes of all keys (FLUSH,
- * SWAP) wait until all earlier ones are applied.
+ * Applies the effects of files to a keyspace with all threads of an executor. The calling thread only hands out work.
  *
- * <p>Between two calls, a group may be applied only in part. So nobody may read before {@link #finish}.
+ * <ol>
+ *   <li>Any worker reads a {@link Part} of a file into an {@link EffectChunk}, checks it, and sorts its effects into
+ *       <em>lanes</em>. A lane is a set of partitions.
+ *   <li>Each lane applies its effects chunk after chunk, in the order of the file, in any worker. So the changes of a
+ *       key stay in order, and two workers never need the same partition.
+ * </ol>
+ *
+ * <p>A chunk with a change of all keys (FLUSH, SWAP) waits for all earlier ones, and one thread applies it.
+ *
+ * <p>Between two calls, a group may be applied only in part. So nobody may read before {@link #finish}. After a failure
+ * all methods but {@link #close} throw it again.
  */
 public final class Replay implements AutoCloseable {
-    private static final int CHUNK = 1 << 20;
-    private static final int CHUNKS = 4;
+    /** The usual size of a part in bytes. It fits into a core's cache. */
+    public static final int CHUNK_BYTES = 512 << 10;
 
-    /** Effects, one after the other. */
-    private static final class Chunk {
-        private final AtomicInteger walking = new AtomicInteger();
-        private long address;
-        private long size;
-        private long filled;
-    }
+    /** More workers than this get no more lanes and chunks. */
+    private static final int WORKERS_MAX = 64;
 
     /** Applies one change like {@link ChangeReplay#apply}. Several threads call it, each for keys of its own. */
     @FunctionalInterface
@@ -42,208 +44,209 @@ public final class Replay implements AutoCloseable {
         void apply(Change change, Key key, long nowMs);
     }
 
-    private final Applier applier;
-    private final PageHeap pages;
-    private final long nowMs;
-    private final List<Chunk> chunks = new ArrayList<>();
-    private final BlockingQueue<Chunk> free = new ArrayBlockingQueue<>(CHUNKS);
-    private final List<Worker> workers = new ArrayList<>();
-    private final CountDownLatch running;
-    private final Effects effects = new Effects();
-    private final Key key = new Key();
-    private @Nullable Chunk current;
-    private volatile @Nullable Throwable failure;
+    /** A part of a file. */
+    @FunctionalInterface
+    public interface Part {
+        /** Reads and checks the part, and adds its effects to the chunk. Runs in a worker, beside other parts. */
+        void read(EffectChunk chunk) throws IOException;
+
+        /** Returns whether the effects are to be applied. Runs in the calling thread, in the order of the file. */
+        default boolean accept() {
+            return true;
+        }
+    }
+
+    /** A chunk that is being read or applied. */
+    private record Work(EffectChunk chunk, Part part, long bytes, CompletableFuture<?> done) {}
+
+    private final Keyspace keyspace;
+    private final Executor executor;
+    private final int workers;
+    private final short[] laneOfSlot = new short[Slots.COUNT];
+    private final Lane[] lanes;
+    private final List<EffectChunk> chunks = new ArrayList<>();
+    private final ArrayDeque<EffectChunk> free = new ArrayDeque<>();
+    private final ArrayDeque<Work> reading = new ArrayDeque<>();
+    private final ArrayDeque<Work> applying = new ArrayDeque<>();
+    private long heldBytes;
+    private @Nullable Throwable failure;
 
     /**
-     * @param executor must have a thread for each worker
+     * @param executor must start tasks in the order in which it gets them
+     * @param workers number of the executor's threads
      * @param nowMs time of the keys' last access, Unix milliseconds
      */
     public Replay(Keyspace keyspace, Applier applier, Executor executor, int workers, long nowMs) {
-        this.applier = applier;
-        this.pages = keyspace.pages();
-        this.nowMs = nowMs;
-        for (int i = 0; i < CHUNKS; i++) {
-            Chunk chunk = new Chunk();
-            chunk.size = CHUNK;
-            chunk.address = pages.allocateBytes(CHUNK);
-            chunks.add(chunk);
-            free.add(chunk);
+        this.keyspace = keyspace;
+        this.executor = executor;
+        this.workers = Math.min(workers, WORKERS_MAX);
+        this.lanes = new Lane[Math.min(keyspace.partitions(), 2 * this.workers)];
+        for (int i = 0; i < lanes.length; i++) {
+            lanes[i] = new Lane(keyspace, applier, nowMs);
         }
-        running = new CountDownLatch(workers);
-        for (int i = 0; i < workers; i++) {
-            Worker worker = new Worker(i, workers, keyspace.partitions());
-            this.workers.add(worker);
-            executor.execute(worker);
+        // A lane has every n-th partition. So all lanes are busy even if a shard has few slots.
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            laneOfSlot[slot] = (short) (slot * keyspace.partitions() / Slots.COUNT % lanes.length);
         }
     }
 
-    /**
-     * Takes the next frame, which must be checked. If applying a change has failed, throws that failure and applies
-     * nothing more.
-     */
-    public void frame(long frame, long length) {
-        effects(frame + Frame.HEADER, length - Frame.HEADER - Frame.TRAILER);
+    /** Returns the number of workers that the replay keeps busy. */
+    public int workers() {
+        return workers;
     }
 
-    /** Takes checked effects that are in no frame, like {@link #frame}. */
-    public void effects(long address, long bytes) {
-        if (concernsAllKeys(address, bytes)) {
-            finish();
-            effects.of(address, bytes);
-            while (effects.hasNext()) {
-                applier.apply(effects.next(), key, nowMs);
+    /** Returns whether the keyspace has all databases that checked effects name. */
+    boolean hasDatabasesOf(Effects checked) {
+        return checked.highestDatabase() < keyspace.databases();
+    }
+
+    /** Returns an empty chunk for the next part. Waits until there is room for a part of this size. */
+    public EffectChunk take(long bytes) throws IOException {
+        while (reading.size() > workers) {
+            startApplying();
+        }
+        while (heldBytes > 0 && heldBytes + bytes > (4L * workers + 2) * CHUNK_BYTES) {
+            if (applying.isEmpty()) {
+                startApplying();
             }
-            return;
+            endApplying();
         }
-        Chunk chunk = current;
-        if (chunk == null || chunk.filled + bytes > chunk.size) {
-            submit();
-            chunk = take(bytes);
-            current = chunk;
+        rethrow();
+        if (free.isEmpty()) {
+            chunks.add(new EffectChunk(keyspace.pages(), laneOfSlot, lanes.length));
+            return chunks.getLast();
         }
-        Memory.copy(address, chunk.address + chunk.filled, bytes);
-        chunk.filled += bytes;
+        return free.pop();
     }
 
-    /** Waits until everything is applied. Throws like {@link #frame}. */
-    public void finish() {
-        submit();
-        List<Chunk> idle = new ArrayList<>();
-        while (idle.size() < CHUNKS) {
-            idle.add(takeFree());
+    /** Takes back a chunk that is not to be submitted. */
+    public void giveBack(EffectChunk chunk) {
+        chunk.clear();
+        free.push(chunk);
+    }
+
+    /** Has a worker read the next part, into the chunk that {@link #take} has returned for this size. */
+    public void submit(EffectChunk chunk, long bytes, Part part) {
+        long held = Math.max(bytes, CHUNK_BYTES);
+        heldBytes += held;
+        reading.add(new Work(chunk, part, held, inWorker(() -> {
+            part.read(chunk);
+            return chunk;
+        })));
+    }
+
+    /** Hands a task to the executor. Whatever it throws completes the result. */
+    public <T> CompletableFuture<T> inWorker(Callable<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        executor.execute(() -> {
+            try {
+                result.complete(task.call());
+            } catch (Exception | Error e) {
+                result.completeExceptionally(e);
+            }
+        });
+        return result;
+    }
+
+    /** Takes a copy of a single checked frame. */
+    void frame(long frame, long length) throws IOException {
+        long bytes = length - Frame.HEADER - Frame.TRAILER;
+        EffectChunk chunk = take(bytes);
+        long copy = chunk.memory().room(bytes);
+        Memory.copy(frame + Frame.HEADER, copy, bytes);
+        submit(chunk, bytes, into -> into.add(copy, bytes));
+    }
+
+    /** Waits until all parts are read, and accepted or not. */
+    void finishReading() throws IOException {
+        while (!reading.isEmpty()) {
+            startApplying();
         }
-        free.addAll(idle);
+    }
+
+    /** Waits until everything is applied. */
+    public void finish() throws IOException {
+        finishReading();
+        finishApplying();
         rethrow();
     }
 
-    private boolean concernsAllKeys(long address, long bytes) {
-        effects.of(address, bytes);
-        while (effects.hasNext()) {
-            if (effects.concernsAllKeys()) {
-                return true;
-            }
-            effects.skip();
-        }
-        return false;
-    }
-
-    private void submit() {
-        Chunk chunk = current;
-        if (chunk != null) {
-            current = null;
-            chunk.walking.set(workers.size());
-            for (Worker worker : workers) {
-                worker.chunks.add(chunk);
-            }
+    private void finishApplying() throws IOException {
+        while (!applying.isEmpty()) {
+            endApplying();
         }
     }
 
-    private Chunk take(long bytes) {
-        Chunk chunk = takeFree();
-        if (failure != null) {
-            free.add(chunk);
+    /** Waits until the oldest part is read, and hands it to its lanes. */
+    private void startApplying() throws IOException {
+        Work work = reading.element();
+        await(work.done);
+        EffectChunk chunk = work.chunk;
+        if (!accept(work.part)) {
+            chunk.clear();
+        }
+        boolean isAlone = chunk.concernsAllKeys();
+        if (isAlone) {
+            finishApplying();
+            chunk.joinLanes();
+        }
+        List<CompletableFuture<?>> busy = new ArrayList<>();
+        for (int i = 0; i < lanes.length; i++) {
+            if (chunk.first(i) != EffectChunk.NONE) {
+                busy.add(lanes[i].add(chunk, chunk.first(i), executor));
+            }
+        }
+        reading.remove();
+        applying.add(new Work(
+                chunk, work.part, work.bytes, CompletableFuture.allOf(busy.toArray(new CompletableFuture<?>[0]))));
+        if (isAlone) {
+            await(applying.element().done);
+        }
+    }
+
+    private boolean accept(Part part) {
+        try {
+            return part.accept();
+        } catch (RuntimeException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    /** Waits until the oldest chunk is applied, and frees it for the next part. */
+    private void endApplying() throws IOException {
+        await(applying.element().done);
+        Work work = applying.remove();
+        heldBytes -= work.bytes;
+        giveBack(work.chunk);
+    }
+
+    private void await(CompletableFuture<?> done) throws IOException {
+        rethrow();
+        try {
+            done.join();
+        } catch (CompletionException e) {
+            failure = e.getCause();
             rethrow();
         }
-        chunk.filled = 0;
-        long size = Math.max(bytes, CHUNK);
-        if (chunk.size != size) {
-            pages.free(chunk.address, PageHeap.pages(chunk.size));
-            chunk.size = 0;
-            chunk.address = pages.allocateBytes(size);
-            chunk.size = size;
-        }
-        return chunk;
     }
 
-    private Chunk takeFree() {
-        try {
-            return free.take();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while a journal is replayed", e);
+    private void rethrow() throws IOException {
+        switch (failure) {
+            case null -> {}
+            case IOException e -> throw e;
+            case RuntimeException e -> throw e;
+            case Error e -> throw e;
+            default -> throw new IllegalStateException(failure);
         }
     }
 
-    private void rethrow() {
-        Throwable thrown = failure;
-        if (thrown instanceof RuntimeException e) {
-            throw e;
-        }
-        if (thrown instanceof Error e) {
-            throw e;
-        }
-    }
-
-    /** Ends the workers and waits for them. */
+    /** Waits until no worker uses a chunk, and frees them. */
     @Override
     public void close() {
-        workers.forEach(worker -> worker.chunks.add(Worker.END));
-        boolean interrupted = false;
-        while (running.getCount() > 0) {
-            try {
-                running.await();
-            } catch (InterruptedException e) {
-                interrupted = true; // the workers still use the chunks
-            }
+        for (ArrayDeque<Work> stage : List.of(reading, applying)) {
+            stage.forEach(work -> work.done.handle((_, _) -> true).join());
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        for (Chunk chunk : chunks) {
-            if (chunk.size > 0) {
-                pages.free(chunk.address, PageHeap.pages(chunk.size));
-            }
-        }
-    }
-
-    /** Applies the changes in every n-th partition. So all workers are busy even if a shard has few slots. */
-    private final class Worker implements Runnable {
-        private static final Chunk END = new Chunk();
-
-        private final BlockingQueue<Chunk> chunks = new ArrayBlockingQueue<>(CHUNKS + 1);
-        private final boolean[] isOwn = new boolean[Slots.COUNT];
-        private final Effects effects = new Effects();
-        private final Key key = new Key();
-
-        Worker(int number, int of, int partitions) {
-            for (int slot = 0; slot < Slots.COUNT; slot++) {
-                isOwn[slot] = slot * partitions / Slots.COUNT % of == number;
-            }
-        }
-
-        @Override
-        public void run() {
-            try {
-                for (Chunk chunk = chunks.take(); chunk != END; chunk = chunks.take()) {
-                    if (failure == null) {
-                        walk(chunk);
-                    }
-                    if (chunk.walking.decrementAndGet() == 0) {
-                        free.add(chunk);
-                    }
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                failure = new IllegalStateException("interrupted while a journal is replayed", e);
-            } finally {
-                running.countDown();
-            }
-        }
-
-        private void walk(Chunk chunk) {
-            try {
-                pages.prepareBulk();
-                effects.of(chunk.address, chunk.filled);
-                while (effects.hasNext()) {
-                    if (isOwn[effects.slot()]) {
-                        applier.apply(effects.next(), key, nowMs);
-                    } else {
-                        effects.skip();
-                    }
-                }
-            } catch (RuntimeException | Error e) {
-                failure = e;
-            }
-        }
+        chunks.forEach(EffectChunk::free);
     }
 }

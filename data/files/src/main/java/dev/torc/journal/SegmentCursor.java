@@ -125,6 +125,21 @@ final class SegmentCursor implements Closeable {
         return Step.FRAME;
     }
 
+    /**
+     * Lets a replay take all frames that are in order, and moves behind them. The header must be valid.
+     *
+     * @param from frames before this position are only checked
+     * @param end frames from this position on are not read
+     * @return the position behind the frames
+     */
+    long replay(Replay to, long from, long end, JournalScan.Progress progress) throws IOException {
+        SegmentReplay.Place first = new SegmentReplay.Place(next, segment.firstPosition(), offset);
+        SegmentReplay.Place reached = new SegmentReplay(to, file, first, from, end, progress).run();
+        next = reached.offset();
+        offset = reached.lastFrame();
+        return reached.position();
+    }
+
     /** Returns whether the file has no frame, and at most part of a header. */
     boolean isBlank() throws IOException {
         return !load(0, LogSegment.HEADER_V1 + 8) || LogSegment.isUnfinishedHeader(buffer, fileBytes);

@@ -1,6 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.journal.Effects;
 import dev.torc.journal.Replay;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
@@ -37,18 +36,10 @@ final class EntryFileLoader implements Replay.Applier {
      * @throws MisfitException if an effect cannot be applied
      */
     void load(EntryFileReader reader, long fileBytes, Executor executor, int workers, long nowMs) throws IOException {
-        Effects effects = new Effects();
         keyspace.beginBulk();
         try (Replay replay = new Replay(keyspace, this, executor, workers, nowMs)) {
             expectKeys(reader, fileBytes / ENTRY_BYTES_MIN);
-            while (reader.next()) {
-                String problem = effects.of(reader.address(), reader.length()).problemOfRest();
-                if (!problem.isEmpty()) {
-                    throw reader.inBlock(problem);
-                }
-                replay.effects(reader.address(), reader.length());
-            }
-            replay.finish();
+            reader.replay(replay);
         } finally {
             keyspace.endBulk();
         }

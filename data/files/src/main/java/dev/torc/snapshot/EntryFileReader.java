@@ -1,14 +1,15 @@
 package dev.torc.snapshot;
 
 import dev.torc.journal.Checksum;
+import dev.torc.journal.EffectChunk;
 import dev.torc.journal.Effects;
 import dev.torc.journal.EntryCheck;
 import dev.torc.journal.EntryPieces;
+import dev.torc.journal.Replay;
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
-import dev.torc.snapshot.rdb.Lzf;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
 import dev.torc.store.CollectionBuffer;
@@ -17,6 +18,7 @@ import dev.torc.values.EncodingLimits;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an {@link EntryFile} from its beginning to its end. It needs memory for one block. Methods throw an
@@ -25,8 +27,6 @@ import java.util.Map;
 public final class EntryFileReader implements AutoCloseable {
     /** The longest block has one effect with the longest key, value and extension. */
     private static final long STORED_MAX = (long) Record.KEY_MAX + Record.VALUE_MAX + 512;
-
-    private static final int READ_MAX = 1 << 30;
 
     private final PageHeap pages;
     private final SnapshotSource source;
@@ -37,8 +37,6 @@ public final class EntryFileReader implements AutoCloseable {
     private final Scratch plain;
     private long offset;
     private long blockOffset;
-    private long address;
-    private long length;
 
     private EntryFileReader(PageHeap pages, SnapshotSource source) {
         this.pages = pages;
@@ -66,11 +64,16 @@ public final class EntryFileReader implements AutoCloseable {
         if (!signature.equals(EntryFile.SIGNATURE)) {
             throw bad("signature " + signature.replaceAll("\\W", "?"), EntryFile.SIGNATURE);
         }
-        if (block() != EntryFile.FACTS || length > EntryFile.BLOCK_BYTES) {
+        EntryBlock first = block();
+        long address = content(first);
+        if (first.kind() != EntryFile.FACTS || first.length() > EntryFile.BLOCK_BYTES) {
             throw bad("first block", "the file's facts");
         }
-        for (String line :
-                new MemoryRange().set(address, length).toLatin1().lines().toList()) {
+        for (String line : new MemoryRange()
+                .set(address, first.length())
+                .toLatin1()
+                .lines()
+                .toList()) {
             String[] parts = line.split("=", 2);
             facts.put(parts[0], parts.length == 2 ? parts[1] : "");
         }
@@ -86,8 +89,8 @@ public final class EntryFileReader implements AutoCloseable {
         Effects effects = new Effects();
         try (CollectionBuffer buffer = new CollectionBuffer(pages, 0, new EncodingLimits());
                 EntryCheck check = new EntryCheck(pages, buffer)) {
-            while (next()) {
-                for (effects.of(address, length); effects.hasNext(); ) {
+            for (EntryBlock block = next(); block != null; block = next()) {
+                for (effects.of(content(block), block.length()); effects.hasNext(); ) {
                     to.take(checked(effects, check));
                 }
             }
@@ -100,28 +103,35 @@ public final class EntryFileReader implements AutoCloseable {
             check.check(effect);
             return effect;
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw inBlock(String.valueOf(e.getMessage()));
+            throw EntryBlock.inBlock(String.valueOf(e.getMessage()), blockOffset);
         }
     }
 
-    /** Reads the next block of effects, whose checksum is right. Returns false at the end of the file. */
-    boolean next() throws IOException {
-        int kind = block();
-        if (kind == EntryFile.END) {
-            SnapshotLoader.requireEnd(source, false, length, offset);
-        } else if (kind != EntryFile.EFFECTS) {
-            throw bad("kind of block " + kind, "effects, or the end");
+    /** Reads only the heads of the blocks, and leaves their content to the workers of a replay. Then finishes it. */
+    void replay(Replay to) throws IOException {
+        try {
+            for (EntryBlock block = next(); block != null; block = next()) {
+                EffectChunk chunk = to.take(block.length());
+                long address = block.room(chunk.memory());
+                to.submit(chunk, block.length(), block.asPart(beginRead(address, block.stored()), address));
+            }
+        } finally {
+            to.finish(); // damage in an earlier block is the one to report
         }
-        return kind == EntryFile.EFFECTS;
     }
 
-    /** Returns the address of the current block's content. */
-    long address() {
-        return address;
-    }
-
-    long length() {
-        return length;
+    /** Reads the head of the next block of effects. Returns null at the end of the file. */
+    private @Nullable EntryBlock next() throws IOException {
+        EntryBlock block = block();
+        if (block.kind() == EntryFile.EFFECTS) {
+            return block;
+        }
+        content(block);
+        if (block.kind() != EntryFile.END) {
+            throw bad("kind of block " + block.kind(), "effects, or the end");
+        }
+        SnapshotLoader.requireEnd(source, false, block.length(), offset);
+        return null;
     }
 
     /** Returns the number of bytes read so far. */
@@ -129,60 +139,45 @@ public final class EntryFileReader implements AutoCloseable {
         return offset;
     }
 
-    /** Reads a block, and returns its kind. */
-    private int block() throws IOException {
+    /** Reads the head of a block. */
+    private EntryBlock block() throws IOException {
         blockOffset = offset;
         read(head.address(), EntryFile.HEAD_BYTES);
         if (head.getInt(EntryFile.HEAD_SUM) != checksum.of(head.address(), EntryFile.HEAD_SUM)
                 || new MemoryRange().set(head).getLong(head.address() + EntryFile.OFFSET) != blockOffset) {
             throw bad("head of a block", "one with its checksum and offset");
         }
-        length = Integer.toUnsignedLong(head.getInt(EntryFile.STORED));
+        long length = Integer.toUnsignedLong(head.getInt(EntryFile.STORED));
         int plainLength = head.getInt(EntryFile.PLAIN);
         if (length > STORED_MAX || plainLength < 0 || plainLength > EntryFile.BLOCK_BYTES) {
             throw bad("block of " + length + " and " + plainLength + " bytes", "a shorter one");
         }
         if (source.length() > 0 && length > source.length() - offset) {
-            throw endsEarly();
+            throw EntryBlock.endsEarly(blockOffset);
         }
-        address = stored.room(Math.max(length, EntryFile.BLOCK_BYTES));
-        read(address, length);
-        if (head.getInt(EntryFile.CONTENT_SUM) != checksum.of(address, length)) {
-            throw bad("checksum of a block", "the one that its head has");
-        }
-        if (plainLength > 0) {
-            long to = plain.room(EntryFile.BLOCK_BYTES);
-            if (length > plainLength || !Lzf.decompress(address, (int) length, to, plainLength)) {
-                throw bad("compressed block", plainLength + " bytes");
-            }
-            address = to;
-            length = plainLength;
-        }
-        return head.getInt(EntryFile.KIND);
+        return new EntryBlock(
+                blockOffset, head.getInt(EntryFile.KIND), length, plainLength, head.getInt(EntryFile.CONTENT_SUM));
+    }
+
+    /** Reads the content that follows a block's head, and returns its address. */
+    private long content(EntryBlock block) throws IOException {
+        long address = block.room(stored);
+        return block.content(beginRead(address, block.stored()), address, plain);
     }
 
     private void read(long to, long bytes) throws IOException {
-        for (long done = 0; done < bytes; ) {
-            int read = source.read(to + done, (int) Math.min(bytes - done, READ_MAX));
-            if (read < 0) {
-                throw endsEarly();
-            }
-            done += read;
+        if (beginRead(to, bytes).complete() < bytes) {
+            throw EntryBlock.endsEarly(blockOffset);
         }
-        offset += bytes;
     }
 
-    private RdbFormatException endsEarly() {
-        return inBlock("the file ends before its end mark");
+    private SnapshotSource.Read beginRead(long to, long bytes) throws IOException {
+        offset += bytes;
+        return source.beginRead(to, bytes);
     }
 
     private RdbFormatException bad(String what, String expected) {
-        return new RdbFormatException(what + " (expected: " + expected + ")", blockOffset);
-    }
-
-    /** Returns the exception for a problem in the current block. */
-    RdbFormatException inBlock(String problem) {
-        return new RdbFormatException(problem + ", in the block", blockOffset);
+        return EntryBlock.bad(what, expected, blockOffset);
     }
 
     @Override

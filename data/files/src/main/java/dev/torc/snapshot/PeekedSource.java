@@ -38,6 +38,13 @@ final class PeekedSource implements SnapshotSource {
     }
 
     @Override
+    public Read beginRead(long address, long bytes) throws IOException {
+        int peeked = supplied == first.length ? 0 : read(address, (int) Math.min(bytes, first.length));
+        Read rest = source.beginRead(address + peeked, bytes - peeked);
+        return () -> peeked + rest.complete();
+    }
+
+    @Override
     public long length() throws IOException {
         return source.length();
     }

@@ -61,10 +61,6 @@ final class Window implements AutoCloseable {
         if (size >= BYTES_MAX) {
             throw new RdbFormatException("an item longer than " + size + " bytes", offset);
         }
-        grow();
-    }
-
-    private void grow() {
         long larger = pages.allocateBytes(size * 2);
         new MemoryRange().set(larger, size * 2).copy(address, larger, filled);
         pages.free(address, PageHeap.pages(size));
@@ -76,24 +72,10 @@ final class Window implements AutoCloseable {
         return new MemoryRange().set(address, size);
     }
 
-    void clear() {
-        filled = 0;
-    }
-
     /** Drops the first {@code used} bytes, and moves the rest to the start. */
     void drop(long used) {
         filled -= used;
         range().copy(address + used, address, filled);
-    }
-
-    /** Replaces the content by all bytes of {@code from} beyond its first {@code used} bytes. */
-    void carry(Window from, long used) {
-        filled = 0;
-        while (size < from.filled - used) {
-            grow();
-        }
-        filled = from.filled - used;
-        range().copy(from.address + used, address, filled);
     }
 
     @Override

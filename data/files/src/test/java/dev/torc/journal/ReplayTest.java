@@ -109,7 +109,7 @@ class ReplayTest {
                         threads,
                         workers,
                         NOW_MS)) {
-            JournalScan.run(storage, 0, (frame, length, position, next) -> replay.frame(frame, length));
+            JournalScan.replay(storage, 0, Long.MAX_VALUE, replay, (_, _, _, _) -> {}, (_, _, _) -> {});
             replay.finish();
         }
     }

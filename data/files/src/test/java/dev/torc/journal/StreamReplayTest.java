@@ -73,7 +73,7 @@ class StreamReplayTest {
                             threads,
                             2,
                             NOW_MS)) {
-                JournalScan.run(storage, 0, (frame, length, position, next) -> replay.frame(frame, length));
+                JournalScan.replay(storage, 0, Long.MAX_VALUE, replay, (_, _, _, _) -> {}, (_, _, _) -> {});
                 replay.finish();
             }
             List<String> expected = rows(origin, name);

@@ -27,6 +27,13 @@ public final class Scratch implements AutoCloseable {
         return address;
     }
 
+    /** Frees the memory if it has grown beyond so many bytes. */
+    public void limit(long bytes) {
+        if (size > bytes) {
+            close();
+        }
+    }
+
     /** Frees the memory. The object can be used again. */
     @Override
     public void close() {

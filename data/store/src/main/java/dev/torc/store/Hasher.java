@@ -36,7 +36,12 @@ public final class Hasher {
 
     /** Returns the hash of the key at an address. */
     public long hash(long key, int length) {
-        return (long) Slots.of(key, length) << (64 - Slots.BITS) | seededHash(key, length) >>> Slots.BITS;
+        return hash(key, length, Slots.of(key, length));
+    }
+
+    /** Returns the hash of a key whose slot is known. */
+    public long hash(long key, int length, int slot) {
+        return (long) slot << (64 - Slots.BITS) | seededHash(key, length) >>> Slots.BITS;
     }
 
     /** Returns the hash of a record's key. */

@@ -196,9 +196,9 @@ public final class DirectoryCheck {
         long bytesTotal = JournalFiles.bytes(storage);
         long[] read = new long[2];
         try {
-            JournalCheck check = load.run(storage, position, voidFrom, 0, (frame, length, at, next) -> {
-                read[0] += length;
-                read[1]++;
+            JournalCheck check = load.run(storage, position, voidFrom, 0, (groups, _, bytes) -> {
+                read[0] += bytes;
+                read[1] += groups;
                 progress.reached("the journal", read[0], bytesTotal);
             });
             String damage = load.misfits().damage();

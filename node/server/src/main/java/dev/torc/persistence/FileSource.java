@@ -29,4 +29,13 @@ final class FileSource implements SnapshotSource {
         reached.accept(offset);
         return read == 0 ? -1 : read;
     }
+
+    @Override
+    public Read beginRead(long address, long bytes) throws IOException {
+        long from = offset;
+        long there = Math.clamp(file.size() - from, 0, bytes);
+        offset += there;
+        reached.accept(offset);
+        return () -> file.read(from, address, there);
+    }
 }

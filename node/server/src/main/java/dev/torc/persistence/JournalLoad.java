@@ -30,31 +30,27 @@ final class JournalLoad {
      * Applies all groups from a position on. Afterwards {@link #misfits} knows the keys that were left out.
      *
      * @param voidFrom files that begin at or behind this position do not count
-     * @param progress called after each group
      * @throws JournalDamagedException if a file is damaged; the groups before the damage are applied
      * @throws UnknownDatabaseException if the keyspace has too few databases
      */
-    JournalCheck run(Storage storage, long from, long voidFrom, long nowMs, FrameHandler progress) throws IOException {
+    JournalCheck run(Storage storage, long from, long voidFrom, long nowMs, JournalScan.Progress progress)
+            throws IOException {
         misfits.prepare(storage, from, voidFrom);
         Effects effects = new Effects();
+        FrameHandler checkDatabases = (frame, _, position, _) ->
+                UnknownDatabaseException.check(effects.of(frame), keyspace.databases(), position);
         int workers = Runtime.getRuntime().availableProcessors();
+        keyspace.beginBulk();
         try (ExecutorService threads = Recovery.loadThreads(workers);
                 Replay replay = new Replay(keyspace, misfits, threads, workers, nowMs)) {
-            keyspace.beginBulk();
             try {
-                return JournalScan.run(storage, from, voidFrom, (frame, length, position, next) -> {
-                    UnknownDatabaseException.check(effects.of(frame), keyspace.databases(), position);
-                    replay.frame(frame, length);
-                    progress.frame(frame, length, position, next);
-                });
+                return JournalScan.replay(storage, from, voidFrom, replay, checkDatabases, progress);
             } finally {
-                try {
-                    replay.finish();
-                } finally {
-                    keyspace.endBulk();
-                }
+                replay.finish();
                 misfits.finish();
             }
+        } finally {
+            keyspace.endBulk();
         }
     }
 

@@ -22,11 +22,6 @@ import org.slf4j.Logger;
 
 /** Loads the files' data into a keyspace, which has no sink meanwhile. */
 final class Recovery {
-    /**
-     * After how many bytes of a journal the progress is reported. Reporting allocates, and a frame may have few bytes.
-     */
-    private static final long TELL_BYTES = 64 << 10;
-
     private final Keyspace keyspace;
     private final PersistenceSettings settings;
     private final LoadingState loading;
@@ -119,15 +114,14 @@ final class Recovery {
     private @Nullable JournalCheck replay(JournalLoad load, Storage storage, long from, long nowMs) throws IOException {
         loading.next("the journal", JournalFiles.bytes(storage));
         long startNs = System.nanoTime();
-        long[] bytes = new long[2]; // replayed, and at which to tell so next
+        long[] replayed = new long[1];
         try {
-            JournalCheck check = load.run(storage, from, Long.MAX_VALUE, nowMs, (frame, length, position, next) -> {
-                delay();
-                bytes[0] += length;
-                if (bytes[0] >= bytes[1]) {
-                    bytes[1] = bytes[0] + TELL_BYTES;
-                    loading.reached(bytes[0]);
+            JournalCheck check = load.run(storage, from, Long.MAX_VALUE, nowMs, (groups, _, bytes) -> {
+                for (long i = 0; i < groups && settings.loadKeyDelay.longValue() != 0; i++) {
+                    delay();
                 }
+                replayed[0] += bytes;
+                loading.reached(replayed[0]);
             });
             if (check.isTorn()) {
                 tellOfTorn(check);
