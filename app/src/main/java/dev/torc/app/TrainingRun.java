@@ -32,7 +32,30 @@ public final class TrainingRun {
     /** Number of keys to save and load. It gets all of that code compiled; four times as many gain nothing. */
     private static final int LOADED_KEYS = 50_000;
 
-    private static final int LOADS = 2;
+    private static final int LOADS = 4;
+    private static final int COMPILING_MS = 100;
+    private static final int FILLED_AT_ONCE = 500;
+
+    /** Stores keys of all types and of many sizes, with numbers and with text, some of them with an expiry time. */
+    private static final String FILL = """
+            for i = tonumber(ARGV[1]), tonumber(ARGV[2]) do
+              local key, kind, words = 'loaded:' .. i, i % 13, {}
+              for n = 1, i % 401 == 0 and 700 or 1 + i % 7 do
+                local number = (i * 7919 + n * 104729) % 10 ^ (1 + i % 11)
+                if kind == 0 then words[#words + 1] = 'field' .. n end
+                if kind == 1 then words[#words + 1] = number / (i % 2 == 0 and 1 or 7) end
+                words[#words + 1] = i % 3 == 0 and number or string.rep(number .. 'x', 1 + i % 5)
+              end
+              if kind < 4 then
+                redis.call(({'HSET', 'ZADD', 'RPUSH', 'SADD'})[kind + 1], key, unpack(words))
+              elseif kind == 4 and i % 4 == 0 then
+                for n = 1, #words do redis.call('XADD', key, '*', 'field', words[n]) end
+              else
+                redis.call('SET', key, string.rep(table.concat(words, ' '), i % 37 == 0 and 30 or 1))
+              end
+              if i % 5 == 0 then redis.call('EXPIRE', key, 86400) end
+            end
+            """;
 
     private static final Pattern SAVING = Pattern.compile("(_in_progress|_scheduled):1");
 
@@ -69,12 +92,7 @@ public final class TrainingRun {
             }
             client.call("CONFIG", "SET", "maxmemory", "1gb", "appendonly", "yes");
             awaitSaves(client);
-            client.call("DEBUG", "LOADAOF");
-            client.call("CONFIG", "SET", "appendonly", "no");
-            client.call("DEBUG", "POPULATE", String.valueOf(LOADED_KEYS), "loaded", "100");
-            for (int i = 0; i < LOADS; i++) {
-                client.call("DEBUG", "RELOAD");
-            }
+            load(client);
             client.call("INFO");
             client.call("COMMAND", "COUNT");
             client.call("CONFIG", "GET", "maxmemory");
@@ -84,6 +102,28 @@ public final class TrainingRun {
             // The server has ended as told.
         } catch (IOException | InterruptedException e) {
             fail(e.toString());
+        }
+    }
+
+    /** Has the server load keys of all types from its journal, from a base, and from a dump. */
+    private static void load(RespClient client) throws IOException {
+        for (int first = 0; first < LOADED_KEYS; first += FILLED_AT_ONCE) {
+            client.call("EVAL", FILL, "0", String.valueOf(first), String.valueOf(first + FILLED_AT_ONCE - 1));
+        }
+        repeat(client, "DEBUG", "LOADAOF");
+        client.call("BGREWRITEAOF");
+        awaitSaves(client);
+        repeat(client, "DEBUG", "LOADAOF");
+        client.call("CONFIG", "SET", "appendonly", "no");
+        client.call("SAVE");
+        repeat(client, "DEBUG", "RELOAD", "NOSAVE");
+    }
+
+    /** Repeats a load until the last compiler has seen its code. Other code stays slow for long in later starts. */
+    private static void repeat(RespClient client, String... load) throws IOException {
+        for (int i = 0; i < LOADS; i++) {
+            client.call(load);
+            sleepMillis(COMPILING_MS);
         }
     }
 
