@@ -8,6 +8,7 @@ So a process that is to be measured without it is given memory that was touched 
 import mmap
 import threading
 import time
+from pathlib import Path
 
 PAGE = 4096
 STEP = 2**21
@@ -16,6 +17,16 @@ AHEAD = 2**28  # let go before it is needed: what a server takes in some tenths 
 
 def warm_memory_option(parser):
     parser.add_argument("--warm-memory", action="store_true", help="give servers memory that was touched before, see harness/warm.py")
+
+
+def cache_files(directory):
+    """Reads all files below a folder, because a machine may drop them from its page cache within a minute."""
+    buffer = bytearray(STEP)
+    for path in Path(directory).rglob("*"):
+        if path.is_file():
+            with path.open("rb", buffering=0) as file:
+                while file.readinto(buffer):
+                    pass
 
 
 class WarmMemory:
