@@ -16,7 +16,7 @@ final class Checks {
     private final Call call;
 
     // The first checks have a call site each, so that the compiler inlines them. Called from one loop, they would take
-    // a tenth of a pipelined GET.
+    // a twentieth of a pipelined GET.
     private final AdmissionCheck first;
     private final AdmissionCheck second;
     private final AdmissionCheck third;
