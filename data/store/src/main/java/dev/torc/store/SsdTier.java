@@ -1,5 +1,7 @@
 package dev.torc.store;
 
+import dev.torc.tier.ReadQueue;
+import org.jspecify.annotations.Nullable;
 import dev.torc.memory.Memory;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.tier.ValueLog;
@@ -24,7 +26,7 @@ import java.util.function.ToLongFunction;
  *
  * <p>Any thread may call this.
  */
-public final class SsdTier {
+public final class SsdTier implements Fetcher {
     /** Time after which a thread that loads data no longer waits for a slow SSD, in milliseconds. */
     private static final long WAIT_MS = 1_000;
 
@@ -42,9 +44,6 @@ public final class SsdTier {
     /** If live values take more than this part of the SSD, writing them again gains too little room. */
     private static final double CROWDED = 0.9;
 
-    /** Number of pending reads from which on no value is read ahead. */
-    private static final int PREFETCHES_MAX = 1_024;
-
     private final Keyspace keyspace;
     private final ValueLog log;
     private final Executor readers;
@@ -52,6 +51,8 @@ public final class SsdTier {
     private final LongSupplier random;
     private final ConcurrentLinkedQueue<ReadBuffer> buffers = new ConcurrentLinkedQueue<>();
     private final LongAdder blockingReads = new LongAdder();
+    private final LongAdder threadReads = new LongAdder();
+    private final ConcurrentLinkedQueue<LoopFetcher> loops = new ConcurrentLinkedQueue<>();
 
     /** Pending reads. All clients that need a value wait for the same one. */
     private final Map<Place, CompletableFuture<Place>> fetches = new ConcurrentHashMap<>();
@@ -142,6 +143,11 @@ public final class SsdTier {
         return blockingReads.sum();
     }
 
+    /** Returns the number of values that other threads than the event loops have read for clients. */
+    public long threadReads() {
+        return threadReads.sum();
+    }
+
     // ---- reading
 
     /** Where a value is that is on the SSD only. */
@@ -188,10 +194,30 @@ public final class SsdTier {
     }
 
     /**
-     * Brings a value back to memory on another thread. If it cannot be read, the key is missing afterwards.
+     * Returns a fetcher that needs no other thread than an event loop's, or null if the drive does not allow that.
      *
-     * @param whenDone called on any thread
+     * @param signal event descriptor whose signal makes the loop call {@link LoopFetcher#collect}
+     * @param later runs a task on the loop, after the turns of its connections and with no lock held
      */
+    public @Nullable LoopFetcher onLoop(int signal, Executor later) {
+        ReadQueue queue = log.openQueue(signal);
+        if (queue == null) {
+            return null;
+        }
+        LoopFetcher fetcher = new LoopFetcher(this, queue, later);
+        loops.add(fetcher);
+        return fetcher;
+    }
+
+    /** Lets the threads that read close the fetchers of {@link #onLoop}, which waits for the drive. No loop runs. */
+    public void endLoops() {
+        for (LoopFetcher each = loops.poll(); each != null; each = loops.poll()) {
+            readers.execute(each::close);
+        }
+    }
+
+    /** Brings a value back on another thread. */
+    @Override
     public void fetch(Place from, Runnable whenDone) {
         CompletableFuture<Place> own = new CompletableFuture<>();
         CompletableFuture<Place> pending = fetches.putIfAbsent(from, own);
@@ -208,7 +234,7 @@ public final class SsdTier {
         }
     }
 
-    /** Begins to bring back a value that nobody waits for yet, unless the SSD is busy. */
+    @Override
     public void prefetch(Place from) {
         if (fetches.size() < PREFETCHES_MAX && !fetches.containsKey(from)) {
             fetch(from, () -> {});
@@ -216,30 +242,43 @@ public final class SsdTier {
     }
 
     private void fetch(Place from) {
-        Partition partition = keyspace.partitionOf(from.hash);
-        if (!isAway(partition, from)) {
+        if (!isAway(from)) {
             return; // another client has asked for it, too
         }
-        keyspace.memory().makeRoom(from.length, nowMs.getAsLong(), random);
+        threadReads.increment();
         ReadBuffer buffer = take();
         try {
-            long value = log.read(from.position, from.hash, from.length, buffer);
-            partition.lock();
-            try {
-                Index index = partition.index(partition.inner(from.db));
-                long slot = index == null ? 0 : partition.away().find(index, from.hash, from.position);
-                if (index != null && slot != 0) {
-                    settle(partition, partition.inner(from.db), index, slot, from.hash, value);
-                }
-            } finally {
-                partition.unlock();
-            }
+            arrived(from, read(from, buffer));
         } finally {
-            buffers.add(buffer);
+            give(buffer);
         }
     }
 
-    private static boolean isAway(Partition partition, Place from) {
+    /**
+     * Makes room for a value that was read, and stores it if its key still needs it. No lock may be held.
+     *
+     * @param value its address, or 0 if it is lost
+     */
+    void arrived(Place from, long value) {
+        if (value != 0) {
+            keyspace.memory().makeRoom(from.length, nowMs.getAsLong(), random);
+        }
+        Partition partition = keyspace.partitionOf(from.hash);
+        partition.lock();
+        try {
+            Index index = partition.index(partition.inner(from.db));
+            long slot = index == null ? 0 : partition.away().find(index, from.hash, from.position);
+            if (index != null && slot != 0) {
+                settle(partition, partition.inner(from.db), index, slot, from.hash, value);
+            }
+        } finally {
+            partition.unlock();
+        }
+    }
+
+    /** Returns whether a key still has its value in this place only. */
+    boolean isAway(Place from) {
+        Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();
         try {
             Index index = partition.index(partition.inner(from.db));

@@ -30,6 +30,9 @@ final class VictimSearch {
     /** Slot of an entry whose value the SSD has lost, if this round has seen one. */
     private long lost;
 
+    @SuppressWarnings("unused") // prevents the compiler from removing the loads of readAhead
+    private long read;
+
     VictimSearch(Keyspace keyspace, Partition partition, Databases databases, Heap heap) {
         this.keyspace = keyspace;
         this.partition = partition;
@@ -142,6 +145,9 @@ final class VictimSearch {
     private void offerBucket(long segment, long bucket) {
         int depth = Segment.depth(segment);
         long mask = -1L << (48 - depth);
+        if (tier != null) {
+            readAhead(bucket);
+        }
         for (int i = 0; i < Segment.SLOTS; i++) {
             long slot = bucket + 8L * i;
             long value = Memory.getLong(slot);
@@ -157,6 +163,19 @@ final class VictimSearch {
                 }
             }
         }
+    }
+
+    /**
+     * Loads the records of a bucket at the same time, see {@link ReadAhead}. With an SSD most values are away, so a
+     * round looks at hundreds of records to find its candidates.
+     */
+    private void readAhead(long bucket) {
+        long sum = 0;
+        for (int i = 0; i < Segment.SLOTS; i++) {
+            long value = Memory.getLong(bucket + 8L * i);
+            sum += Memory.peekLong(value == 0 ? bucket : Index.record(value));
+        }
+        read = sum;
     }
 
     private boolean isCandidate(long slot, long record) {

@@ -1,5 +1,6 @@
 package dev.torc.tier;
 
+import org.jspecify.annotations.Nullable;
 import java.io.Closeable;
 import java.io.IOException;
 
@@ -16,6 +17,15 @@ public interface Drive extends Closeable {
 
     /** Reads {@code length} bytes at {@code offset} into memory. */
     void read(long offset, long address, int length) throws IOException;
+
+    /**
+     * Returns a queue for reads that nobody waits for, or null if the drive has none.
+     *
+     * @param signal event descriptor that the end of each read signals
+     */
+    default @Nullable ReadQueue openQueue(int signal) {
+        return null;
+    }
 
     /** Writes {@code length} bytes from memory to {@code offset}. */
     void write(long offset, long address, int length) throws IOException;

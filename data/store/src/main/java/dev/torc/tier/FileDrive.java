@@ -1,5 +1,6 @@
 package dev.torc.tier;
 
+import org.jspecify.annotations.Nullable;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeCall;
 import java.io.IOException;
@@ -181,6 +182,11 @@ public final class FileDrive implements Drive {
     @Override
     public void read(long offset, long address, int length) throws IOException {
         move(PREAD, descriptor, address, length, offset);
+    }
+
+    @Override
+    public @Nullable ReadQueue openQueue(int signal) {
+        return direct ? LinuxReadQueue.open(descriptor, signal) : null;
     }
 
     @Override

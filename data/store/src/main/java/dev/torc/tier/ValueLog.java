@@ -1,5 +1,6 @@
 package dev.torc.tier;
 
+import org.jspecify.annotations.Nullable;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import java.io.IOException;
@@ -30,6 +31,9 @@ import java.util.function.LongSupplier;
 public final class ValueLog implements AutoCloseable {
     /** Stands for no position. */
     public static final long NONE = -1;
+
+    /** Stands for the address of a value that only the drive has. */
+    public static final long ON_DRIVE = -1;
 
     /** Time without new values after a failed write, in milliseconds. */
     static final long PAUSE_MS = 10_000;
@@ -294,41 +298,68 @@ public final class ValueLog implements AutoCloseable {
      * @return address of the value in the buffer, or 0 if it is missing
      */
     public long read(long position, long hash, int length, ReadBuffer buffer) {
-        long entry = find(position, Entry.size(length), buffer.address());
-        if (entry != 0
-                && Entry.isValid(entry, Entry.size(length), position)
+        long value = readRecent(position, hash, length, buffer);
+        if (value != ON_DRIVE) {
+            return value;
+        }
+        try {
+            drive.read(firstBlock(position), buffer.address(), blockBytes(position, length));
+        } catch (IOException e) {
+            stats.failed(e);
+            return 0;
+        }
+        return endRead(position, hash, length, buffer);
+    }
+
+    /** Reads like {@link #read}, but returns {@link #ON_DRIVE} instead of waiting for the drive. */
+    public long readRecent(long position, long hash, int length, ReadBuffer buffer) {
+        synchronized (this) {
+            if (closed || position < tail || position >= head) {
+                return 0;
+            }
+            if (head > position + memoryBytes) {
+                return ON_DRIVE;
+            }
+            Memory.copy(inMemory(position), buffer.address(), Entry.size(length));
+        }
+        return checked(buffer.address(), position, hash, length);
+    }
+
+    /** See {@link Drive#openQueue}. */
+    public @Nullable ReadQueue openQueue(int signal) {
+        return drive.openQueue(signal);
+    }
+
+    /** Adds the read of a value that is {@link #ON_DRIVE} to a queue. Call {@link #endRead} when it has succeeded. */
+    public void beginRead(long position, int length, ReadBuffer buffer, ReadQueue queue, int number) {
+        queue.add(number, firstBlock(position), buffer.address(), blockBytes(position, length));
+    }
+
+    /** Returns the address of a value whose blocks the drive has put into the buffer, or 0 if it is missing. */
+    public long endRead(long position, long hash, int length, ReadBuffer buffer) {
+        return checked(buffer.address() + position % Drive.BLOCK, position, hash, length);
+    }
+
+    private long firstBlock(long position) {
+        return position % capacity & -Drive.BLOCK;
+    }
+
+    private static int blockBytes(long position, int length) {
+        return (int) (position % Drive.BLOCK) + Entry.size(length) + Drive.BLOCK - 1 & -Drive.BLOCK;
+    }
+
+    private long checked(long entry, long position, long hash, int length) {
+        if (Entry.isValid(entry, Entry.size(length), position)
                 && Entry.hash(entry) == hash
                 && Entry.length(entry) == length) {
             stats.reads.increment();
             stats.readBytes.add(length);
             return entry + Entry.HEADER;
         }
-        if (entry != 0 && !isOver(position)) {
+        if (!isOver(position)) {
             stats.damaged.increment();
         }
         return 0;
-    }
-
-    private long find(long position, int size, long buffer) {
-        synchronized (this) {
-            if (closed || position < tail || position >= head) {
-                return 0;
-            }
-            if (head <= position + memoryBytes) {
-                Memory.copy(inMemory(position), buffer, size);
-                return buffer;
-            }
-        }
-        long offset = position % capacity;
-        long start = offset & -Drive.BLOCK;
-        int length = (int) ((offset + size + Drive.BLOCK - 1 & -Drive.BLOCK) - start);
-        try {
-            drive.read(start, buffer, length);
-            return buffer + offset - start;
-        } catch (IOException e) {
-            stats.failed(e);
-            return 0;
-        }
     }
 
     // ---- the drive

@@ -1,5 +1,8 @@
 package dev.torc.tier;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +18,23 @@ class FileDriveTest {
 
     @TempDir
     private Path directory;
+
+    @Test
+    void queueEndsEachReadThatTheSystemRefuses() throws IOException {
+        int noDescriptor = Integer.MAX_VALUE;
+        try (FileDrive drive = FileDrive.open(directory, BYTES);
+                Arena arena = Arena.ofConfined();
+                ReadQueue queue = drive.openQueue(noDescriptor)) {
+            assumeTrue(queue != null, "asynchronous reads");
+            for (int number : List.of(5, 0, 31)) {
+                queue.add(number, 0, arena.allocate(Drive.BLOCK, Drive.BLOCK).address(), Drive.BLOCK);
+            }
+            List<String> ends = new ArrayList<>();
+            queue.submit((number, succeeded) -> ends.add(number + " " + succeeded));
+            queue.collect((number, _) -> ends.add(number + " again"));
+            assertThat(ends).containsExactly("5 false", "0 false", "31 false");
+        }
+    }
 
     @Test
     void readsWhatItHasWritten() throws IOException {

@@ -133,6 +133,7 @@ final class SsdThreads implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
+        tier.endLoops();
         readers.shutdown();
         try {
             writer.join(END_MS);

@@ -41,6 +41,16 @@ public interface EventLoop extends Executor {
     void hurryHousekeeping();
 
     /**
+     * Returns an event descriptor by which the kernel can wake this loop, or -1 if the transport has none. Loop thread
+     * only.
+     *
+     * @param whenSignalled runs on the loop after each signal, and at other times too. It replaces an earlier one
+     */
+    default int signalDescriptor(Runnable whenSignalled) {
+        return -1;
+    }
+
+    /**
      * Announces that the running turn takes long. From now on {@link Transport#attend} answers the loop's other
      * clients. Only the loop's thread may call it, and must call {@link #takeBack} before the turn ends.
      */

@@ -134,10 +134,10 @@ final class Admission {
     }
 
     /** Looks ahead at a command that runs after the one for whose values the client waits. */
-    void fetchEarly(CommandSpec spec, int db) {
+    void fetchEarly(CommandSpec spec, Client client) {
         SsdTier tier = keyspace.ssd();
         if (tier != null && spec.allowsArguments(call.count())) {
-            values.fetchEarly(tier, spec, db);
+            values.fetchEarly(tier, spec, client);
         }
     }
 

@@ -124,7 +124,7 @@ public final class Dispatcher {
      */
     public void lookAhead(Client client, CommandSpec spec) {
         if (client.transaction() == null) {
-            admission.fetchEarly(spec, client.db());
+            admission.fetchEarly(spec, client);
         }
     }
 

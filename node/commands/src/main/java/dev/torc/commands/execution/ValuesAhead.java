@@ -62,10 +62,10 @@ final class ValuesAhead {
     }
 
     /** Begins to fetch the values of a command that will run soon, because the client waits for another value now. */
-    void fetchEarly(SsdTier tier, CommandSpec spec, int db) {
+    void fetchEarly(SsdTier tier, CommandSpec spec, Client client) {
         clear();
-        add(spec, db);
-        places.forEach(tier::prefetch);
+        add(spec, client.db());
+        places.forEach(client.connection().fetcher(tier)::prefetch);
     }
 
     /**

@@ -158,6 +158,7 @@ final class InfoMetrics {
             gauge("ssd_waiting_clients", "ssd_waiting_clients", "Clients that wait for the SSD"),
             counter("ssd_reads", "ssd_reads_total", "Values read from the SSD"),
             counter("ssd_read_bytes", "ssd_read_bytes_total", "Bytes of values read from the SSD"),
+            counter("ssd_thread_reads", "ssd_thread_reads_total", "Reads that an event loop left to another thread"),
             counter("ssd_blocking_reads", "ssd_blocking_reads_total", "Reads that held a lock while they waited"),
             counter("ssd_stored_bytes", "ssd_stored_bytes_total", "Bytes of values admitted to the SSD"),
             counter("ssd_written_bytes", "ssd_written_bytes_total", "Bytes written to the drive"),

@@ -1,5 +1,8 @@
 package dev.torc.server.session;
 
+import dev.torc.store.SsdTier;
+import dev.torc.store.LoopFetcher;
+import dev.torc.store.Fetcher;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Mailbox;
@@ -66,6 +69,7 @@ final class LoopContext {
     final HeldReplies held;
     private RequestLimits limits = RequestLimits.DEFAULT;
     private @Nullable MemcachedRunner memcached;
+    private @Nullable Fetcher fetcher;
 
     LoopContext(
             EventLoop loop,
@@ -115,6 +119,22 @@ final class LoopContext {
             memcached = runner;
         }
         return runner;
+    }
+
+    /** Returns this loop's fetcher. It is the tier with its threads if transport or drive allow no other. */
+    Fetcher fetcher(SsdTier tier) {
+        if (fetcher == null) {
+            int signal = loop.signalDescriptor(this::collectReads);
+            Fetcher own = signal < 0 ? null : tier.onLoop(signal, task -> loop.schedule(task, 0));
+            fetcher = own == null ? tier : own;
+        }
+        return fetcher;
+    }
+
+    private void collectReads() {
+        if (fetcher instanceof LoopFetcher own) {
+            own.collect();
+        }
     }
 
     RequestLimits limits() {

@@ -1,5 +1,7 @@
 package dev.torc.server.session;
 
+import dev.torc.store.SsdTier;
+import dev.torc.store.Fetcher;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.Mailbox;
@@ -647,6 +649,11 @@ class Session implements ConnectionHandler, ClientConnection {
         } catch (RejectedExecutionException e) {
             broken = true; // the loop has ended, and the connection with it
         }
+    }
+
+    @Override
+    public Fetcher fetcher(SsdTier tier) {
+        return context.fetcher(tier);
     }
 
     @Override

@@ -43,6 +43,7 @@ final class RawAddresses {
     /** Those who may use an arena, or turn a segment into an address and back: they hand memory to the system. */
     static final List<String> SEGMENT_USERS = names("""
             memory transport.epoll.Libc transport.netty.Libcrypto tier.FileDrive storage.ChannelFile storage.DirectFile
+            tier.LinuxReadQueue
             server.BootTimeClock app.process.SystemdNotice app.warmup.Priorities commands.data.geo.Trigonometry
             # The JDK's CRC32C takes a buffer.
             journal.Checksum tier.Entry

@@ -1,5 +1,7 @@
 package dev.torc.acceptance.ssd;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import java.util.Set;
 import static dev.torc.acceptance.ssd.SsdValues.KEYS;
 import static dev.torc.acceptance.ssd.SsdValues.MEMORY_BYTES;
 import static dev.torc.acceptance.ssd.SsdValues.await;
@@ -95,6 +97,20 @@ class SsdServerTest {
             assertThat(new String(metrics.readAllBytes(), ISO_8859_1))
                     .contains("\ntorc_ssd_errors_total 0", "\ntorc_ssd_size_bytes 67108864");
         }
+    }
+
+    /** One at a time, so that the drive's queue has room for each read. */
+    @Test
+    void eventLoopReadsWithoutOtherThreads() throws IOException {
+        RespConnection server = withSsd("one");
+        assumeTrue(Set.of("ext4", "xfs").contains(Files.getFileStore(home).type()), "reads that never wait");
+        fill(server);
+        for (int i = 0; i < 500; i++) {
+            assertThat(server.expect("GET", key(i)).text()).isEqualTo(value(i));
+        }
+        assertThat(figure(server, "ssd_reads")).isGreaterThan(400);
+        assertThat(figure(server, "ssd_thread_reads")).isLessThan(100);
+        assertThat(figure(server, "ssd_blocking_reads")).isZero();
     }
 
     @Test

@@ -79,6 +79,7 @@ final class EpollLoop implements EventLoop, Runnable {
     private final int wakeFd;
     private final NativeBuffer events = NativeBuffer.permanent((long) EVENTS_PER_TURN * Libc.EVENT_BYTES);
     private LoopTask task = _ -> 0;
+    private @Nullable Runnable whenSignalled;
 
     /** Connections, indexed by file descriptor. */
     private @Nullable EpollConnection[] connections = new EpollConnection[64];
@@ -137,7 +138,6 @@ final class EpollLoop implements EventLoop, Runnable {
             throw new IOException("eventfd: " + libc.message(-wakeFd));
         }
         libc.epollControl(epollFd, Libc.EPOLL_CTL_ADD, wakeFd, Libc.EPOLLIN | Libc.EPOLLET, wakeFd);
-        makeRoomFor(wakeFd); // keeps the slot of the wake-up descriptor empty: its events only end the wait
     }
 
     void start(LoopTask housekeeping) {
@@ -172,6 +172,8 @@ final class EpollLoop implements EventLoop, Runnable {
             long data = Memory.getLong(at + Libc.EVENT_DATA);
             if ((data & LISTENER) != 0) {
                 accepting = true;
+            } else if (data == wakeFd) {
+                signalled();
             } else {
                 EpollConnection connection = connections[(int) data];
                 if (connection != null) {
@@ -195,6 +197,12 @@ final class EpollLoop implements EventLoop, Runnable {
         }
         if (turnStartNs - taskDueNs >= 0) {
             runHousekeeping();
+        }
+    }
+
+    private void signalled() {
+        if (whenSignalled != null) {
+            tasks.add(whenSignalled);
         }
     }
 
@@ -468,6 +476,12 @@ final class EpollLoop implements EventLoop, Runnable {
     @Override
     public void hurryHousekeeping() {
         execute(() -> taskDueNs = turnStartNs);
+    }
+
+    @Override
+    public int signalDescriptor(Runnable whenSignalled) {
+        this.whenSignalled = whenSignalled;
+        return wakeFd;
     }
 
     private void wake() {

@@ -1,5 +1,7 @@
 package dev.torc.commands.call.client;
 
+import dev.torc.store.SsdTier;
+import dev.torc.store.Fetcher;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Push;
 
@@ -54,6 +56,11 @@ public interface ClientConnection {
 
     /** Continues a client that was postponed or whose command has waited, on its own loop. */
     void resume();
+
+    /** Returns what fetches this client's values from the SSD. Only for the connection's own loop. */
+    default Fetcher fetcher(SsdTier tier) {
+        return tier;
+    }
 
     /** Appends bytes to the output, for MONITOR. From any thread; the bytes must not change afterwards. */
     void push(byte[] bytes);

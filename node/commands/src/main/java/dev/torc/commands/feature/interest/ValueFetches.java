@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.interest;
 
+import dev.torc.store.Fetcher;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.state.StateKey;
@@ -10,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Clients whose command needs values that are on the SSD. They are postponed while other threads bring the values to
+ * Clients whose command needs values that are on the SSD. They are postponed while a {@link Fetcher} brings the values to
  * memory, and the command comes again. Any thread.
  */
 public final class ValueFetches {
@@ -32,8 +33,9 @@ public final class ValueFetches {
         client.postponed(true);
         AtomicInteger left = new AtomicInteger(places.size());
         waiting.put(client, left);
+        Fetcher fetcher = client.connection().fetcher(tier);
         for (SsdTier.Place place : places) {
-            tier.fetch(place, () -> {
+            fetcher.fetch(place, () -> {
                 if (left.decrementAndGet() == 0 && waiting.remove(client, left)) {
                     client.connection().resume();
                 }

@@ -22,6 +22,7 @@ final class SsdSection {
                 .field("ssd_waiting_clients", ValueFetches.of(now.server()).clients())
                 .field("ssd_reads", stats.reads())
                 .field("ssd_read_bytes", stats.readBytes())
+                .field("ssd_thread_reads", tier.threadReads())
                 .field("ssd_blocking_reads", tier.blockingReads())
                 .field("ssd_stored_bytes", stats.storedBytes())
                 .field("ssd_written_bytes", stats.writtenBytes())

@@ -1,0 +1,17 @@
+package dev.torc.store;
+
+/** Brings values from the SSD back to memory. Its caller does not wait for the drive. */
+public interface Fetcher {
+    /** Number of pending reads from which on no value is read ahead. */
+    int PREFETCHES_MAX = 1_024;
+
+    /**
+     * Begins to bring a value back. If it cannot be read, the key is missing afterwards.
+     *
+     * @param whenDone called on any thread
+     */
+    void fetch(SsdTier.Place from, Runnable whenDone);
+
+    /** Begins to bring back a value that nobody waits for yet, unless the SSD is busy. */
+    void prefetch(SsdTier.Place from);
+}
