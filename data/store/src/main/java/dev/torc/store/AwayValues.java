@@ -89,6 +89,17 @@ final class AwayValues {
         }
     }
 
+    /** Lets a value leave that has come back from this position and was not changed. Returns whether it has left. */
+    boolean leaveAgain(SsdTier tier, Index index, long hash, long position) {
+        long slot = find(index, hash, position, false);
+        boolean left = slot != 0
+                && !tier.log().isOver(position)
+                && keyspace.memory().mayChoose(Index.record(Memory.getLong(slot)))
+                && leave(tier, index, slot, hash, true);
+        partition.memory().publishNow();
+        return left;
+    }
+
     /**
      * Brings a value back to memory.
      *
@@ -139,10 +150,15 @@ final class AwayValues {
      * @param hash hash of the entry's key
      */
     long find(Index index, long hash, long position) {
+        return find(index, hash, position, true);
+    }
+
+    private long find(Index index, long hash, long position, boolean isAway) {
         long[] found = new long[1];
         index.scanBucket(hash, slot -> {
             long record = Index.record(Memory.getLong(slot));
-            if (Record.isAway(record)
+            if (Record.isOnSsd(record)
+                    && Record.isAway(record) == isAway
                     && Record.ssdPosition(record) == position
                     && keyspace.hasher().hashOf(record) == hash) {
                 found[0] = slot;

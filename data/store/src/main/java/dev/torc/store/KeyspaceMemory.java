@@ -177,14 +177,15 @@ public final class KeyspaceMemory {
         return keys.has(Record.keyAddress(record, layout), Record.keyLength(layout));
     }
 
+    /** Whether the policy may choose an entry, to evict it or to move its value to the SSD. */
+    boolean mayChoose(long record) {
+        EvictionPolicy policy = evictionPolicy;
+        return policy.evicts() && (!policy.volatileOnly() || Record.hasExpiry(record)) && !isSpared(record);
+    }
+
     /** Whether the policy allows to evict an entry now. */
     boolean mayEvict(long record) {
-        EvictionPolicy policy = evictionPolicy;
-        return policy.evicts()
-                && (!policy.volatileOnly() || Record.hasExpiry(record))
-                && keyspace.mayDelete()
-                && keyspace.mayDelete(record)
-                && !isSpared(record);
+        return mayChoose(record) && keyspace.mayDelete() && keyspace.mayDelete(record);
     }
 
     // ---- eviction

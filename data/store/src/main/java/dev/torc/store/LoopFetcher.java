@@ -1,12 +1,12 @@
 package dev.torc.store;
 
-import java.util.Arrays;
 import dev.torc.store.SsdTier.Place;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.tier.ReadQueue;
 import dev.torc.tier.ValueLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ public final class LoopFetcher implements Fetcher {
     /** Length of the longest value that the loop reads itself. */
     static final int LENGTH_MAX = 64 << 10;
 
-    private record Fetch(Place place, List<Runnable> whenDone) {}
+    private record Fetch(Place place, boolean mayPass, List<Runnable> whenDone) {}
 
     private final SsdTier tier;
     private final ValueLog log;
@@ -59,27 +59,27 @@ public final class LoopFetcher implements Fetcher {
     }
 
     @Override
-    public void fetch(Place from, Runnable whenDone) {
+    public void fetch(Place from, boolean mayPass, Runnable whenDone) {
         if (from.length() > LENGTH_MAX) {
-            tier.fetch(from, whenDone);
+            tier.threads().fetch(from, mayPass, whenDone);
         } else {
-            begin(from).whenDone.add(whenDone);
+            begin(from, mayPass).whenDone.add(whenDone);
         }
     }
 
     @Override
-    public void prefetch(Place from) {
+    public void prefetch(Place from, boolean mayPass) {
         if (from.length() > LENGTH_MAX) {
-            tier.prefetch(from);
+            tier.threads().prefetch(from, mayPass);
         } else if (pending.size() < PREFETCHES_MAX) {
-            begin(from);
+            begin(from, mayPass);
         }
     }
 
-    private Fetch begin(Place from) {
+    private Fetch begin(Place from, boolean mayPass) {
         Fetch fetch = pending.get(from);
         if (fetch == null) {
-            fetch = new Fetch(from, new ArrayList<>(1));
+            fetch = new Fetch(from, mayPass, new ArrayList<>(1));
             pending.put(from, fetch);
             waiting.add(fetch);
             submitLater();
@@ -118,7 +118,7 @@ public final class LoopFetcher implements Fetcher {
                     underWayCount++;
                     return;
                 }
-                tier.arrived(from, value);
+                tier.arrived(from, value, fetch.mayPass);
             }
             end(fetch);
         } catch (RuntimeException e) {
@@ -144,7 +144,8 @@ public final class LoopFetcher implements Fetcher {
         }
         Place from = fetch.place;
         try {
-            tier.arrived(from, log.endRead(from.position(), from.hash(), from.length(), buffers[number]));
+            long value = log.endRead(from.position(), from.hash(), from.length(), buffers[number]);
+            tier.arrived(from, value, fetch.mayPass);
             end(fetch);
         } catch (RuntimeException e) {
             leaveToThreads(fetch);
@@ -159,7 +160,7 @@ public final class LoopFetcher implements Fetcher {
     /** Lets a thread try again. If an exception comes there too, it ends no other client's read. */
     private void leaveToThreads(Fetch fetch) {
         pending.remove(fetch.place);
-        tier.fetch(fetch.place, () -> fetch.whenDone.forEach(Runnable::run));
+        tier.threads().fetch(fetch.place, fetch.mayPass, () -> fetch.whenDone.forEach(Runnable::run));
     }
 
     /** Waits for the reads under way, and frees the memory. The loop has ended. */

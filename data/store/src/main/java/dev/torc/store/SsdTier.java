@@ -1,14 +1,12 @@
 package dev.torc.store;
 
-import dev.torc.tier.ReadQueue;
-import org.jspecify.annotations.Nullable;
 import dev.torc.memory.Memory;
 import dev.torc.tier.ReadBuffer;
+import dev.torc.tier.ReadQueue;
 import dev.torc.tier.ValueLog;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -16,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The SSD below a keyspace's memory. When eviction chooses a string, its value may move there ({@link AwayValues}). The
@@ -26,7 +25,7 @@ import java.util.function.ToLongFunction;
  *
  * <p>Any thread may call this.
  */
-public final class SsdTier implements Fetcher {
+public final class SsdTier {
     /** Time after which a thread that loads data no longer waits for a slow SSD, in milliseconds. */
     private static final long WAIT_MS = 1_000;
 
@@ -51,11 +50,9 @@ public final class SsdTier implements Fetcher {
     private final LongSupplier random;
     private final ConcurrentLinkedQueue<ReadBuffer> buffers = new ConcurrentLinkedQueue<>();
     private final LongAdder blockingReads = new LongAdder();
-    private final LongAdder threadReads = new LongAdder();
+    private final PassingValues passing;
+    private final ThreadFetcher threads;
     private final ConcurrentLinkedQueue<LoopFetcher> loops = new ConcurrentLinkedQueue<>();
-
-    /** Pending reads. All clients that need a value wait for the same one. */
-    private final Map<Place, CompletableFuture<Place>> fetches = new ConcurrentHashMap<>();
 
     private final ValueLog.Owner owner = new ValueLog.Owner() {
         @Override
@@ -81,6 +78,8 @@ public final class SsdTier implements Fetcher {
         this.readers = readers;
         this.nowMs = nowMs;
         this.random = random;
+        this.passing = new PassingValues(this, keyspace);
+        this.threads = new ThreadFetcher(this, readers);
     }
 
     /** Sets the minimum length of a string that leaves memory. */
@@ -145,7 +144,7 @@ public final class SsdTier implements Fetcher {
 
     /** Returns the number of values that other threads than the event loops have read for clients. */
     public long threadReads() {
-        return threadReads.sum();
+        return threads.reads();
     }
 
     // ---- reading
@@ -216,42 +215,17 @@ public final class SsdTier implements Fetcher {
         }
     }
 
-    /** Brings a value back on another thread. */
-    @Override
-    public void fetch(Place from, Runnable whenDone) {
-        CompletableFuture<Place> own = new CompletableFuture<>();
-        CompletableFuture<Place> pending = fetches.putIfAbsent(from, own);
-        var _ = (pending == null ? own : pending).thenRun(whenDone);
-        if (pending == null) {
-            readers.execute(() -> {
-                try {
-                    fetch(from);
-                } finally {
-                    fetches.remove(from);
-                    own.complete(from);
-                }
-            });
-        }
+    /** Returns the fetcher that lets other threads wait for the drive. */
+    public Fetcher threads() {
+        return threads;
     }
 
-    @Override
-    public void prefetch(Place from) {
-        if (fetches.size() < PREFETCHES_MAX && !fetches.containsKey(from)) {
-            fetch(from, () -> {});
-        }
-    }
-
-    private void fetch(Place from) {
-        if (!isAway(from)) {
-            return; // another client has asked for it, too
-        }
-        threadReads.increment();
-        ReadBuffer buffer = take();
-        try {
-            arrived(from, read(from, buffer));
-        } finally {
-            give(buffer);
-        }
+    /**
+     * Returns whether the values of a command may leave memory again soon after they came ({@link PassingValues}). If
+     * they are too many, the first would leave before the last has come.
+     */
+    public boolean mayPass(List<Place> places) {
+        return passing.haveRoomFor(places);
     }
 
     /**
@@ -259,9 +233,13 @@ public final class SsdTier implements Fetcher {
      *
      * @param value its address, or 0 if it is lost
      */
-    void arrived(Place from, long value) {
+    void arrived(Place from, long value, boolean mayPass) {
         if (value != 0) {
+            passing.makeRoom(from.length);
             keyspace.memory().makeRoom(from.length, nowMs.getAsLong(), random);
+            if (mayPass) {
+                passing.add(from);
+            }
         }
         Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();

@@ -1,8 +1,8 @@
 package dev.torc.tier;
 
-import org.jspecify.annotations.Nullable;
 import java.io.Closeable;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Space of a fixed size on an SSD. Offsets, lengths and addresses in memory are multiples of {@link #BLOCK}. Any number

@@ -1,6 +1,5 @@
 package dev.torc.tier;
 
-import org.jspecify.annotations.Nullable;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeCall;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file with reserved space on an SSD. Reads and writes bypass the system's page cache where the file system allows

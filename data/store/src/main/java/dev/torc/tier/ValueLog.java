@@ -1,10 +1,10 @@
 package dev.torc.tier;
 
-import org.jspecify.annotations.Nullable;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import java.io.IOException;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Values on a drive, in the order in which they came.

@@ -263,13 +263,13 @@ class AwayValuesTest {
         List<Runnable> reads = new ArrayList<>();
         List<String> done = new ArrayList<>();
         SsdTier slow = new SsdTier(store.keyspace, tier.log(), reads::add, () -> NOW, chance::nextLong);
-        slow.fetch(new SsdTier.Place(0, 1, 8, 1_000), () -> done.add("first"));
-        slow.fetch(new SsdTier.Place(0, 1, 8, 1_000), () -> done.add("second"));
+        slow.threads().fetch(new SsdTier.Place(0, 1, 8, 1_000), true, () -> done.add("first"));
+        slow.threads().fetch(new SsdTier.Place(0, 1, 8, 1_000), true, () -> done.add("second"));
         assertThat(reads).hasSize(1);
         reads.removeFirst().run();
         assertThat(done).containsExactlyInAnyOrder("first", "second");
         for (int i = 0; i < 5_000; i++) {
-            slow.prefetch(new SsdTier.Place(0, i, 8, 1_000));
+            slow.threads().prefetch(new SsdTier.Place(0, i, 8, 1_000), true);
         }
         assertThat(reads).hasSize(1_024);
     }

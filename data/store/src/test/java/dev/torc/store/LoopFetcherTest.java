@@ -68,11 +68,12 @@ class LoopFetcherTest {
     }
 
     private Place place(int i) {
-        return store.locked(name(i), (partition, key) -> SsdTier.place(0, key.hash(), partition.findDeadOrAlive(0, key)));
+        return store.locked(
+                name(i), (partition, key) -> SsdTier.place(0, key.hash(), partition.findDeadOrAlive(0, key)));
     }
 
     private void fetch(int from, int to) {
-        IntStream.range(from, to).forEach(i -> fetcher.fetch(place(i), () -> done.add(i)));
+        IntStream.range(from, to).forEach(i -> fetcher.fetch(place(i), true, () -> done.add(i)));
     }
 
     private void endTurn() {
@@ -89,7 +90,8 @@ class LoopFetcherTest {
     }
 
     private void assertInMemory(int from, int to) {
-        IntStream.range(from, to).forEach(i -> assertThat(store.get(0, name(i), NOW)).isEqualTo(value(i)));
+        IntStream.range(from, to)
+                .forEach(i -> assertThat(store.get(0, name(i), NOW)).isEqualTo(value(i)));
         assertThat(tier.blockingReads()).isZero();
         store.keyspace.check();
     }
@@ -122,7 +124,7 @@ class LoopFetcherTest {
     void clientsShareAReadAndFewValuesAreReadAhead() {
         fetch(0, 1);
         fetch(0, 1);
-        IntStream.range(LONG + 1, KEYS).forEach(i -> fetcher.prefetch(place(i)));
+        IntStream.range(LONG + 1, KEYS).forEach(i -> fetcher.prefetch(place(i), true));
         finish();
         assertThat(done).containsExactly(0, 0);
         assertThat(tier.log().stats().reads()).isEqualTo(Fetcher.PREFETCHES_MAX);
@@ -167,9 +169,66 @@ class LoopFetcherTest {
         long limit = memory.usedBytesNow() + 1_000_000;
         memory.maxmemory(limit);
         List<Long> usedBytes = new ArrayList<>();
-        IntStream.range(0, ON_DRIVE).forEach(i -> fetcher.fetch(place(i), () -> usedBytes.add(memory.usedBytesNow())));
+        IntStream.range(0, ON_DRIVE)
+                .forEach(i -> fetcher.fetch(place(i), true, () -> usedBytes.add(memory.usedBytesNow())));
         finish();
         assertThat(usedBytes).hasSize(ON_DRIVE).allMatch(used -> used < limit * 1.01);
         assertThat(store.keyspace.size(0)).isEqualTo(KEYS);
+    }
+
+    private boolean isAway(int i) {
+        return store.locked(name(i), (partition, key) -> Record.isAway(partition.findDeadOrAlive(0, key)));
+    }
+
+    private long countAway(int from, int to) {
+        return IntStream.range(from, to).filter(this::isAway).count();
+    }
+
+    /** Fills memory with the values of the first 200 keys. */
+    private void fillMemory() {
+        IntStream.range(0, 200).forEach(i -> fetcher.fetch(place(i), false, () -> {}));
+        finish();
+        memory.maxmemory(memory.usedBytesNow());
+    }
+
+    @Test
+    void valuesThatAreReadOnceMakeRoomForEachOther() {
+        fillMemory();
+        fetch(LONG + 1, ON_DRIVE);
+        finish();
+        assertThat(countAway(0, 200)).isLessThan(40);
+        assertThat(store.keyspace.size(0)).isEqualTo(KEYS);
+        store.keyspace.check();
+    }
+
+    @Test
+    void valuesThatAreReadAgainStay() {
+        fillMemory();
+        fetch(600, 660);
+        finish();
+        assertThat(countAway(600, 620)).isEqualTo(20);
+        fetch(600, 620);
+        fetch(700, ON_DRIVE);
+        finish();
+        assertThat(countAway(600, 620)).isLessThan(10);
+    }
+
+    @Test
+    void passingValueThatWasChangedKeepsItsChange() {
+        memory.maxmemory(memory.usedBytesNow() + 1_000_000);
+        fetch(0, 1);
+        finish();
+        store.set(0, name(0), value(7), Record.NEVER, NOW);
+        fetch(LONG + 1, ON_DRIVE);
+        finish();
+        assertThat(store.get(0, name(0), NOW)).isEqualTo(value(7));
+    }
+
+    @Test
+    void valuesOfALargeCommandDoNotPass() {
+        memory.maxmemory(1_000_000);
+        assertThat(tier.mayPass(List.of(place(0), place(1)))).isTrue();
+        assertThat(tier.mayPass(IntStream.range(0, 20).mapToObj(this::place).toList()))
+                .isFalse();
     }
 }

@@ -65,7 +65,10 @@ final class ValuesAhead {
     void fetchEarly(SsdTier tier, CommandSpec spec, Client client) {
         clear();
         add(spec, client.db());
-        places.forEach(client.connection().fetcher(tier)::prefetch);
+        boolean mayPass = tier.mayPass(places);
+        for (SsdTier.Place place : places) {
+            client.connection().fetcher(tier).prefetch(place, mayPass);
+        }
     }
 
     /**

@@ -1,8 +1,5 @@
 package dev.torc.server.session;
 
-import dev.torc.store.SsdTier;
-import dev.torc.store.LoopFetcher;
-import dev.torc.store.Fetcher;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Mailbox;
@@ -19,6 +16,9 @@ import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
 import dev.torc.settings.NetworkSettings;
+import dev.torc.store.Fetcher;
+import dev.torc.store.LoopFetcher;
+import dev.torc.store.SsdTier;
 import dev.torc.transport.EventLoop;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -121,12 +121,12 @@ final class LoopContext {
         return runner;
     }
 
-    /** Returns this loop's fetcher. It is the tier with its threads if transport or drive allow no other. */
+    /** Returns this loop's fetcher. It uses other threads if transport or drive allow nothing else. */
     Fetcher fetcher(SsdTier tier) {
         if (fetcher == null) {
             int signal = loop.signalDescriptor(this::collectReads);
             Fetcher own = signal < 0 ? null : tier.onLoop(signal, task -> loop.schedule(task, 0));
-            fetcher = own == null ? tier : own;
+            fetcher = own == null ? tier.threads() : own;
         }
         return fetcher;
     }

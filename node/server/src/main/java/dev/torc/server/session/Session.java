@@ -1,7 +1,5 @@
 package dev.torc.server.session;
 
-import dev.torc.store.SsdTier;
-import dev.torc.store.Fetcher;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.Mailbox;
@@ -18,6 +16,8 @@ import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
 import dev.torc.settings.BufferLimitsSetting;
+import dev.torc.store.Fetcher;
+import dev.torc.store.SsdTier;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import java.nio.charset.StandardCharsets;

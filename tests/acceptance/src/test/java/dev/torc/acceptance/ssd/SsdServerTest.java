@@ -1,7 +1,5 @@
 package dev.torc.acceptance.ssd;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import java.util.Set;
 import static dev.torc.acceptance.ssd.SsdValues.KEYS;
 import static dev.torc.acceptance.ssd.SsdValues.MEMORY_BYTES;
 import static dev.torc.acceptance.ssd.SsdValues.await;
@@ -13,6 +11,7 @@ import static dev.torc.acceptance.ssd.SsdValues.send;
 import static dev.torc.acceptance.ssd.SsdValues.value;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.acceptance.clients.LocalServer;
 import dev.torc.peers.FreePort;
@@ -27,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -111,6 +111,14 @@ class SsdServerTest {
         assertThat(figure(server, "ssd_reads")).isGreaterThan(400);
         assertThat(figure(server, "ssd_thread_reads")).isLessThan(100);
         assertThat(figure(server, "ssd_blocking_reads")).isZero();
+    }
+
+    @Test
+    void threadsReadWhereTheTransportCannot() throws IOException {
+        RespConnection server = withSsd("one", "transport netty");
+        fill(server);
+        assertThat(present(server, SsdValues::value)).hasSize(KEYS);
+        assertThat(figure(server, "ssd_thread_reads")).isGreaterThan(KEYS / 2);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.torc.store.SsdTier;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.tier.ValueLog;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,8 @@ final class ModelCache implements AutoCloseable {
     private boolean get(Partition partition, TraceRequest request) {
         long record = find(partition);
         if (tier != null && record != 0 && Record.isAway(record)) {
-            tier.fetch(SsdTier.place(0, key.hash(), record), () -> ssdHits++);
+            SsdTier.Place place = SsdTier.place(0, key.hash(), record);
+            tier.threads().fetch(place, tier.mayPass(List.of(place)), () -> ssdHits++);
             record = find(partition);
         }
         if (record == 0) {

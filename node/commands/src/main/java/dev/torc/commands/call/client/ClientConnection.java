@@ -1,9 +1,9 @@
 package dev.torc.commands.call.client;
 
-import dev.torc.store.SsdTier;
-import dev.torc.store.Fetcher;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Push;
+import dev.torc.store.Fetcher;
+import dev.torc.store.SsdTier;
 
 /** A client's connection as commands see it. Any thread. */
 public interface ClientConnection {
@@ -59,7 +59,7 @@ public interface ClientConnection {
 
     /** Returns what fetches this client's values from the SSD. Only for the connection's own loop. */
     default Fetcher fetcher(SsdTier tier) {
-        return tier;
+        return tier.threads();
     }
 
     /** Appends bytes to the output, for MONITOR. From any thread; the bytes must not change afterwards. */

@@ -1,9 +1,9 @@
 package dev.torc.commands.feature.interest;
 
-import dev.torc.store.Fetcher;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.store.Fetcher;
 import dev.torc.store.SsdTier;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Clients whose command needs values that are on the SSD. They are postponed while a {@link Fetcher} brings the values to
- * memory, and the command comes again. Any thread.
+ * Clients whose command needs values that are on the SSD. They are postponed while a {@link Fetcher} brings the values
+ * to memory, and the command comes again. Any thread.
  */
 public final class ValueFetches {
     private static final StateKey<ServerState, ValueFetches> KEY = new StateKey<>(ValueFetches::new);
@@ -34,8 +34,9 @@ public final class ValueFetches {
         AtomicInteger left = new AtomicInteger(places.size());
         waiting.put(client, left);
         Fetcher fetcher = client.connection().fetcher(tier);
+        boolean mayPass = tier.mayPass(places);
         for (SsdTier.Place place : places) {
-            fetcher.fetch(place, () -> {
+            fetcher.fetch(place, mayPass, () -> {
                 if (left.decrementAndGet() == 0 && waiting.remove(client, left)) {
                     client.connection().resume();
                 }

@@ -1,0 +1,104 @@
+package dev.torc.store;
+
+import dev.torc.store.SsdTier.Place;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values that were read from the SSD for the first time in a while. They stay in memory long enough for their commands,
+ * and then make room for the next ones. So a single read displaces no hot value, and needs no search for a victim. A
+ * value that is read from the SSD again soon stays until the eviction policy chooses it.
+ *
+ * <p>Any thread may call this.
+ */
+final class PassingValues {
+    /** Passing values may take this part of the memory limit before the oldest has to leave. */
+    private static final int MEMORY_PART = 16;
+
+    /** Number of passing values from which on the oldest has to leave. */
+    private static final int PASSING_MAX = 4_096;
+
+    /** The values of one command may take this part of both limits. */
+    private static final int COMMAND_PART = 4;
+
+    private static final int REMEMBERED_MAX = 1 << 18;
+
+    private final SsdTier tier;
+    private final Keyspace keyspace;
+
+    /** Halves of the hashes of keys that were read lately. A key overwrites the one that had its cell. */
+    private final int[] remembered = new int[REMEMBERED_MAX];
+
+    private final Queue<Place> passing = new ArrayDeque<>();
+    private long passingBytes;
+
+    PassingValues(SsdTier tier, Keyspace keyspace) {
+        this.tier = tier;
+        this.keyspace = keyspace;
+    }
+
+    private long bytesMax() {
+        return keyspace.memory().maxmemory() / MEMORY_PART;
+    }
+
+    /** See {@link SsdTier#mayPass}. */
+    boolean haveRoomFor(List<Place> places) {
+        long bytes = 0;
+        for (Place place : places) {
+            bytes += place.length();
+        }
+        return places.size() <= PASSING_MAX / COMMAND_PART && bytes <= bytesMax() / COMMAND_PART;
+    }
+
+    /** Lets a value pass that comes back to memory, unless it was read lately. */
+    synchronized void add(Place place) {
+        // About as many keys are remembered as memory has room for such values.
+        int cells = Math.clamp(keyspace.memory().maxmemory() / Math.max(1, place.length()), 1, REMEMBERED_MAX);
+        int cell = Integer.remainderUnsigned((int) place.hash(), cells);
+        int mark = (int) (place.hash() >>> Integer.SIZE);
+        if (remembered[cell] == mark) {
+            return;
+        }
+        remembered[cell] = mark;
+        if (passing.size() == 2 * PASSING_MAX) {
+            removeOldest(); // nobody has needed its room, so it stays
+        }
+        passing.add(place);
+        passingBytes += place.length();
+    }
+
+    /** Sends the oldest values back to the SSD while memory lacks so many bytes. No lock may be held. */
+    void makeRoom(int bytes) {
+        long freed = 0;
+        while (freed < bytes && keyspace.memory().isShortOf(bytes)) {
+            Place passed = nextToLeave();
+            if (passed == null) {
+                return;
+            }
+            freed += sendAway(passed) ? passed.length() : 0;
+        }
+    }
+
+    private synchronized @Nullable Place nextToLeave() {
+        return passing.size() < PASSING_MAX && passingBytes <= bytesMax() ? null : removeOldest();
+    }
+
+    private Place removeOldest() {
+        Place oldest = passing.remove();
+        passingBytes -= oldest.length();
+        return oldest;
+    }
+
+    private boolean sendAway(Place passed) {
+        Partition partition = keyspace.partitionOf(passed.hash());
+        partition.lock();
+        try {
+            Index index = partition.index(partition.inner(passed.db()));
+            return index != null && partition.away().leaveAgain(tier, index, passed.hash(), passed.position());
+        } finally {
+            partition.unlock();
+        }
+    }
+}
