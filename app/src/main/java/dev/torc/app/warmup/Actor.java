@@ -6,6 +6,7 @@ import dev.torc.protocol.client.ReplyScanner;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** A client of a rehearsal. It only counts its replies, so that the JVM has little of its code to compile. */
 final class Actor implements Closeable {
@@ -29,6 +30,12 @@ final class Actor implements Closeable {
     void send(Batch batch) throws IOException {
         channel.write(batch.bytes().asByteBuffer());
         awaited += batch.commands();
+    }
+
+    void send(List<List<String>> commands) throws IOException {
+        try (Batch batch = Batch.of(commands)) {
+            send(batch);
+        }
     }
 
     /** Waits for the replies to all that was sent. */

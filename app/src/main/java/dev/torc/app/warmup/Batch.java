@@ -1,16 +1,10 @@
 package dev.torc.app.warmup;
 
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.nio.charset.StandardCharsets;
+import dev.torc.memory.NativeBuffer;
 import java.util.List;
 
-/** Commands that a client sends at once, encoded. */
-record Batch(MemorySegment bytes, int commands) {
-    Batch copyTo(Arena arena) {
-        return new Batch(arena.allocate(bytes.byteSize()).copyFrom(bytes), commands);
-    }
-
+/** Commands that a client sends at once, encoded. On the heap they would stay resident after the rehearsal. */
+record Batch(NativeBuffer bytes, int commands) implements AutoCloseable {
     static Batch of(List<List<String>> commands) {
         StringBuilder text = new StringBuilder();
         for (List<String> words : commands) {
@@ -23,6 +17,11 @@ record Batch(MemorySegment bytes, int commands) {
                         .append("\r\n");
             }
         }
-        return new Batch(MemorySegment.ofArray(text.toString().getBytes(StandardCharsets.ISO_8859_1)), commands.size());
+        return new Batch(NativeBuffer.copyOf(text.toString()), commands.size());
+    }
+
+    @Override
+    public void close() {
+        bytes.close();
     }
 }

@@ -2,7 +2,6 @@ package dev.torc.app.warmup;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,10 +38,6 @@ public final class Rehearsal implements Closeable {
     private final Random random = new Random(1);
 
     private final Blanks blanks = new Blanks(random, play.scripts());
-
-    /** Holds the batches. On the heap they would stay resident after the rehearsal. */
-    private final Arena arena = Arena.ofConfined();
-
     private final List<Batch> batches = new ArrayList<>();
     private final Deque<Actor> clients = new ArrayDeque<>();
     private final Deque<Actor> listeners = new ArrayDeque<>();
@@ -78,7 +73,7 @@ public final class Rehearsal implements Closeable {
 
     private void direct(Actor director, List<Line> lines, int round) throws IOException {
         for (Line line : lines) {
-            director.send(Batch.of(line.commands(alternatives -> round % alternatives, blanks)));
+            director.send(line.commands(alternatives -> round % alternatives, blanks));
             director.awaitReplies();
         }
     }
@@ -89,7 +84,7 @@ public final class Rehearsal implements Closeable {
             actors.remove().close();
         }
         actors.add(new Actor(entrances.get(random.nextInt(entrances.size()))));
-        actors.getLast().send(Batch.of(lines.get(round % lines.size()).commands(random::nextInt, blanks)));
+        actors.getLast().send(lines.get(round % lines.size()).commands(random::nextInt, blanks));
     }
 
     private void turn() throws IOException {
@@ -111,20 +106,19 @@ public final class Rehearsal implements Closeable {
                 Line line = play.requests().get(random.nextInt(play.requests().size()));
                 commands.addAll(line.commands(random::nextInt, blanks));
             }
-            batches.add(Batch.of(commands).copyTo(arena));
+            batches.add(Batch.of(commands));
         }
         return batches.get(sentBatches++ % BATCHES);
     }
 
     @Override
     public void close() throws IOException {
-        try (arena) {
-            while (!clients.isEmpty()) {
-                clients.remove().close();
-            }
-            while (!listeners.isEmpty()) {
-                listeners.remove().close();
-            }
+        batches.forEach(Batch::close);
+        while (!clients.isEmpty()) {
+            clients.remove().close();
+        }
+        while (!listeners.isEmpty()) {
+            listeners.remove().close();
         }
     }
 }
