@@ -8,7 +8,7 @@ import time
 from dataclasses import dataclass
 
 from . import client, paced
-from .host import Host
+from .host import Host, awake
 from .report import percentile, say, table
 from .resp import command
 from .server import Server
@@ -143,7 +143,8 @@ def _measure(kind, state, load, host, chosen):
     with load.start(kind, chosen.server_core, rehearses=True) as server:
         _prepare(server, state, load, chosen.client_core)
         before_s = server.cpu_s()
-        return host.part(lambda: load.play(server)), server.cpu_s() - before_s
+        with awake(chosen.server_core):
+            return host.part(lambda: load.play(server)), server.cpu_s() - before_s
 
 
 def _prepare(server, state, load, client_core):
