@@ -96,6 +96,9 @@ class LargeValuesTest {
         try (RunningServer server = new RunningServer();
                 TestClient client = server.connect()) {
             ask(client, "SET", "big", VALUE);
+            assertThat(ask(client, "FETCH", "big")).isEqualTo("*2");
+            assertGets(client, VALUE);
+            assertThat(client.reply()).isEqualTo("$-1");
             assertThat(ask(client, "GETSET", "big", other).equals(VALUE)).isTrue();
 
             client.send(

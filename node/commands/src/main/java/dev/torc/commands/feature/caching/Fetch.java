@@ -115,7 +115,7 @@ final class Fetch implements ValueLoader {
             call.reply().nullValue();
         } else {
             long layout = Record.layout(record);
-            call.reply().bulk(Record.valueAddress(record, layout), Record.valueLength(layout));
+            call.reply().storedBulk(record, Record.valueAddress(record, layout), Record.valueLength(layout));
         }
         if (token == 0) {
             call.reply().nullValue();
