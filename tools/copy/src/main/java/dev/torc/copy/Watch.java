@@ -1,7 +1,9 @@
 package dev.torc.copy;
 
 import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.Work;
+import dev.torc.protocol.client.InfoReply;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,14 +27,20 @@ public final class Watch {
     /** Returns a text for each primary. It changes if the primary restarts, is replaced, or was a replica meanwhile. */
     static List<String> processes(ClusterClient side) throws IOException {
         side.cluster().forget();
-        return side.atAll(node -> node.info("server", "replication")).stream()
-                .map(info -> info.text("run_id") + info.text("role") + info.text("master_replid2"))
+        return side.atAll(node -> info(node, "replication")).stream()
+                .map(info -> info.term() + info.text("primaries_id"))
                 .sorted()
                 .toList();
     }
 
+    /** Returns a section of INFO, and the section {@code server}. A proxy answers for the primaries behind it. */
+    private static InfoReply info(NodeClient node, String section) throws IOException {
+        InfoReply own = node.info("server", section);
+        return own.text("torc_role").equals("proxy") ? node.info("nodes") : own;
+    }
+
     private long evicted() throws IOException {
-        return target.atAll(node -> node.info("stats")).stream()
+        return target.atAll(node -> info(node, "stats")).stream()
                 .mapToLong(info -> info.number("evicted_keys"))
                 .sum();
     }

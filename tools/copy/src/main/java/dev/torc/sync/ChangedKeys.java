@@ -5,14 +5,17 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the names of the keys that change at a target, whoever writes them. CLIENT TRACKING tells them. */
@@ -20,16 +23,22 @@ final class ChangedKeys implements AutoCloseable {
     private static final long KEYS_MAX =
             Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 1_000);
 
-    /** Redis sends no message about the changes of these commands. */
-    private static final List<String> SILENT = List.of("cmdstat_swapdb", "cmdstat_xreadgroup", "cmdstat_xautoclaim");
+    /** Statistics of the command that changes any key without a message from Redis. */
+    private static final Pattern ANY_KEY = Pattern.compile("cmdstat_swapdb");
+
+    /** Statistics of the commands that change a stream's groups or settings without a message from Redis. */
+    private static final Pattern ANY_STREAM =
+            Pattern.compile("cmdstat_x(ack|nack|autoclaim|claim|group|readgroup|setid|cfgset|idmp).*");
 
     private final ClusterClient target;
 
     /** Null while any key may have changed. */
     private @Nullable Set<String> names;
 
-    /** The statistics of {@link #SILENT} at each primary. */
-    private List<List<String>> silent = List.of();
+    /** The statistics of commands at each primary. */
+    private List<InfoReply> statistics = List.of();
+
+    private boolean haveStreamsChanged;
 
     private boolean areTold = true;
 
@@ -75,17 +84,32 @@ final class ChangedKeys implements AutoCloseable {
      * after its replies.
      */
     void listen() throws IOException {
-        List<List<String>> before = silent;
-        silent = target.atAll(node ->
-                SILENT.stream().map(node.info("server", "commandstats")::text).toList());
-        names = areTold && silent.equals(before) ? names : null;
+        List<InfoReply> before = statistics;
+        statistics = target.atAll(node -> node.info("server", "commandstats"));
+        names = areTold && calls(before, ANY_KEY).equals(calls(statistics, ANY_KEY)) ? names : null;
+        haveStreamsChanged |= !calls(before, ANY_STREAM).equals(calls(statistics, ANY_STREAM));
     }
 
-    /** Returns the names since the last call, or null if any key may have changed. The first call returns null. */
-    @Nullable Set<String> take() throws IOException {
+    private static List<Map.Entry<String, String>> calls(List<InfoReply> primaries, Pattern commands) {
+        return primaries.stream()
+                .flatMap(primary -> primary.fields().entrySet().stream())
+                .filter(field -> commands.matcher(field.getKey()).matches())
+                .toList();
+    }
+
+    /**
+     * Returns the names since the last call, or null if any key may have changed. The first call returns null.
+     *
+     * @param streams the names of the target's streams, or null if they are too many to keep
+     */
+    @Nullable Set<String> take(@Nullable Set<String> streams) throws IOException {
         listen();
-        Set<String> taken = names;
+        Set<String> taken = haveStreamsChanged && streams == null ? null : names;
+        if (haveStreamsChanged && taken != null && streams != null) {
+            taken.addAll(streams);
+        }
         names = new HashSet<>();
+        haveStreamsChanged = false;
         return taken;
     }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,6 +89,7 @@ final class Comparison implements AutoCloseable {
     private final Watcher watcher;
     private final HeldValue held = new HeldValue();
     private final Map<DatabaseKey, String> differences = new LinkedHashMap<>();
+    private final Set<String> streams = new HashSet<>();
     private boolean isExact = true;
     private boolean findsExtra;
     private long keys;
@@ -126,6 +128,11 @@ final class Comparison implements AutoCloseable {
         return more > 0;
     }
 
+    /** Returns the names of the target's streams that were compared, or null if they are too many. */
+    @Nullable Set<String> streams() {
+        return streams.size() < KEPT_MAX ? streams : null;
+    }
+
     /** Returns a line for each of the first keys that differ. */
     List<String> lines(int limit) {
         return differences.entrySet().stream()
@@ -141,6 +148,7 @@ final class Comparison implements AutoCloseable {
     void compareAll(boolean findsExtra) throws IOException {
         this.findsExtra = findsExtra;
         differences.clear();
+        streams.clear();
         keys = 0;
         more = 0;
         excused = new Losses();
@@ -194,7 +202,11 @@ final class Comparison implements AutoCloseable {
             Map<DatabaseKey, Value> here = from.read(some, nowMs);
             Map<DatabaseKey, Value> there = to.read(some, nowMs);
             for (DatabaseKey key : some) {
-                String difference = difference(key, here.get(key), there.get(key));
+                Value copy = there.get(key);
+                if (copy != null && copy.type().equals("stream") && streams.size() < KEPT_MAX) {
+                    streams.add(key.name());
+                }
+                String difference = difference(key, here.get(key), copy);
                 if (difference.isEmpty()) {
                     differences.remove(key);
                 } else if (differences.size() < KEPT_MAX || differences.containsKey(key)) {

@@ -91,7 +91,7 @@ final class Switch {
     private void compare(Comparison comparison, ChangedKeys changed, int few) throws IOException {
         long count = Long.MAX_VALUE;
         for (int i = 0; count > few && i < (changed.areTold() ? ROUNDS_MAX : 1); i++) {
-            Set<String> names = changed.take();
+            Set<String> names = changed.take(comparison.streams());
             if (names == null || comparison.hasOverflowed()) {
                 comparison.compareAll(job.mayEmpty());
                 count = comparison.keys();

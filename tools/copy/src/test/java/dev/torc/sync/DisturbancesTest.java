@@ -59,6 +59,12 @@ class DisturbancesTest {
         "redis7, -client, SET a 2, a: another string",
         "redis7, +client, SWAPDB 0 1, a: missing",
         "redis7, +client, XREADGROUP GROUP g early STREAMS s >, s: another stream",
+        "redis7, +client, XGROUP CREATE s other 0, s: another stream",
+        "redis7, +client, XGROUP SETID s g $, s: another stream",
+        "redis7, +client, XACK s g 1-1, s: another stream",
+        "redis7, +client, XCLAIM s g thief 0 1-1, s: another stream",
+        "redis7, +client, XSETID s 9-9, s: another stream",
+        "torc, +client, XACK s g 1-1, s: another stream",
         "torc, +client, SET b 2, b: only at the target"
     })
     void aWriteToTheTargetAfterTheFirstComparisonPreventsTheSwitch(
@@ -77,12 +83,23 @@ class DisturbancesTest {
                 .contains("dump:calls=4,");
     }
 
+    @Test
+    void thePauseComparesOnlyStreamsAfterACommandThatNamesNone() throws IOException {
+        int target = lab.port("redis7");
+        assertThat(switchWithAWrite(target, "XACK s g 7-7")).startsWith("0 ");
+        assertThat(ask(target, "INFO", "commandstats"))
+                .as("a probe, a, and s twice")
+                .contains("dump:calls=4,");
+    }
+
     /** Runs a switch, and writes to the target just before the source's writers are paused. */
     private String switchWithAWrite(int target, String write, String... more) throws IOException {
         RedisServer source = lab.start("redis7");
         source.command("SET", "a", "1");
-        source.command("XADD", "s", "*", "f", "v");
+        source.command("XADD", "s", "1-1", "f", "v");
+        source.command("XADD", "s", "2-2", "f", "v");
         source.command("XGROUP", "CREATE", "s", "g", "0");
+        source.command("XREADGROUP", "GROUP", "g", "reader", "COUNT", "1", "STREAMS", "s", ">");
         try (Relay relay = new Relay(source.port());
                 RespConnection writer = new RespConnection("127.0.0.1", target)) {
             relay.changeRequests(text -> {

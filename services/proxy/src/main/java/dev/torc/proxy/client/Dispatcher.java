@@ -115,7 +115,7 @@ final class Dispatcher {
     }
 
     private boolean isServedBeforeMemcached(CommandSpec spec) {
-        boolean needsNode = List.of("multi", "exec", "watch", "wait").contains(spec.name());
+        boolean needsNode = List.of("multi", "exec", "watch", "wait").contains(spec.name()) || NodesInfo.isAsked(words);
         return routes[spec.index()] == Route.LOCAL && !needsNode;
     }
 
@@ -140,7 +140,8 @@ final class Dispatcher {
 
     private boolean dispatch(Client client, CommandSpec spec, Route route) {
         return switch (route) {
-            case LOCAL -> local.run(client, spec, words);
+            case LOCAL ->
+                NodesInfo.isAsked(words) ? splitter.describeNodes(client, spec, words) : local.run(client, spec, words);
             case BY_KEY -> byKey(client, spec, false);
             case BLOCKING -> byKey(client, spec, mayBlock(spec));
             case ANY, SETTINGS ->

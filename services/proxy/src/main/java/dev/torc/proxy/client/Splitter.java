@@ -5,6 +5,7 @@ import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.topology.Shard;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Sends commands in parts to several nodes. */
@@ -92,14 +93,29 @@ final class Splitter {
 
     /** Sends a command to every shard. */
     boolean toAll(Client client, CommandSpec spec, CommandWords words) {
+        return toAll(client, spec, words, words.count(), parts -> Merges.of(spec, pool, parts));
+    }
+
+    /** Answers INFO NODES with what every primary replies to INFO. */
+    boolean describeNodes(Client client, CommandSpec info, CommandWords words) {
+        boolean resp3 = client.state().resp3;
+        Replies.Rule rule = (replies, output) -> NodesInfo.merge(replies, resp3, output);
+        return toAll(client, info, words, 1, parts -> new Replies(pool, parts, rule));
+    }
+
+    /** @param count how many of the words the shards get */
+    private boolean toAll(Client client, CommandSpec spec, CommandWords words, int count, IntFunction<Merge> merges) {
         List<Shard> shards = loop.placement().shards();
         if (shards.isEmpty()) {
             client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
             return true;
         }
-        Merge merge = Merges.of(spec, pool, shards.size());
+        Merge merge = merges.apply(shards.size());
         for (Shard shard : shards) {
-            encoder.all(words);
+            encoder.command(count);
+            for (int i = 0; i < count; i++) {
+                encoder.word(words.address(i), words.length(i));
+            }
             send(client, spec, words, shard.group(), merge, null);
         }
         return true;

@@ -41,6 +41,14 @@ public record InfoReply(Map<String, String> fields) {
         return fields.containsKey("torc_version");
     }
 
+    /**
+     * Returns a text that changes if a primary restarts, is replaced, or was a replica meanwhile. It needs the sections
+     * {@code server} and {@code replication}.
+     */
+    public String term() {
+        return text("run_id") + text("role") + text("master_replid2");
+    }
+
     /** Returns the product and its version, such as {@code valkey 9.0.3}. */
     public String version() {
         for (String name : List.of("torc", "valkey", "redis")) {

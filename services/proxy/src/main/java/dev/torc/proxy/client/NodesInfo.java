@@ -1,0 +1,40 @@
+package dev.torc.proxy.client;
+
+import dev.torc.memory.Memory;
+import dev.torc.protocol.client.InfoReply;
+import dev.torc.proxy.link.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Answers INFO NODES, which tells a client whether the primaries behind the proxy may have lost its writes. It passes
+ * on nothing else of their INFO.
+ */
+final class NodesInfo {
+    private NodesInfo() {}
+
+    /** Whether the words are INFO NODES. */
+    static boolean isAsked(CommandWords words) {
+        return words.count() == 2 && words.is(0, "info") && words.is(1, "nodes");
+    }
+
+    /** Makes one reply of the replies of all primaries to INFO. */
+    static boolean merge(Replies replies, boolean resp3, Bytes output) {
+        if (replies.firstError() >= 0) {
+            return replies.writePart(replies.firstError(), output);
+        }
+        List<String> terms = new ArrayList<>();
+        long evicted = 0;
+        for (int i = 0; i < replies.parts(); i++) {
+            InfoReply info = InfoReply.parse(Memory.toLatin1(replies.address(i), replies.length(i)));
+            terms.add(info.term());
+            evicted += info.number("evicted_keys");
+        }
+        terms.sort(null);
+        UUID digest = UUID.nameUUIDFromBytes(terms.toString().getBytes(StandardCharsets.ISO_8859_1));
+        String text = "# Nodes\r\nprimaries_id:" + digest + "\r\nevicted_keys:" + evicted + "\r\n";
+        return output.append(new Answer(resp3).verbatim(text).bytes());
+    }
+}
