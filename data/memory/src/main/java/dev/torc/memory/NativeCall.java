@@ -26,6 +26,8 @@ public final class NativeCall {
 
     private static final MethodHandle CALL = link(Linker.Option.captureCallState("errno"));
 
+    private static final MethodHandle PLAIN_CALL = link();
+
     private NativeCall() {}
 
     /** The function of this name. */
@@ -57,6 +59,17 @@ public final class NativeCall {
             MemorySegment function, MemorySegment errno, long a, long b, long c, long d, long e, long f) {
         try {
             return (long) CALL.invokeExact(function, errno, a, b, c, d, e, f);
+        } catch (Throwable t) {
+            throw new AssertionError(t);
+        }
+    }
+
+    /**
+     * Calls a function like {@link #call}, but allocates nothing. The JDK makes an object to fetch the error number.
+     */
+    public static long callWithoutErrno(MemorySegment function, long a, long b, long c, long d, long e) {
+        try {
+            return (long) PLAIN_CALL.invokeExact(function, a, b, c, d, e, 0L);
         } catch (Throwable t) {
             throw new AssertionError(t);
         }

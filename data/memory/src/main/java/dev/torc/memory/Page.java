@@ -49,7 +49,6 @@ final class Page {
 
     static final int BLOCK_PAGES = 8;
     static final int BLOCK_PLACE = 12;
-    static final int BLOCK_ISOLATED = 16;
     static final int BLOCK_USED = 32;
     static final int BLOCK_POOL = 36;
 

@@ -1,8 +1,6 @@
 package dev.torc.memory;
 
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.Locale;
 
 /**
@@ -19,9 +17,6 @@ final class SystemMemory {
     private static final int MADV_POPULATE_WRITE = 23;
     private static final int MADV_COLLAPSE = 25;
     private static final MemorySegment MADVISE = NativeCall.function("madvise");
-
-    /** Where error numbers go, which nobody reads. */
-    private static final MemorySegment IGNORED = Arena.global().allocate(ValueLayout.JAVA_INT);
 
     private static final boolean MAC;
     private static final int MAP_FLAGS;
@@ -75,10 +70,10 @@ final class SystemMemory {
     }
 
     private static boolean advise(long address, long bytes, int advice) {
-        return (int) NativeCall.call(MADVISE, IGNORED, address, bytes, advice, 0, 0, 0) == 0;
+        return (int) NativeCall.callWithoutErrno(MADVISE, address, bytes, advice, 0, 0) == 0;
     }
 
     private static long call(String function, long a, long b, long c, long d, long e) {
-        return NativeCall.call(NativeCall.function(function), IGNORED, a, b, c, d, e, 0);
+        return NativeCall.callWithoutErrno(NativeCall.function(function), a, b, c, d, e);
     }
 }

@@ -17,9 +17,9 @@ final class BootTimeClock {
                     ? NativeCall.functionIfPresent("clock_gettime")
                     : MemorySegment.NULL;
 
-    /** Memory for the result: seconds, nanoseconds, and the error number of a failed call. */
+    /** Memory for the result: seconds and nanoseconds. */
     private static final ThreadLocal<MemorySegment> RESULT =
-            ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(3 * 8, 8));
+            ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(2 * 8, 8));
 
     private static final boolean EXISTS = CLOCK_GETTIME.address() != 0 && read(RESULT.get());
 
@@ -36,9 +36,6 @@ final class BootTimeClock {
     }
 
     private static boolean read(MemorySegment result) {
-        MemorySegment errno = result.asSlice(16);
-        return NativeCall.intResult(
-                        NativeCall.call(CLOCK_GETTIME, errno, CLOCK_BOOTTIME, result.address(), 0, 0, 0, 0), errno)
-                == 0;
+        return (int) NativeCall.callWithoutErrno(CLOCK_GETTIME, CLOCK_BOOTTIME, result.address(), 0, 0, 0) == 0;
     }
 }

@@ -155,20 +155,25 @@ final class Libc {
 
     /**
      * Waits for events for up to {@code timeoutNs}. Safepoints do not wait for this call. It may return a millisecond
-     * late on an old kernel.
+     * late on an old kernel. A wait that fails is repeated without waiting, to learn the error number.
      */
     int poll(int epollFd, long events, int capacity, long timeoutNs) {
         if (timeoutNs < COARSE_NS && preciseWait) {
             Memory.putLong(scratch.address(), 0);
             Memory.putLong(scratch.address() + 8, timeoutNs);
-            int n = call(EPOLL_PWAIT2, epollFd, events, capacity, scratch.address(), 0);
+            int n = waitingCall(EPOLL_PWAIT2, epollFd, events, capacity, scratch.address());
+            if (n == -1) {
+                Memory.putLong(scratch.address() + 8, 0);
+                n = call(EPOLL_PWAIT2, epollFd, events, capacity, scratch.address(), 0);
+            }
             if (n != -ENOSYS && n != -EPERM) { // containers answer so to calls that they do not know
                 return n;
             }
             preciseWait = false;
         }
         long timeoutMs = Math.min((timeoutNs + NS_PER_MS - 1) / NS_PER_MS, Integer.MAX_VALUE);
-        return call(EPOLL_WAIT, epollFd, events, capacity, timeoutMs, 0);
+        int n = waitingCall(EPOLL_WAIT, epollFd, events, capacity, timeoutMs);
+        return n == -1 ? pollNow(epollFd, events, capacity) : n;
     }
 
     /** Makes the calling thread's sleeps precise to the microsecond. If the system refuses, they take longer. */
@@ -180,7 +185,7 @@ final class Libc {
     void sleep(long ns) {
         Memory.putLong(scratch.address(), 0);
         Memory.putLong(scratch.address() + 8, ns);
-        call(NANOSLEEP, scratch.address(), 0, 0, 0, 0);
+        waitingCall(NANOSLEEP, scratch.address(), 0, 0, 0);
     }
 
     int epollCreate() {
@@ -200,7 +205,7 @@ final class Libc {
     /** Adds one to an event descriptor. That wakes the thread that polls it. */
     int signal(int eventFd) {
         Memory.putLong(scratch.address(), 1);
-        return call(WRITE, eventFd, scratch.address(), 8, 0, 0);
+        return frequentCall(WRITE, eventFd, scratch.address(), 8, 0);
     }
 
     /** Creates a socket that does not block. */
@@ -274,6 +279,11 @@ final class Libc {
         } catch (Throwable t) {
             throw new AssertionError(t);
         }
+    }
+
+    /** Returns -1 for any failure. */
+    private static int waitingCall(MemorySegment function, long a, long b, long c, long d) {
+        return (int) NativeCall.callWithoutErrno(function, a, b, c, d, 0);
     }
 
     private int call(MemorySegment function, long a, long b, long c, long d, long e) {

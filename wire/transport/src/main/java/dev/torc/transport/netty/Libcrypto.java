@@ -6,7 +6,6 @@ import dev.torc.memory.NativeCall;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
-import java.lang.foreign.ValueLayout;
 import java.security.InvalidKeyException;
 import java.security.SignatureException;
 import java.util.Arrays;
@@ -32,9 +31,6 @@ final class Libcrypto {
     private static final int RSA_PKCS1_PSS_PADDING = 6;
 
     private final Map<String, MemorySegment> functions;
-
-    /** Where error numbers go, which nobody reads. */
-    private final MemorySegment ignored = Arena.global().allocate(ValueLayout.JAVA_INT);
 
     private Libcrypto(SymbolLookup library) {
         functions = Stream.of(
@@ -125,6 +121,6 @@ final class Libcrypto {
     private long call(String function, long... arguments) {
         long[] all = Arrays.copyOf(arguments, 5);
         MemorySegment code = Objects.requireNonNull(functions.get(function));
-        return NativeCall.call(code, ignored, all[0], all[1], all[2], all[3], all[4], 0);
+        return NativeCall.callWithoutErrno(code, all[0], all[1], all[2], all[3], all[4]);
     }
 }
