@@ -17,23 +17,21 @@ import java.util.regex.Pattern;
 /**
  * The training run for the start-up cache. Starts the real server in this process, as {@code torc server} does, and
  * lets it do a server's work: answer, evict, write its journal and read it, save during requests, load. The JVM records
- * the loaded classes, the hot methods and their branches. At the end of the process it writes them to the file that
- * {@code -XX:AOTCacheOutput} names. A server with this cache compiles its hot code earlier and only once.
+ * the classes that it loads and links. At the end of the process it writes them to the file that
+ * {@code -XX:AOTCacheOutput} names. A server with this cache starts sooner.
  *
  * <p>Exits with 0 only if the server answered everything and stopped. Otherwise the cache would record a failure.
  */
 public final class TrainingRun {
-    /** Time limit in seconds. Training takes about half a minute, but much longer on a busy machine. */
+    /** Time limit in seconds. Training takes about a quarter of a minute, but much longer on a busy machine. */
     private static final int TIME_LIMIT_SECONDS = 600;
 
     /** Rounds of the rehearsal. */
-    private static final int ROUNDS = 60;
+    private static final int ROUNDS = 15;
 
-    /** Number of keys to save and load. It gets all of that code compiled; four times as many gain nothing. */
-    private static final int LOADED_KEYS = 50_000;
+    /** Number of keys to save and load: enough for each type in each size. */
+    private static final int LOADED_KEYS = 10_000;
 
-    private static final int LOADS = 4;
-    private static final int COMPILING_MS = 100;
     private static final int FILLED_AT_ONCE = 500;
 
     /** Stores keys of all types and of many sizes, with numbers and with text, some of them with an expiry time. */
@@ -110,21 +108,13 @@ public final class TrainingRun {
         for (int first = 0; first < LOADED_KEYS; first += FILLED_AT_ONCE) {
             client.call("EVAL", FILL, "0", String.valueOf(first), String.valueOf(first + FILLED_AT_ONCE - 1));
         }
-        repeat(client, "DEBUG", "LOADAOF");
+        client.call("DEBUG", "LOADAOF");
         client.call("BGREWRITEAOF");
         awaitSaves(client);
-        repeat(client, "DEBUG", "LOADAOF");
+        client.call("DEBUG", "LOADAOF");
         client.call("CONFIG", "SET", "appendonly", "no");
         client.call("SAVE");
-        repeat(client, "DEBUG", "RELOAD", "NOSAVE");
-    }
-
-    /** Repeats a load until the last compiler has seen its code. Other code stays slow for long in later starts. */
-    private static void repeat(RespClient client, String... load) throws IOException {
-        for (int i = 0; i < LOADS; i++) {
-            client.call(load);
-            sleepMillis(COMPILING_MS);
-        }
+        client.call("DEBUG", "RELOAD", "NOSAVE");
     }
 
     /** Connects, and retries until the server listens. The time limit ends the wait. */

@@ -3,10 +3,10 @@ package dev.torc.app.warmup;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.NativeCall;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Tells Linux that event loops come before compilers and rehearsals. Other systems, and a Linux that refuses, schedule
@@ -25,8 +25,21 @@ final class Priorities {
     /** A thread with this value gets a tenth of a core beside a usual one. */
     private static final int LOW_NICE = 10;
 
+    /**
+     * A compiler with this value gets a quarter of a core. If it loses the core while it replaces a method's code,
+     * callers of that method spin until it is back. That takes up to 12 ms at this rank, and 37 ms at
+     * {@link #LOW_NICE}.
+     */
+    private static final int COMPILER_NICE = 5;
+
     /** The shortest time slice. From Linux 6.12 on, a thread that wakes up displaces one with a longer slice. */
     private static final int SHORT_SLICE_NS = 100_000;
+
+    /** A thread of low rank waits for the core in proportion to its slice. An event loop's must still be shorter. */
+    private static final int COMPILER_SLICE_NS = 2 * SHORT_SLICE_NS;
+
+    /** Threads that clients wait for. The one that follows a primary may start later, and inherits its rank then. */
+    private static final List<String> SERVING = List.of("torc-loop", "torc-tls", "torc-replicat", "torc-primary");
 
     private static final int THIS_THREAD = 0;
 
@@ -49,21 +62,32 @@ final class Priorities {
 
     /** Ranks the threads that run now. The calling thread, and all that it starts later, give way too. */
     static void favourServing() {
+        rank(0);
+    }
+
+    /** Lowers the first compiler too. A warm server has only code left for it that runs seldom. */
+    static void lowerFirstCompiler() {
+        rank(COMPILER_NICE);
+    }
+
+    /** @param firstCompiler its nice value above that of the process */
+    private static void rank(int firstCompiler) {
         if (SCHED_SETATTR == 0) {
             return;
         }
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/self/task"))) {
             int usual = nice(Path.of("/proc/self/stat"));
-            int low = Math.min(usual + LOW_NICE, 19);
-            set(THIS_THREAD, SCHED_BATCH, low, 0);
+            set(THIS_THREAD, SCHED_BATCH, usual + LOW_NICE, 0);
             for (Path thread : threads) {
                 int id = Integer.parseInt(thread.getFileName().toString());
                 String name = name(thread);
-                if (name.startsWith("C2 ")) {
-                    set(id, SCHED_BATCH, low, 0);
-                } else if (name.startsWith("C1 ") || name.startsWith("torc-save")) {
+                if (name.startsWith("C1 ")) {
+                    set(id, SCHED_BATCH, usual + firstCompiler, COMPILER_SLICE_NS);
+                } else if (name.startsWith("C2 ")) {
+                    set(id, SCHED_BATCH, usual + COMPILER_NICE, COMPILER_SLICE_NS);
+                } else if (name.startsWith("torc-save") || name.startsWith("torc-memory")) {
                     set(id, SCHED_BATCH, usual, 0);
-                } else if (name.startsWith("torc-loop") || name.startsWith("torc-tls")) {
+                } else if (SERVING.stream().anyMatch(name::startsWith)) {
                     set(id, SCHED_OTHER, usual, SHORT_SLICE_NS);
                 }
             }
@@ -88,15 +112,13 @@ final class Priorities {
 
     /** @param sliceNs 0 for the system's default */
     private static void set(int thread, int policy, int nice, int sliceNs) {
-        try (NativeBuffer attributes = NativeBuffer.confined(ATTRIBUTE_BYTES + Integer.BYTES)) {
+        try (NativeBuffer attributes = NativeBuffer.confined(ATTRIBUTE_BYTES)) {
             attributes.putInt(0, ATTRIBUTE_BYTES);
             attributes.putInt(POLICY, policy);
-            attributes.putInt(NICE, nice);
+            attributes.putInt(NICE, Math.min(nice, 19));
             attributes.putInt(SLICE, sliceNs);
-            long address = attributes.address();
-            MemorySegment errno =
-                    MemorySegment.ofAddress(address + ATTRIBUTE_BYTES).reinterpret(Integer.BYTES);
-            NativeCall.call(NativeCall.function("syscall"), errno, SCHED_SETATTR, thread, address, 0, 0, 0);
+            NativeCall.callWithoutErrno(
+                    NativeCall.function("syscall"), SCHED_SETATTR, thread, attributes.address(), 0, 0);
         }
     }
 }

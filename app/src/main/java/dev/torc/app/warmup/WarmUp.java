@@ -79,6 +79,7 @@ public final class WarmUp implements AutoCloseable {
         long startNs = System.nanoTime();
         try {
             String how = rehearsal.get() ? "by a rehearsal" : "by its clients";
+            Priorities.lowerFirstCompiler();
             LOG.info("The server is warm after {} s, {}", (System.nanoTime() - startNs) / 1_000_000_000, how);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();

@@ -10,12 +10,16 @@ import dev.torc.protocol.client.RespClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +28,11 @@ class WarmUpTest {
     private static final String TRACES =
             "(cmdstat_(?!info)|errorstat_|db\\d|keyspace_|e.*_keys|total_connections|master_repl_offset|rdb_saves"
                     + "|connected_|number_of_|used_memory_dataset:).*";
+
+    /** Places in a thread's {@code stat} file, counted from behind its name. */
+    private static final int NICE = 16;
+
+    private static final int POLICY = 38;
 
     @TempDir
     Path folder;
@@ -85,6 +94,41 @@ class WarmUpTest {
             assertThat(health(real)).isEqualTo(200);
             assertThat(rehearsingThreads()).isEmpty();
         }
+    }
+
+    /** A compiler of a lower rank holds up an event loop that calls the code which it is replacing. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theCompilersOfAWarmServerGiveWayButDoNotStarve() throws Exception {
+        try (WarmUp warmUp = new WarmUp(1);
+                RealServer real = RealServer.start(folder, warmUp, "")) {
+            warmUp.begin(real.server().state());
+            await().atMost(PATIENCE).until(warmUp::isWarm);
+
+            int usual = Integer.parseInt(behindName(Files.readString(Path.of("/proc/self/stat")))[NICE]);
+            List<String> ranks = new ArrayList<>();
+            try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/self/task"))) {
+                for (Path thread : threads) {
+                    String stat = statOrNothing(thread);
+                    if (stat.contains(" CompilerThre)")) {
+                        ranks.add("policy " + behindName(stat)[POLICY] + ", nice " + behindName(stat)[NICE]);
+                    }
+                }
+            }
+            assertThat(ranks).isNotEmpty().containsOnly("policy 3, nice " + Math.min(usual + 5, 19));
+        }
+    }
+
+    private static String statOrNothing(Path thread) {
+        try {
+            return Files.readString(thread.resolve("stat"));
+        } catch (IOException ended) {
+            return "";
+        }
+    }
+
+    private static String[] behindName(String stat) {
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     }
 
     private static List<String> traces(RespClient client) throws IOException {

@@ -44,7 +44,7 @@ final class RawAddresses {
     static final List<String> SEGMENT_USERS = names("""
             memory transport.epoll.Libc transport.netty.Libcrypto tier.FileDrive storage.ChannelFile storage.DirectFile
             tier.LinuxReadQueue
-            server.BootTimeClock app.process.SystemdNotice app.warmup.Priorities commands.data.geo.Trigonometry
+            server.BootTimeClock app.process.SystemdNotice commands.data.geo.Trigonometry
             # The JDK's CRC32C takes a buffer.
             journal.Checksum tier.Entry
             # The load generator passes its sockets' buffers to the protocol's code.
