@@ -3,11 +3,7 @@
 Such a measurement is repeated, some times. Ratios of servers that take turns need it less than single latencies do.
 """
 
-import os
 import statistics
-import subprocess
-import sys
-from contextlib import contextmanager
 from pathlib import Path
 
 from .report import say
@@ -24,25 +20,6 @@ def undisturbed_option(parser):
         metavar="PERCENT",
         help=f"measure again, up to {TRIES} times in all, what the host took more of the machine's time from (default: %(default)s)",
     )
-
-
-@contextmanager
-def awake(*cores):
-    """Keeps cores from sleeping, by a process on each that gives way to all others.
-
-    A virtual core that sleeps between two requests must wait for its host each time, often for milliseconds.
-    """
-    spin = "import os, sys\nwhile os.getppid() == int(sys.argv[1]): pass"
-    spinners = [subprocess.Popen([sys.executable, "-c", spin, str(os.getpid())]) for _ in cores]
-    try:
-        for spinner, core in zip(spinners, cores):
-            os.sched_setaffinity(spinner.pid, {int(core)})
-            os.sched_setscheduler(spinner.pid, os.SCHED_IDLE, os.sched_param(0))
-        yield
-    finally:
-        for spinner in spinners:
-            spinner.kill()
-            spinner.wait()
 
 
 class Host:
@@ -70,13 +47,6 @@ class Host:
             self.repeated += 1 if left else 0
         self.taken.append(best[0])
         return best[1]
-
-    def once(self, measure):
-        """What a function returned, however much the host took. That goes into the account."""
-        before = _ticks()
-        result = measure()
-        self.taken.append(_percent(before, _ticks()))
-        return result
 
     def part(self, measure):
         """What a function returned; of a measurement that calls this, only such parts count, and of these the worst."""

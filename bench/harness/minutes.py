@@ -6,9 +6,11 @@ import random
 import statistics
 import time
 from dataclasses import dataclass
+from functools import partial
 
 from . import client, paced
-from .host import Host, awake
+from .gaps import apart_from, awake
+from .host import Host
 from .report import percentile, say, table
 from .resp import command
 from .server import Server
@@ -99,7 +101,7 @@ class Load:
         return Server(kind, self.certificate and self.certificate.settings(), core, rehearses=rehearses)
 
     def play(self, server, spin=True):
-        """The latencies of each phase, in milliseconds."""
+        """For each phase, when its requests were due and when they were answered; and the gaps of the client's core."""
         server.call("CONFIG", "SET", "maxmemory", "0", "maxmemory-policy", "allkeys-lru")
         for script in (WINDOW, CART):
             server.call("SCRIPT", "LOAD", script)
@@ -107,22 +109,30 @@ class Load:
         port = int(server.call("CONFIG", "GET", "tls-port")[1]) if tls else server.port
         each = RATE * PHASE_S
         full = PHASES.index("eviction") * each
-        latencies = paced.play(port, self.requests[:full], RATE, CONNECTIONS, spin, tls)
+        before, gaps = paced.play(port, self.requests[:full], RATE, CONNECTIONS, spin, tls)
         # Memory is full from here on, whatever this server takes for the data.
         server.call("CONFIG", "SET", "maxmemory", server.info()["used_memory"])
-        latencies += paced.play(port, self.requests[full:], RATE, CONNECTIONS, spin, tls)
+        after, more_gaps = paced.play(port, self.requests[full:], RATE, CONNECTIONS, spin, tls)
         if server.info()["evicted_keys"] == "0":
             raise SystemExit(f"{server.name} evicted nothing")
-        return [[1e3 * s for s in latencies[at : at + each]] for at in range(0, len(latencies), each)]
+        times = before + after
+        return [times[at : at + each] for at in range(0, len(times), each)], gaps + more_gaps
 
 
 @dataclass
 class Result:
     name: str
-    p99s: list
-    longest: float
+    phases: list
+    gaps: list
     cpu_s: float
-    stolen_percent: float
+
+    def latencies(self, with_gaps=True):
+        """Milliseconds for each phase, of all requests or of those that met no gap."""
+        phases = self.phases if with_gaps else [apart_from(self.gaps, phase) for phase in self.phases]
+        return [[1e3 * (answered - due) for due, answered in phase] for phase in phases]
+
+    def p99s(self, with_gaps=True):
+        return [percentile(phase, 99) for phase in self.latencies(with_gaps)]
 
 
 def measure_all(kinds, states, load, chosen):
@@ -133,9 +143,7 @@ def measure_all(kinds, states, load, chosen):
             name = f"Torc, {STATES[state]}" if kind.name == "torc" else kind.version().capitalize()
             say(name)
             host = Host(chosen.most_stolen)
-            phases, cpu_s = host.undisturbed(lambda: _measure(kind, state, load, host, chosen))
-            p99s = [percentile(phase, 99) for phase in phases]
-            results.append(Result(name, p99s, max(map(max, phases)), cpu_s, host.taken[0]))
+            results.append(Result(name, *host.undisturbed(partial(_measure, kind, state, load, host, chosen))))
     return results
 
 
@@ -143,8 +151,9 @@ def _measure(kind, state, load, host, chosen):
     with load.start(kind, chosen.server_core, rehearses=True) as server:
         _prepare(server, state, load, chosen.client_core)
         before_s = server.cpu_s()
-        with awake(chosen.server_core):
-            return host.part(lambda: load.play(server)), server.cpu_s() - before_s
+        with awake(chosen.server_core, server.process.pid) as gaps:
+            phases, clients_gaps = host.part(lambda: load.play(server))
+        return phases, gaps + clients_gaps, server.cpu_s() - before_s
 
 
 def _prepare(server, state, load, client_core):
@@ -163,12 +172,17 @@ def _prepare(server, state, load, client_core):
 
 
 def summary(results):
-    heads = ["server", "p99, median of the phases", "p99, worst phase", "longest", "processor time", "taken by the host"]
+    heads = ["p99 in ms", "median phase", "worst phase", "met no gap", "their median phase", "their worst", "processor time"]
     rows = []
     for r in results:
-        latencies = [f"{statistics.median(r.p99s):.2f} ms", f"{max(r.p99s):.2f} ms", f"{r.longest:.0f} ms"]
-        rows.append([r.name, *latencies, f"{r.cpu_s:.1f} s", f"{r.stolen_percent:.1f} %"])
+        share = sum(map(len, r.latencies(with_gaps=False))) / sum(map(len, r.phases))
+        clear = _median_and_worst(r.p99s(with_gaps=False))
+        rows.append([r.name, *_median_and_worst(r.p99s()), f"{100 * share:.0f} %", *clear, f"{r.cpu_s:.1f} s"])
     return table(heads, rows)
+
+
+def _median_and_worst(p99s):
+    return f"{statistics.median(p99s):.2f}", f"{max(p99s):.2f}"
 
 
 def full_load(kinds, chosen):
@@ -190,4 +204,5 @@ def full_load(kinds, chosen):
 
 
 def by_phase(results):
-    return table(["p99 in ms", *PHASES], [[r.name, *(f"{p99:.2f}" for p99 in r.p99s)] for r in results])
+    rows = [[r.name, *(f"{p99:.2f}" for p99 in r.p99s(with_gaps=False))] for r in results]
+    return table(["p99 in ms of the requests that met no gap", *PHASES], rows)

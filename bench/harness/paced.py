@@ -10,6 +10,7 @@ import socket
 import ssl
 import time
 
+from .gaps import Gaps
 from .resp import ServerError
 
 PATIENCE_S = 60
@@ -62,10 +63,13 @@ class _Link:
 
 
 def play(port, requests, per_second, connections, spin=True, tls=None):
-    """Each request's latency in seconds. Without `spin` the client leaves its core to others, and is less exact."""
+    """When each request was due and when it was answered; and the gaps of the client's core.
+
+    Without `spin` the client leaves its core to others, and is less exact.
+    """
     links = [_Link(port, tls) for _ in range(connections)]
     by_descriptor = {link.socket.fileno(): link for link in links}
-    latencies = [0.0] * len(requests)
+    times = [None] * len(requests)
     sent = answered = 0
     clock = time.perf_counter
     gc.disable()
@@ -73,10 +77,12 @@ def play(port, requests, per_second, connections, spin=True, tls=None):
         with select.epoll() as sockets:
             for descriptor in by_descriptor:
                 sockets.register(descriptor, select.EPOLLIN)
+            gaps = Gaps(time.CLOCK_THREAD_CPUTIME_ID)
             start = clock()
             deadline = start + len(requests) / per_second + PATIENCE_S
             while answered < len(requests):
-                now = clock()
+                gaps.look()
+                now = gaps.wall
                 if now > deadline:
                     raise ServerError(f"{sent - answered} requests have no reply after {PATIENCE_S} s")
                 due = sent < len(requests) and now >= start + sent / per_second
@@ -87,10 +93,10 @@ def play(port, requests, per_second, connections, spin=True, tls=None):
                     sent += 1
                 for descriptor, _ in sockets.poll(0 if spin or due else 0.001, connections):
                     for number in by_descriptor[descriptor].receive():
-                        latencies[number] = clock() - start - number / per_second
+                        times[number] = start + number / per_second, clock()
                         answered += 1
     finally:
         gc.enable()
         for link in links:
             link.socket.close()
-    return latencies
+    return times, gaps.found

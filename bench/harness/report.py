@@ -69,16 +69,27 @@ def machine(kinds):
             model = line.split(":", 1)[1].strip()
             break
     memory_gib = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
-    load = os.getloadavg()[0]
     facts = [
         f"{model}, {os.cpu_count()} cores",
         f"{memory_gib:.0f} GiB",
         f"{platform.system()} {platform.release()}",
         *[kind.version() for kind in kinds],
         time.strftime("%Y-%m-%d"),
-        f"load average {load:.1f} at the start" + (": NOT IDLE, figures are noisy" if load > 0.7 else ""),
+        "idle at the start" if _busy_cores() < 0.3 else "NOT IDLE at the start, so figures are noisy",
     ]
     return "Machine: " + "; ".join(facts) + "."
+
+
+def _busy_cores():
+    """How many cores work, over half a second. The load average would still show a build that has just ended."""
+
+    def busy_ticks():
+        user, nice, system = Path("/proc/stat").read_text().split()[1:4]
+        return int(user) + int(nice) + int(system)
+
+    before = busy_ticks()
+    time.sleep(0.5)
+    return (busy_ticks() - before) / os.sysconf("SC_CLK_TCK") / 0.5
 
 
 def human(n):
