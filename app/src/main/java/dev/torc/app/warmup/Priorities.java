@@ -27,8 +27,8 @@ final class Priorities {
 
     /**
      * A compiler with this value gets a quarter of a core. If it loses the core while it replaces a method's code,
-     * callers of that method spin until it is back. That takes up to 12 ms at this rank, and 37 ms at
-     * {@link #LOW_NICE}.
+     * callers of that method spin until it is back. That takes up to three ticks of the scheduler at this rank, and
+     * nine at {@link #LOW_NICE}.
      */
     private static final int COMPILER_NICE = 5;
 
