@@ -57,11 +57,15 @@ class SlowReadersTest {
         }
     }
 
-    /** As memcached does: who asks for much gets it as it reads. */
+    /**
+     * As memcached does: who asks for much gets it as it reads. The first clients may fill half of the memory before
+     * the others ask, and clients are closed from three quarters on. So a quarter must hold two replies for each
+     * client.
+     */
     @Test
     void whoReadsSlowlyGetsEverything() throws IOException {
         List<TestClient> slow = new ArrayList<>();
-        try (RunningServer server = new RunningServer("network-memory 64mb");
+        try (RunningServer server = new RunningServer("network-memory 192mb");
                 TestClient control = server.connect()) {
             control.ask("SETRANGE big " + (VALUE_BYTES - 1) + " x");
             for (int i = 0; i < 20; i++) {
