@@ -3,9 +3,7 @@ package dev.torc.tier;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.NativeCall;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import org.jspecify.annotations.Nullable;
 
 /** Reads by Linux's asynchronous I/O, see {@code io_submit(2)}. The end of each read signals an event descriptor. */
@@ -50,7 +48,6 @@ final class LinuxReadQueue implements ReadQueue {
     /** Addresses of the requests that were added. */
     private final NativeBuffer added = NativeBuffer.shared(DEPTH * Long.BYTES, Long.BYTES);
 
-    private final MemorySegment errno = Arena.global().allocate(ValueLayout.JAVA_INT);
     private final long context;
     private int addedCount;
 
@@ -121,8 +118,8 @@ final class LinuxReadQueue implements ReadQueue {
         }
     }
 
-    private long call(int number, long a, long b, long c, long d) {
-        return NativeCall.call(SYSCALL, errno, number, a, b, c, d, 0);
+    private static long call(int number, long a, long b, long c, long d) {
+        return NativeCall.callWithoutErrno(SYSCALL, number, a, b, c, d);
     }
 
     @Override
