@@ -138,7 +138,7 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${torc.test.jvms}</forkCount>
-            <!-- The limits of inlining are those of a server, so that tests which count allocations see its code. -->
+            <!-- The limits of the compiler are those of a server, so that tests which count allocations see its code. -->
             <argLine>${torc.jvm.flags} -XX:TieredStopAtLevel=${torc.test.compiler} -XX:InlineSmallCode=600 -XX:FreqInlineSize=100 -XX:PerMethodTrapLimit=0 -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Servers that tests start inherit the checked mode, and leave the cores to the tests. -->
