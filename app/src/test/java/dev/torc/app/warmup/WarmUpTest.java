@@ -46,6 +46,8 @@ class WarmUpTest {
                 RespClient client = real.connect();
                 RespClient listener = real.connect()) {
             listener.call("PSUBSCRIBE", "*");
+            // The journal's thread writes the head of its first file beside the start.
+            await().atMost(PATIENCE).until(() -> files().stream().noneMatch(file -> file.endsWith(".log 0")));
             List<String> traces = traces(client);
             List<String> files = files();
             assertThat(client.call("INFO", "server").text()).contains("warm:0");
