@@ -103,6 +103,8 @@ final class CommandGenerator {
 
     private final Random random;
     private final Pools pools;
+    private final Oracle oracle;
+    private final List<CommandSpec> all;
     private final List<CommandSpec> themed;
 
     /** Whether the command is about streams, where arguments are ids. */
@@ -112,12 +114,17 @@ final class CommandGenerator {
     private int keys;
 
     /** @param themes groups of commands, one of which the sequence is mostly about */
-    CommandGenerator(long seed, long nowSeconds, List<String> themes) {
+    CommandGenerator(long seed, long nowSeconds, Oracle oracle, List<String> themes) {
+        this.oracle = oracle;
+        this.all = WEIGHTED.stream().filter(spec -> oracleOf(spec) == oracle).toList();
         this.random = new Random(seed);
         this.pools = new Pools(random, nowSeconds);
         String theme = themes.get(random.nextInt(themes.size()));
-        this.themed =
-                WEIGHTED.stream().filter(spec -> spec.group().equals(theme)).toList();
+        this.themed = all.stream().filter(spec -> spec.group().equals(theme)).toList();
+    }
+
+    private static Oracle oracleOf(CommandSpec spec) {
+        return OlderFamilies.oracleOf(spec.fullName().startsWith("command|") ? "command" : spec.group());
     }
 
     private static List<CommandSpec> weighted() {
@@ -136,14 +143,14 @@ final class CommandGenerator {
 
     List<List<String>> sequence(int length) {
         List<List<String>> commands = new ArrayList<>();
-        for (int i = 0; i < length; i++) {
+        for (int i = 0; i < length && !themed.isEmpty(); i++) {
             commands.add(next());
         }
         return commands;
     }
 
     List<String> next() {
-        List<CommandSpec> from = random.nextInt(THEME_SHARE) == 0 ? WEIGHTED : themed;
+        List<CommandSpec> from = random.nextInt(THEME_SHARE) == 0 ? all : themed;
         CommandSpec spec = from.get(random.nextInt(from.size()));
         keys = 0;
         List<String> fixed = new ArrayList<>();
@@ -178,14 +185,17 @@ final class CommandGenerator {
         return withoutSoonExpiry(words);
     }
 
-    /** Without what only Torc or later versions of Redis know. */
-    private static List<CommandArgument> shared(List<CommandArgument> arguments) {
+    /** Without what the oracle does not know. Torc's own arguments have versions below 1. */
+    private List<CommandArgument> shared(List<CommandArgument> arguments) {
         return arguments.stream()
                 .filter(argument -> {
                     String since = argument.since();
                     String token = Objects.requireNonNullElse(argument.token(), "");
                     return !UNSTEADY.contains(token)
-                            && (since == null || REDIS_7.matcher(since).matches());
+                            && (since == null
+                                    || (oracle == Oracle.REDIS_7
+                                            ? REDIS_7.matcher(since).matches()
+                                            : !since.startsWith("0.")));
                 })
                 .toList();
     }
@@ -287,7 +297,7 @@ final class CommandGenerator {
             case "min", "max", "start", "stop" -> pools.rangeEnd();
             case "field", "member", "element", "pivot" -> random.nextInt(4) == 0 ? pools.value() : pools.element();
             case "command-name", "command" ->
-                WEIGHTED.get(random.nextInt(WEIGHTED.size())).fullName();
+                all.get(random.nextInt(all.size())).fullName();
             case "parameter" -> SETTINGS.get(random.nextInt(SETTINGS.size()));
             case "subcommand" ->
                 List.of("ENCODING", "decode", "GETREG", "todense").get(random.nextInt(4));

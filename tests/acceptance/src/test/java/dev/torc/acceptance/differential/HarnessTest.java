@@ -17,14 +17,15 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HarnessTest {
     private static final int SEQUENCES = 60;
+    private static final Oracle ORACLE = OlderFamilies.oracleOf("string");
 
     private @Nullable ServerUnderTest redis;
     private @Nullable ServerUnderTest other;
 
     @BeforeAll
     void start() {
-        redis = Servers.oracle();
-        other = Servers.oracle();
+        redis = ORACLE.start();
+        other = ORACLE.start();
     }
 
     @AfterAll
@@ -41,7 +42,8 @@ class HarnessTest {
     void findsNoDifferenceBetweenTwoRedisServers() {
         try (Duel duel =
                 new Duel(borrowed(requireNonNull(redis)), borrowed(requireNonNull(other)), Differences.none())) {
-            assertThat(new RandomSequences(duel).failures(1, 5 * SEQUENCES)).isEmpty();
+            assertThat(new RandomSequences(duel, ORACLE).failures(1, 5 * SEQUENCES))
+                    .isEmpty();
         }
     }
 
@@ -160,7 +162,7 @@ class HarnessTest {
             int sequences, UnaryOperator<List<String>> requestFault, UnaryOperator<String> replyFault) {
         try (FaultyProxy proxy = new FaultyProxy(requireNonNull(other), requestFault, replyFault);
                 Duel duel = new Duel(borrowed(requireNonNull(redis)), proxy, Differences.none())) {
-            return new RandomSequences(duel, List.of("string", "generic")).failures(1, sequences);
+            return new RandomSequences(duel, ORACLE, List.of("string", "generic")).failures(1, sequences);
         }
     }
 

@@ -6,9 +6,9 @@ import java.util.List;
  * Steps on an empty key space, with connections of their own.
  *
  * @param source where it stands, for messages
- * @param redis the least version of Redis that has its commands; empty for the oracle's
+ * @param oracle the server that it is played against
  */
-record Script(String name, String source, String redis, List<Session> sessions, List<Step> steps) {
+record Script(String name, String source, Oracle oracle, List<Session> sessions, List<Step> steps) {
     /** How a connection starts. */
     enum Session {
         /** With nothing: the script itself says HELLO if it wants to. */

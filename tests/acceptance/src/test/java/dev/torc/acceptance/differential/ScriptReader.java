@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * # a remark
- * needs Redis 8.6                      the scripts below are played against a newer redis-server
+ * against Valkey                       the scripts below are played against Valkey, up to "against Redis"
  * === name of a script                 runs in RESP2, then in RESP3
  * === another [resp3]                  or [resp2], or [plain]: once, without HELLO
  * > SET a b EX 10                      replies must be equal
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScriptReader {
     private static final Pattern HEADER = Pattern.compile("=== (.*?)(?: \\[(plain|resp2|resp3)])?");
-    private static final Pattern NEEDS = Pattern.compile("needs Redis (\\d+\\.\\d+)");
+    private static final Pattern AGAINST = Pattern.compile("against (Redis|Valkey)");
     private static final Pattern REQUEST = Pattern.compile("([a-z])?([~?&]|scan|raw)?>(?: (.*))?");
     private static final Pattern READ = Pattern.compile("([a-z])?<");
     private static final Pattern REPEATED = Pattern.compile("\\{(.)\\*(\\d+)}");
@@ -45,10 +46,11 @@ final class ScriptReader {
     private final String source;
     private final List<Script> scripts = new ArrayList<>();
     private List<Step> steps = new ArrayList<>();
-    private String redis = "";
+    private Oracle oracle;
 
     private ScriptReader(String source) {
         this.source = source;
+        this.oracle = OlderFamilies.oracleOf(source.replace(".script", ""));
     }
 
     /** The scripts of a resource beside this class. */
@@ -82,14 +84,14 @@ final class ScriptReader {
             return;
         }
         Matcher header = HEADER.matcher(line);
-        Matcher needs = NEEDS.matcher(line);
+        Matcher against = AGAINST.matcher(line);
         Matcher read = READ.matcher(line);
         Matcher request = REQUEST.matcher(line);
         if (header.matches()) {
             steps = new ArrayList<>();
-            scripts.add(new Script(header.group(1), source + ":" + number, redis, sessions(header.group(2)), steps));
-        } else if (needs.matches()) {
-            redis = needs.group(1);
+            scripts.add(new Script(header.group(1), source + ":" + number, oracle, sessions(header.group(2)), steps));
+        } else if (against.matches()) {
+            oracle = Oracle.valueOf(against.group(1).toUpperCase(Locale.ROOT));
         } else if (line.startsWith("sleep ")) {
             steps.add(new Step.Sleep(Integer.parseInt(line.substring(6))));
         } else if (line.startsWith("close ")) {

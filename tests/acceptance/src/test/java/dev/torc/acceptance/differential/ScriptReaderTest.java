@@ -21,11 +21,13 @@ class ScriptReaderTest {
                 b<
                 sleep 20
                 close b
+                against Valkey
                 === two [resp3]
                 >
                 """);
 
         assertThat(scripts).extracting(Script::name).containsExactly("one", "two");
+        assertThat(scripts).extracting(Script::oracle).containsExactly(Oracle.REDIS, Oracle.VALKEY);
         assertThat(scripts.getFirst().source()).isEqualTo("file:2");
         assertThat(scripts.getFirst().sessions()).containsExactly(Script.Session.RESP2, Script.Session.RESP3);
         assertThat(scripts.getFirst().steps())

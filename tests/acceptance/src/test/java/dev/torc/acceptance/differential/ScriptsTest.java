@@ -1,18 +1,15 @@
 package dev.torc.acceptance.differential;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -65,22 +62,11 @@ class ScriptsTest {
     /** A pattern for the names of files, to run some only. */
     private static final String WANTED = System.getProperty("torc.differential.scripts", ".*");
 
-    private @Nullable Duel duel;
-
-    /** By the least version of Redis that scripts need. */
-    private final Map<String, Duel> newerDuels = new HashMap<>();
-
-    @BeforeAll
-    void start() {
-        duel = new Duel(Servers.oracle(), Servers.underTest(), Differences.documented());
-    }
+    private final Map<Oracle, Duel> duels = new EnumMap<>(Oracle.class);
 
     @AfterAll
     void stop() {
-        if (duel != null) {
-            duel.close();
-        }
-        newerDuels.values().forEach(Duel::close);
+        duels.values().forEach(Duel::close);
     }
 
     @TestFactory
@@ -97,12 +83,8 @@ class ScriptsTest {
     }
 
     private void run(Script script, Script.Session session) {
-        Duel with = script.redis().isEmpty()
-                ? requireNonNull(duel)
-                : newerDuels.computeIfAbsent(
-                        script.redis(),
-                        version ->
-                                new Duel(Servers.newerRedis(version), Servers.underTest(), Differences.documented()));
+        Duel with = duels.computeIfAbsent(
+                script.oracle(), oracle -> new Duel(oracle.start(), Servers.underTest(), Differences.documented()));
         List<Mismatch> mismatches = with.run(script.steps(), session);
         if (!mismatches.isEmpty()) {
             fail(script.source() + " in " + session + "\n"

@@ -1,5 +1,5 @@
 /**
- * Redis as the oracle: the same bytes go to redis-server and to a
+ * Redis as the oracle: the same bytes go to an {@link dev.torc.acceptance.differential.Oracle} and to a
  * {@link dev.torc.acceptance.differential.ServerUnderTest}, and the replies must be equal byte for byte, but for what
  * {@link dev.torc.acceptance.differential.ReplyRules} knows to depend on time, random numbers or place, and what
  * {@code docs/differences.md} lists as intended.

@@ -1,0 +1,28 @@
+package dev.torc.acceptance.differential;
+
+import java.util.Set;
+
+/**
+ * The families that still play against Redis 7.0. A family leaves this list when it answers as Redis 8.8 does. A word
+ * is the name of a file of scripts, or a group of commands in the random sequences.
+ */
+final class OlderFamilies {
+    private static final Set<String> NAMES = Set.of("""
+            streams consumer-groups stream
+
+            scripts functions
+
+            connection client protocol config server info debug persistence replication users tracking
+
+            command
+
+            strings counters lcs keys expiry scan sort dump bitmaps hashes lists sets sorted-sets hyperloglog geo
+            collections object transactions pubsub events blocking string generic hash list set bitmap sorted-set
+            """.strip().split("\\s+"));
+
+    private OlderFamilies() {}
+
+    static Oracle oracleOf(String name) {
+        return NAMES.contains(name) ? Oracle.REDIS_7 : Oracle.REDIS;
+    }
+}

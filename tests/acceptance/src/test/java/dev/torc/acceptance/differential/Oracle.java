@@ -1,0 +1,34 @@
+package dev.torc.acceptance.differential;
+
+import dev.torc.peers.Programs;
+import java.util.Objects;
+
+/** A server whose replies are right by definition. */
+enum Oracle {
+    /** Redis 8.8, which decides wherever it has a command or an option. */
+    REDIS("TORC_NEWER_REDIS"),
+
+    /** Valkey 9.1, for what only it has. */
+    VALKEY("TORC_VALKEY"),
+
+    /** Redis 7.0, for the families in {@link OlderFamilies}. */
+    REDIS_7("");
+
+    /** The environment variable that holds the program's path. */
+    private final String variable;
+
+    Oracle(String variable) {
+        this.variable = variable;
+    }
+
+    /** Starts the server. Skips the test without its program, see {@link Programs#require}. */
+    ProcessServer start() {
+        if (this == REDIS_7) {
+            Programs.require("redis-server", "redis-server");
+            return ProcessServer.start(name(), Servers.ROOT, "redis-server");
+        }
+        String program = System.getenv(variable);
+        Programs.require(program != null, variable + " names no server");
+        return ProcessServer.start(name(), Servers.ROOT, Objects.requireNonNull(program));
+    }
+}
