@@ -237,6 +237,17 @@ final class ChangeReporter {
         }
     }
 
+    /** Gives the sink a DELETE for a missing key, whose record is 0, or the expiry time that the key has already. */
+    void unchanged(int db, Key key, long record) {
+        ChangeSink sink = keyspace.sink();
+        if (sink != null) {
+            Effect effect = record == 0 ? Effect.DELETE : Effect.EXPIRE_AT;
+            Change c = describe(effect, Cause.COMMAND, db, key.hash(), key.address(), key.length());
+            c.expireAtMs = record == 0 ? Record.NEVER : Record.expireAtMs(record, Record.layout(record));
+            sink.changed(c);
+        }
+    }
+
     /** Reports that a command gave a key this extension, or removed it by 0. */
     void setExtension(int db, Key key, long extension) {
         count(db, key);

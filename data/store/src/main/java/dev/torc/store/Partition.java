@@ -619,6 +619,18 @@ public final class Partition extends PartitionLock {
     }
 
     /**
+     * Reports that a client has declared a key changed, although its command has had no effect. The sink gets an effect
+     * that changes nothing.
+     */
+    public void declareChange(int db, Key key, long nowMs) {
+        long record = find(db, key, nowMs, Access.OBSERVE);
+        if (record == 0) {
+            outdate(db, key);
+        }
+        reporter.unchanged(db, key, record);
+    }
+
+    /**
      * Makes changes that another region has made already. Journal and listeners learn that.
      *
      * @param changes must not unlock the partition

@@ -59,7 +59,7 @@ public final class PartitionStats {
     }
 
     /** Returns the number of changes by commands. Emptying a database counts each of its keys. Never reset. */
-    long changes() {
+    public long changes() {
         return frequent.sum(CHANGES);
     }
 

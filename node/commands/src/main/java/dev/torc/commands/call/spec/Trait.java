@@ -18,6 +18,13 @@ public enum Trait {
     SUBTRACTS,
     /** The command changes only a key's tags. Regions stamp that like a new value. */
     RETAGS,
+    /**
+     * The command only takes, fills in or keeps what is there: it pops, stores if missing, or sets a time to live.
+     * Without an effect it tells other regions nothing, unless its handler makes a {@code Declaration}.
+     */
+    TENTATIVE,
+    /** The command's last, repeated argument names elements. Regions stamp them whether or not they are here. */
+    NAMES_ELEMENTS,
 
     /** The command may create a stream, which servers of format level 1 cannot hold. */
     MAKES_STREAM,

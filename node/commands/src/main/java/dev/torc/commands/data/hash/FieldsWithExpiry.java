@@ -1,6 +1,7 @@
 package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Declaration;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -20,6 +21,9 @@ final class FieldsWithExpiry {
         Collection hash = opened;
         boolean hasTime = options.expireAtMs != Record.NEVER;
         boolean deletes = hasTime && options.expireAtMs <= call.nowMs();
+        if (deletes) {
+            Declaration.of(call).elementsChanged(options.first, options.count);
+        }
         int changed = 0;
         call.reply().array(options.count);
         for (int i = options.first; i < options.first + options.count; i++) {

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Declaration;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
@@ -66,6 +67,9 @@ final class Expiry {
     private static boolean expireAt(Call call, long expireAtMs, int options) {
         Key key = call.key();
         long record = call.findKey(key, Access.WRITE);
+        if (record == 0 && expireAtMs <= call.nowMs()) {
+            Declaration.of(call).keyChanged();
+        }
         if (record == 0 || options != 0 && !applies(record, expireAtMs, options)) {
             return false;
         }

@@ -186,4 +186,13 @@ final class Options {
                 : has(options, PX) ? ExpiryOption.PX : has(options, EXAT) ? ExpiryOption.EXAT : ExpiryOption.PXAT;
         return kind.expireAtMs(call, (int) (options >>> 32));
     }
+
+    /** Returns whether the options have a valid time that is over. Never replies. */
+    static boolean isPast(Call call, long options) {
+        int at = (int) (options >>> 32);
+        if (!has(options, EXAT | PXAT) || !call.isInteger(at)) {
+            return false;
+        }
+        return call.integer(at) > 0 && call.integer(at) <= (has(options, EXAT) ? call.nowMs() / 1000 : call.nowMs());
+    }
 }

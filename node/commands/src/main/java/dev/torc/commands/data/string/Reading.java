@@ -1,6 +1,7 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Declaration;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
@@ -30,6 +31,9 @@ final class Reading {
         Key key = call.key();
         long record = call.find(key);
         if (record == 0) {
+            if (Options.isPast(call, options)) {
+                Declaration.of(call).keyChanged();
+            }
             call.reply().nullValue();
             return;
         }

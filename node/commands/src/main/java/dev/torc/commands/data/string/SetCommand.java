@@ -1,6 +1,7 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Declaration;
 import dev.torc.commands.data.string.Comparisons.Outcome;
 import dev.torc.commands.feature.caching.Tags;
 import dev.torc.commands.feature.interest.Leases;
@@ -46,6 +47,10 @@ final class SetCommand {
         Outcome outcome = check(call, options, record);
         if (outcome == Outcome.ERROR || get && !StringCommands.replyValue(call, record)) {
             return;
+        }
+        boolean onlyFills = Options.has(options, Options.NX | Options.LEASE);
+        if (!onlyFills && (outcome == Outcome.FAILS || expireAtMs != Record.NEVER && expireAtMs <= call.nowMs())) {
+            Declaration.of(call).keyChanged();
         }
         if (outcome == Outcome.FAILS) {
             if (!get) {

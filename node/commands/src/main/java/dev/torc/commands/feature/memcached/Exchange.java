@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.memcached;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Declaration;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
@@ -244,6 +245,11 @@ final class Exchange {
         } else if (expireAtMs != expireAtMs()) {
             record = partition().setExpiry(call().db(), key(), record, expireAtMs);
         }
+    }
+
+    /** Says that the client declares the key changed, whatever its request does here. */
+    void declareChange() {
+        Declaration.of(call).keyChanged();
     }
 
     /** Deletes the key. Returns false if it did not exist. */

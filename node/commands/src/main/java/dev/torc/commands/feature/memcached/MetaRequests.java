@@ -142,6 +142,9 @@ final class MetaRequests {
             return;
         }
         boolean exists = x.record != 0;
+        if (mode != 'E') {
+            x.declareChange();
+        }
         boolean extendsValue = mode == 'A' || mode == 'P';
         boolean compares = flags.has('C') && (flags.unique() != 0 || !extendsValue);
         boolean matches = exists && compares && x.has(flags.unique());
@@ -197,6 +200,7 @@ final class MetaRequests {
         x.count(Counter.CMD_META);
         x.record = x.call().find(x.key(), Access.PEEK);
         boolean exists = x.record != 0;
+        x.declareChange();
         x.count(exists ? Counter.DELETE_HITS : Counter.DELETE_MISSES);
         if (exists && flags.has('C') && !x.has(flags.unique())) {
             reply(x, "EX");
@@ -231,6 +235,7 @@ final class MetaRequests {
         if (!x.find(Access.WRITE)) {
             return;
         }
+        x.declareChange();
         long sum;
         long left;
         if (x.record == 0) {

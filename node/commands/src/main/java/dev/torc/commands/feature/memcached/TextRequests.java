@@ -70,6 +70,9 @@ final class TextRequests {
     private static void store(Exchange x) {
         Verb verb = x.request.verb();
         x.count(Counter.CMD_SET);
+        if (verb != Verb.ADD) {
+            x.declareChange();
+        }
         if (verb != Verb.SET && !x.find(Access.WRITE)) {
             return;
         }
@@ -92,6 +95,7 @@ final class TextRequests {
 
     private static void add(Exchange x) {
         boolean up = x.request.verb() == Verb.INCR;
+        x.declareChange();
         if (!x.find(Access.WRITE)) {
             return;
         }
@@ -139,6 +143,9 @@ final class TextRequests {
         x.record = x.call().find(x.key(), Access.WRITE);
         x.count(x.record == 0 ? Counter.TOUCH_MISSES : Counter.TOUCH_HITS);
         if (x.record == 0) {
+            if (x.request.exptime() < 0) {
+                x.declareChange();
+            }
             reply(x, NOT_FOUND);
         } else {
             x.touch(x.request.exptime());
@@ -150,6 +157,7 @@ final class TextRequests {
         // The look-up deletes an expired key, which then does not count.
         x.record = x.call().find(x.key(), Access.PEEK);
         boolean deleted = x.record != 0;
+        x.declareChange();
         x.delete();
         x.count(deleted ? Counter.DELETE_HITS : Counter.DELETE_MISSES);
         reply(x, deleted ? DELETED : NOT_FOUND);
