@@ -171,6 +171,10 @@ final class SimulatedLoop implements EventLoop {
         connected.accept(address, socket);
     }
 
+    void pass(long ns) {
+        nowNs += ns;
+    }
+
     /** Handles one connection, and advances the time. */
     void step() {
         nowNs += random.nextInt(1_000_000);

@@ -51,6 +51,11 @@ final class Answer {
         return this;
     }
 
+    Answer push(int count) {
+        text.append(resp3 ? '>' : '*').append(count).append("\r\n");
+        return this;
+    }
+
     Answer map(int pairs) {
         text.append(resp3 ? '%' : '*').append(resp3 ? pairs : 2 * pairs).append("\r\n");
         return this;

@@ -55,6 +55,7 @@ public final class ClientLoop {
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueNs));
     private final LoopStats stats = new LoopStats();
     private final Set<Tracking> tracking = new LinkedHashSet<>();
+    private final Set<Subscriptions> subscribers = new LinkedHashSet<>();
     private Placement placement;
     private long nextCheckNs;
     private long nextTrackingCheckNs;
@@ -146,6 +147,7 @@ public final class ClientLoop {
             hotKeys.forgetAll();
         }
         List.copyOf(tracking).forEach(Tracking::moved);
+        List.copyOf(subscribers).forEach(Subscriptions::moved);
         later(RETIRE_NS, () -> links.retire(node -> !isPrimary(node)));
     }
 
@@ -231,6 +233,11 @@ public final class ClientLoop {
     /** Returns the tracking state of each client that has CLIENT TRACKING on. */
     Set<Tracking> tracking() {
         return tracking;
+    }
+
+    /** Returns the subscriptions of each client that has ever had some. */
+    Set<Subscriptions> subscribers() {
+        return subscribers;
     }
 
     /** Returns the loop's hot keys, or null if the proxy keeps none. */

@@ -71,6 +71,9 @@ final class ClientRequest extends Request {
     /** Whether the request needs a connection of its own, because it may block. */
     boolean alone;
 
+    /** The command if it waits for a key; otherwise null. */
+    @Nullable BlockingCommand blocking;
+
     /** Whether the request concerns one node at one moment, so that it must not be sent again. */
     boolean once;
 
@@ -93,6 +96,13 @@ final class ClientRequest extends Request {
     long timeToLiveMs = -1;
 
     long arrivedNs;
+
+    /** Time from which the proxy's patience counts: the arrival, or the end of the last wait for a key. */
+    long patientSinceNs;
+
+    /** Time at which the latest attempt began. */
+    long attemptNs;
+
     int attempts;
 
     /** Why the request must be repeated. The client gets this as an error if repeating does not help. */
@@ -107,7 +117,9 @@ final class ClientRequest extends Request {
 
     @Override
     protected void passed(long address, int replyLength) {
-        if (Memory.getByte(address) == '-') {
+        if (blocking != null) {
+            blocking.passed(address, replyLength);
+        } else if (Memory.getByte(address) == '-') {
             sawPassingError |= PassingError.of(address, replyLength, true) != null;
         } else if (warmsUp && Memory.getByte(address) == ':') {
             timeToLiveMs = Replies.number(address);

@@ -142,12 +142,12 @@ final class Dispatcher {
         return switch (route) {
             case LOCAL ->
                 NodesInfo.isAsked(words) ? splitter.describeNodes(client, spec, words) : local.run(client, spec, words);
-            case BY_KEY -> byKey(client, spec, false);
-            case BLOCKING -> byKey(client, spec, mayBlock(spec));
+            case BY_KEY -> byKey(client, spec, null);
+            case BLOCKING -> byKey(client, spec, blocking(client, spec));
             case ANY, SETTINGS ->
                 isForEachServer(spec)
                         ? splitter.toAll(client, spec, words)
-                        : send(client, spec, ClientRequest.ANY_GROUP, false);
+                        : send(client, spec, ClientRequest.ANY_GROUP, null);
             case SPLIT -> {
                 if (loop.placement().hasFormer() && MultiFetch.standsForGet(spec, words)) {
                     client.queue().answer(MultiFetch.askAlone(words, client.state().resp3));
@@ -156,7 +156,7 @@ final class Dispatcher {
                 int group = keys.of(spec, words, loop.placement());
                 yield group == KeyGroups.SEVERAL
                         ? splitter.split(client, spec, words, keys)
-                        : send(client, spec, group, false);
+                        : send(client, spec, group, null);
             }
             case ALL -> splitter.toAll(client, spec, words);
             case SCAN -> splitter.scan(client, spec, words);
@@ -180,34 +180,24 @@ final class Dispatcher {
                         && placement.connected().size() < placement.shards().size();
     }
 
-    private boolean mayBlock(CommandSpec spec) {
-        return switch (spec.name()) {
-            case "fetch" -> hasWord("wait");
-            case "xread", "xreadgroup" -> hasWord("block");
-            default -> true;
-        };
+    /** Returns the command if it needs a connection of its own, because it may wait for a key. */
+    private @Nullable BlockingCommand blocking(Client client, CommandSpec spec) {
+        BlockingCommand command = BlockingCommand.of(spec, words);
+        // A client that tracks keys shares no connection, and a plain FETCH is tracked only on the usual one.
+        return command != null && !command.namesTimeout() && client.tracking().isOn() ? null : command;
     }
 
-    private boolean hasWord(String word) {
-        for (int i = 1; i < words.count(); i++) {
-            if (words.is(i, word)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean byKey(Client client, CommandSpec spec, boolean alone) {
+    private boolean byKey(Client client, CommandSpec spec, @Nullable BlockingCommand blocking) {
         int group = keys.of(spec, words, loop.placement());
         if (group == KeyGroups.SEVERAL) {
             client.queue().answer(Answer.error(Errors.CROSS_SLOT.text()));
             return true;
         }
-        return send(client, spec, group, alone);
+        return send(client, spec, group, blocking);
     }
 
     /** Sends a command in the bytes that the client has sent. */
-    private boolean send(Client client, CommandSpec spec, int group, boolean alone) {
+    private boolean send(Client client, CommandSpec spec, int group, @Nullable BlockingCommand blocking) {
         HotKeys hot = loop.hotKeys();
         if (hot != null && spec.name().equals("get") && !client.tracking().isOn() && client.user() == null) {
             byte[] known = hot.get(client, words.address(1), words.length(1), group);
@@ -216,6 +206,7 @@ final class Dispatcher {
                 return true;
             }
         }
+        boolean alone = blocking != null;
         if (alone && !client.queue().isEmpty()) {
             client.waitForAll();
             return false;
@@ -236,7 +227,11 @@ final class Dispatcher {
                 loop.warmUp().forget(client, words, keys.positions(spec, words));
             }
         }
-        if (words.isEncoded()) {
+        if (blocking != null) {
+            request.blocking = blocking;
+            request.repliesBefore = blocking.questions();
+            send(client, request, blocking.encode(words, encoder));
+        } else if (words.isEncoded()) {
             send(client, request, words.start(), words.encodedLength());
         } else {
             encoder.all(words);
@@ -323,16 +318,28 @@ final class Dispatcher {
 
     /** Sends a request once more. Returns null, or the reason why it cannot be sent now. */
     @Nullable String sendAgain(Client client, ClientRequest request) {
-        if (!request.asking) {
-            return asError(trySend(client, request, request.address(), request.length()));
+        BlockingCommand blocking = request.blocking;
+        if (request.asking || blocking != null) {
+            int asking = request.asking ? 1 : 0;
+            if (request.asking) {
+                request.asking = false;
+                encoder.command(1).word("ASKING");
+            }
+            if (blocking == null) {
+                encoder.appendCopy(request.address(), request.length());
+                request.repliesBefore += asking;
+            } else {
+                blocking.encodeAgain(request, (loop.nowNs() - request.arrivedNs) / 1_000_000, encoder);
+                request.repliesBefore = asking + blocking.questions();
+            }
+            boolean kept = encoder.isComplete() && loop.parked().keep(request, encoder.address(), encoder.length());
+            encoder.clear();
+            if (!kept) {
+                request.once = true;
+                return asError("no memory");
+            }
         }
-        request.asking = false;
-        request.repliesBefore++;
-        encoder.command(1).word("ASKING");
-        boolean complete = encoder.appendCopy(request.address(), request.length());
-        String problem = complete ? trySend(client, request, encoder.address(), encoder.length()) : "no memory";
-        encoder.clear();
-        return asError(problem);
+        return asError(trySend(client, request, request.address(), request.length()));
     }
 
     private static @Nullable String asError(@Nullable String problem) {

@@ -18,7 +18,7 @@ final class LocalCommands {
         boolean run(Client client, CommandWords words);
     }
 
-    private static final String WRONG_PING = "ERR wrong number of arguments for 'ping' command";
+    static final String WRONG_PING = "ERR wrong number of arguments for 'ping' command";
 
     private final Map<String, Handler> handlers = new HashMap<>();
     private final ClientLoop loop;

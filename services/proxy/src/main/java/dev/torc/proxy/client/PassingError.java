@@ -37,6 +37,15 @@ record PassingError(String text, @Nullable NodeAddress elsewhere, boolean asking
         };
     }
 
+    /** Returns the error for a client, if the reason has not gone in time. The client knows only one server. */
+    String forClient() {
+        return switch (text.split(" ", 2)[0]) {
+            case "MOVED", "ASK" -> "ERR not executed: its key changes its node";
+            case "TRYAGAIN", "UNBLOCKED" -> "ERR not executed:" + text.substring(Math.max(0, text.indexOf(' ')));
+            default -> text;
+        };
+    }
+
     private static @Nullable PassingError redirect(String text, String to, boolean asking) {
         try {
             return new PassingError(text, NodeAddress.parse(to), asking);

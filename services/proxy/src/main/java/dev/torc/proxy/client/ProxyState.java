@@ -35,6 +35,7 @@ public final class ProxyState {
     private final SlowRequests slow = new SlowRequests();
     private final Pause pause = new Pause();
     private final AtomicInteger databases = new AtomicInteger(1);
+    private final AtomicLong subscriptionBytes = new AtomicLong();
     private volatile ClientSettings settings;
     private volatile Placement placement;
 
@@ -44,6 +45,16 @@ public final class ProxyState {
         this.settings = settings;
         this.placement = ClusterPlacement.of(List.of());
         this.topologyHint = topologyHint;
+    }
+
+    /** Whether the names that clients subscribe to still fit an eighth of the heap, with so many bytes more. */
+    boolean hasRoomForSubscriptions(long bytes) {
+        return subscriptionBytes.get() + bytes <= Runtime.getRuntime().maxMemory() / 8;
+    }
+
+    /** Counts the memory of subscriptions that begin or, if negative, end. */
+    void subscriptionsTake(long bytes) {
+        subscriptionBytes.addAndGet(bytes);
     }
 
     String version() {

@@ -129,6 +129,16 @@ final class Replies implements Merge {
         return at + 1;
     }
 
+    /** Returns the content of a bulk string, one character for each byte. */
+    static String text(long bulk) {
+        return Memory.toLatin1(firstElement(bulk), (int) number(bulk));
+    }
+
+    /** Returns the address behind a bulk string. */
+    static long next(long bulk) {
+        return firstElement(bulk) + number(bulk) + 2;
+    }
+
     /** Returns the length of a reply that is known to be complete. */
     static int lengthOf(long address, long end) {
         try {

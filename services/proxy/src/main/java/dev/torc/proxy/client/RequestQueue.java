@@ -28,6 +28,9 @@ final class RequestQueue {
 
     private static final long PAUSE_MAX_NS = 100 * MS;
 
+    private static final String PLACE_UNKNOWN = "ERR not executed: the stream changes its node, and entries might be"
+            + " missed (expected: an id instead of $, or the right to run XREVRANGE)";
+
     /** Most requests and messages that may wait for their turn. */
     private static final int PUSHES_MAX = 1 << 17;
 
@@ -151,6 +154,8 @@ final class RequestQueue {
             loop.proxy().blockedClients().incrementAndGet();
         }
         request.arrivedNs = loop.nowNs();
+        request.patientSinceNs = request.arrivedNs;
+        request.attemptNs = request.arrivedNs;
         request.muted = muted;
     }
 
@@ -229,25 +234,24 @@ final class RequestQueue {
             drop(request);
             return;
         }
+        boolean isError = Memory.getByte(address) == '-';
+        PassingError error = isError ? PassingError.of(address, length, placement.isCluster()) : null;
         NodeLink own = request.own;
         if (own != null && !request.keepsOwn) {
             request.own = null;
-            own.giveBack();
+            if (error == null) {
+                own.giveBack();
+            } else {
+                own.close(); // a node that has become a replica closes it too
+            }
         }
-        if (Memory.getByte(address) == '-') {
-            PassingError error = PassingError.of(address, length, placement.isCluster());
+        if (isError) {
             if ((error != null || request.sawPassingError) && (request.keepsOwn || request.watched)) {
                 endWatch(request);
                 return;
             }
-            if (error != null && wantsRepeat(request)) {
-                request.redirect = error.elsewhere();
-                request.asking = error.asking();
-                loop.suspectTopology();
-                // The client of a pool knows one server, and must not be redirected to another.
-                repeat(
-                        request,
-                        error.elsewhere() == null ? error.text() : "ERR not executed: its key changes its node");
+            if (error != null) {
+                refusedForNow(request, error);
                 return;
             }
             if (request.sawPassingError && wantsRepeat(request)) {
@@ -275,6 +279,30 @@ final class RequestQueue {
         }
         finish(request, address, length);
         goOn();
+    }
+
+    private void refusedForNow(ClientRequest request, PassingError error) {
+        loop.suspectTopology();
+        noteWait(request);
+        if (wantsRepeat(request)) {
+            request.redirect = error.elsewhere();
+            request.asking = error.asking();
+            repeat(request, error.forClient());
+        } else {
+            loop.stats().notExecuted++;
+            finish(request, request.once && request.blocking != null ? PLACE_UNKNOWN : error.forClient());
+            goOn();
+        }
+    }
+
+    /** Renews the patience with a request that has waited for a key at its node, since that time was no trouble. */
+    private void noteWait(ClientRequest request) {
+        BlockingCommand command = request.blocking;
+        if (command != null && loop.nowNs() - request.attemptNs > PAUSE_MAX_NS) {
+            request.patientSinceNs = loop.nowNs();
+            request.attempts = Math.min(request.attempts, 1);
+            request.once |= command.hasLostItsPlace();
+        }
     }
 
     /** Ends a request whose client has gone. */
@@ -308,6 +336,9 @@ final class RequestQueue {
             return;
         }
         loop.suspectTopology();
+        if (fate == Fate.UNKNOWN) {
+            noteWait(request);
+        }
         request.redirect = loop.dispatcher().standIn(request);
         if (request.warmsUp) {
             finish(request, new Answer(client.state().resp3).nullValue().bytes());
@@ -345,7 +376,7 @@ final class RequestQueue {
     private boolean wantsRepeat(ClientRequest request) {
         return request.address() != 0
                 && !request.once
-                && loop.nowNs() - request.arrivedNs < loop.settings().patienceMs() * MS;
+                && loop.nowNs() - request.patientSinceNs < loop.settings().patienceMs() * MS;
     }
 
     private void repeat(ClientRequest request, String problem) {
@@ -489,6 +520,7 @@ final class RequestQueue {
                 continue;
             }
             request.attempts++;
+            request.attemptNs = loop.nowNs();
             loop.stats().repeated++;
             toRepeat--;
             underWay++;

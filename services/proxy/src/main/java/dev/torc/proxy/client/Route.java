@@ -51,7 +51,7 @@ enum Route {
 
     /** Whether such commands are answered by the proxy, or could be refused by one node and run by another. */
     boolean needsCheck() {
-        return this == LOCAL || this == SPLIT;
+        return this == LOCAL || this == SPLIT || this == SUBSCRIBE;
     }
 
     /** Returns the routes of all commands, by {@link CommandSpec#index}. */

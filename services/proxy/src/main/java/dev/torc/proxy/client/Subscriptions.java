@@ -3,190 +3,256 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.proxy.link.NodeLink;
-import dev.torc.proxy.topology.NodeAddress;
-import dev.torc.proxy.topology.Shard;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import dev.torc.proxy.client.Subscription.Kind;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subscriptions of one client, on connections of its own. Channels and patterns use any node, since nodes pass
- * messages on. Shard channels use their slot's node. MONITOR shows the commands of all shards.
+ * The subscriptions of one client. The proxy keeps them and confirms them itself, so they can go from node to node
+ * ({@link SubscriberNodes}) and the client hears nothing of it.
  *
- * <p>Each command is followed by a PING. Its reply shows that the node has answered the command. The client's next
- * command waits for it, so replies keep the order of their requests.
+ * <p>The work goes in rounds. A round tells the nodes what is missing or too much, and ends when all have answered.
+ * What is still unsettled then gets another round, until the proxy's patience ends. The client's next command waits
+ * until the last one is confirmed, so replies keep the order of their requests.
  *
- * <p>If such a node is lost, the client's connection is closed, so that the client knows that it may have missed
- * messages.
+ * <p>If a node with subscriptions is lost, the client's connection is closed, so that the client knows that it may have
+ * missed messages.
  */
 final class Subscriptions {
-    private static final String END = "unsubscribe";
-    private static final String SIGN = "torc:answered";
-    private static final byte[] SIGN_ALONE = new Answer(false).bulk(SIGN).bytes();
-    private static final byte[] SIGN_AS_MESSAGE =
-            new Answer(false).array(2).bulk("pong").bulk(SIGN).bytes();
+    private static final long PAUSE_NS = 20_000_000;
 
     private final ClientLoop loop;
     private final Client client;
-    private final Map<NodeAddress, NodeLink> links = new LinkedHashMap<>();
-    private boolean monitoring;
-    private boolean confirmed;
+    private final SubscriberNodes nodes;
+    private final Monitor monitor;
 
-    /** Nodes that have confirmed a subscription. */
-    private final Set<NodeAddress> subscribed = new HashSet<>();
+    /** The subscriptions that the client has got confirmations for. */
+    private final Set<Subscription> confirmed = new LinkedHashSet<>();
 
-    /** Whether the latest command has ended the last subscription on its connection. */
-    private boolean ended;
+    private int shardChannels;
+    private int hearingEvents;
+
+    /** The names in the client's latest command that are not confirmed yet. */
+    private final Queue<Subscription> changing = new ArrayDeque<>(0);
+
+    private boolean subscribes;
+
+    /** Subscriptions that the nodes may not have as they must. */
+    private final Set<Subscription> unsettled = new LinkedHashSet<>();
+
+    private long unsettledSinceNs;
+    private boolean pausing;
 
     Subscriptions(ClientLoop loop, Client client) {
         this.loop = loop;
         this.client = client;
+        this.nodes = new SubscriberNodes(client, this);
+        this.monitor = new Monitor(client);
     }
 
     boolean areThere() {
-        return !links.isEmpty();
+        return !confirmed.isEmpty() || monitor.isOn();
     }
 
-    /**
-     * Whether a command belongs on the subscription connections: it is about messages, or the client is subscribed in
-     * RESP2, where one connection takes all commands.
-     */
+    /** Whether a command is about messages, or the client is subscribed in RESP2, where few others are allowed. */
     boolean takes(CommandSpec spec, Route route) {
         if (route == Route.SUBSCRIBE) {
             return true;
         }
-        boolean ends = spec.name().equals("quit") || spec.name().equals("reset");
-        return !links.isEmpty() && !client.state().resp3 && !ends;
+        return areThere()
+                && !client.state().resp3
+                && !spec.name().equals("quit")
+                && !spec.name().equals("reset")
+                && !(spec.name().equals("ping") && confirmed.isEmpty());
     }
 
-    private static boolean isAboutSubscriptions(CommandSpec spec) {
-        return spec.changesSubscriptions()
-                || spec.name().equals("ping")
-                || spec.name().equals("monitor");
-    }
-
-    /** Sends a command. Returns false if it must first wait for earlier replies. */
+    /** Runs a command. Returns false if it must first wait for earlier replies. */
     boolean dispatch(CommandSpec spec, CommandWords words, Encoder encoder) {
         if (!client.queue().isEmpty()) {
             client.waitForAll();
             return false;
         }
-        if (!isAboutSubscriptions(spec)) {
+        if (spec.changesSubscriptions()) {
+            change(Kind.of(spec.name()), !spec.name().endsWith("unsubscribe"), words);
+        } else if (spec.name().equals("monitor")) {
+            monitor.begin(encoder);
+        } else if (!spec.name().equals("ping")) {
             client.queue().answer(Answer.error(Errors.notWhileSubscribed(spec.fullName())));
-            return true;
-        }
-        List<Shard> shards = shards(spec, words);
-        if (shards.isEmpty()) {
+        } else if (words.count() > 2) {
+            client.queue().answer(Answer.error(LocalCommands.WRONG_PING));
+        } else {
+            String text = words.count() == 2 ? words.text(1) : "";
             client.queue()
-                    .answer(Answer.error(
-                            "CLUSTERDOWN no node for '" + spec.name() + "' (expected: a cluster that is up)"));
-            return true;
-        }
-        boolean monitors = spec.name().equals("monitor");
-        if (monitors && !loop.settings().tenants().all().stream().allMatch(client.state()::sees)) {
-            client.queue()
-                    .answer(Answer.error(
-                            "ERR MONITOR would show the commands of other tenants (expected: sent to a node itself)"));
-            return true;
-        }
-        monitoring |= monitors;
-        ended = false;
-        for (Shard shard : shards) {
-            NodeLink link = link(shard.primary());
-            encoder.all(words);
-            if (!monitors) {
-                encoder.command(2).word("PING").word(SIGN);
-                client.waitForNode();
-            }
-            if (link == null || !link.tell(encoder.address(), encoder.length())) {
-                client.breakOff("the node of its subscriptions cannot be reached");
-            }
-            encoder.clear();
+                    .answer(new Answer(false).array(2).bulk("pong").bulk(text).bytes());
         }
         return true;
     }
 
-    private List<Shard> shards(CommandSpec spec, CommandWords words) {
-        List<Shard> all = loop.placement().shards();
-        if (spec.name().equals("monitor")) {
-            return all;
+    private void change(Kind kind, boolean subscribing, CommandWords words) {
+        subscribes = subscribing;
+        long bytes = 0;
+        for (int i = 1; i < words.count(); i++) {
+            bytes += Subscription.heapBytes(words.length(i));
         }
-        boolean ofSlot = spec.name().equals("ssubscribe") || spec.name().equals("sunsubscribe") && words.count() > 1;
-        if (ofSlot) {
-            Shard shard = loop.placement().shard(loop.placement().group(words.address(1), words.length(1)));
-            return shard == null ? List.of() : List.of(shard);
-        }
-        List<Shard> connected = loop.placement().connected();
-        return connected.isEmpty() ? connected : List.of(connected.get((int) (client.id() % connected.size())));
-    }
-
-    private @Nullable NodeLink link(NodeAddress node) {
-        NodeLink link = links.get(node);
-        if (link == null) {
-            link = client.links().open(node, client.linkKind());
-            if (link != null) {
-                link.expectOnlyMessages();
-                link.listen((address, length) -> message(node, address, length));
-                link.whenClosed(() -> lost(node));
-                links.put(node, link);
-            }
-        }
-        return link;
-    }
-
-    private void message(NodeAddress node, long address, int length) {
-        if (monitoring && confirmed && length == Answer.OK.length && Memory.getByte(address + 1) == 'O') {
-            return; // other nodes only repeat the first one's confirmation
-        }
-        if (is(SIGN_ALONE, address, length) || is(SIGN_AS_MESSAGE, address, length)) {
-            NodeLink link = ended && !client.state().resp3 ? links.remove(node) : null;
-            if (link != null) {
-                subscribed.remove(node);
-                link.close();
-            }
-            client.nodeIsReady();
+        if (subscribes && !loop.proxy().hasRoomForSubscriptions(bytes)) {
+            client.queue().answer(Answer.error("OOM too many subscriptions (expected: a larger heap of the proxy)"));
             return;
         }
-        confirmed |= monitoring;
+        for (int i = 1; i < words.count(); i++) {
+            changing.add(new Subscription(kind, words.text(i)));
+        }
+        if (changing.isEmpty()) {
+            confirmed.stream().filter(each -> each.kind() == kind).forEach(changing::add);
+        }
+        if (changing.isEmpty()) {
+            tell(kind, null);
+            return;
+        }
+        client.waitForNode();
+        loop.subscribers().add(this);
+        doubt(List.copyOf(changing));
+    }
+
+    /** Checks all subscriptions, because the placement has changed. */
+    void moved() {
+        doubt(List.copyOf(confirmed));
+    }
+
+    /** Called when a node has ended a subscription: at the proxy's request, or because its slot has moved. */
+    void ended(Subscription subscription) {
+        if (!unsettled.contains(subscription)) {
+            doubt(List.of(subscription));
+        }
+    }
+
+    private void doubt(List<Subscription> some) {
+        unsettledSinceNs = loop.nowNs();
+        unsettled.addAll(some);
+        beginRound();
+    }
+
+    private void beginRound() {
+        if (nodes.isBusy() || unsettled.isEmpty()) {
+            return;
+        }
+        Encoder encoder = new Encoder(loop.memory().pool());
+        Set<Subscription> changed = Set.copyOf(changing);
+        List.copyOf(unsettled).forEach(each -> nodes.settle(each, isWanted(each, changed), encoder));
+        answered();
+    }
+
+    private boolean isWanted(Subscription subscription, Set<Subscription> changed) {
+        return changed.contains(subscription) ? subscribes : confirmed.contains(subscription);
+    }
+
+    /** Ends the round if no node owes an answer. */
+    void answered() {
+        if (nodes.isBusy()) {
+            return;
+        }
+        confirm();
+        Set<Subscription> changed = Set.copyOf(changing);
+        unsettled.removeIf(each -> nodes.isSettled(each, isWanted(each, changed)));
+        if (unsettled.isEmpty()) {
+            nodes.closeUnused();
+        } else if (loop.nowNs() - unsettledSinceNs >= loop.settings().patienceMs() * 1_000_000) {
+            giveUp(unsettled.iterator().next(), "ERR not executed: no node takes the subscription");
+        } else if (!pausing) {
+            pausing = true;
+            loop.suspectTopology();
+            loop.later(PAUSE_NS, () -> {
+                pausing = false;
+                beginRound();
+            });
+        }
+    }
+
+    /** Confirms the names of the client's command in their order, as far as the nodes have. */
+    void confirm() {
+        while (!changing.isEmpty() && nodes.isSettled(changing.element(), subscribes)) {
+            Subscription next = changing.remove();
+            if (subscribes ? confirmed.add(next) : confirmed.remove(next)) {
+                count(next, subscribes ? 1 : -1);
+            }
+            tell(next.kind(), next.name());
+            if (changing.isEmpty()) {
+                client.nodeIsReady();
+            }
+        }
+    }
+
+    private void count(Subscription subscription, int more) {
+        shardChannels += subscription.kind() == Kind.SHARD_CHANNEL ? more : 0;
+        hearingEvents += subscription.hearsEvents() ? more : 0;
+        loop.proxy()
+                .subscriptionsTake(
+                        more * Subscription.heapBytes(subscription.name().length()));
+    }
+
+    private void tell(Kind kind, @Nullable String name) {
+        Answer answer = new Answer(client.state().resp3).push(3).bulk(kind.confirmation(subscribes));
+        int count = kind == Kind.SHARD_CHANNEL ? shardChannels : confirmed.size() - shardChannels;
+        client.message((name == null ? answer.nullValue() : answer.bulk(name))
+                .integer(count)
+                .bytes());
+    }
+
+    /** Takes a node's error. One that passes leaves the subscription to the next round. */
+    void refused(Subscription subscription, long address, int length) {
+        if (PassingError.of(address, length, true) == null && unsettled.contains(subscription)) {
+            giveUp(subscription, Memory.toLatin1(address + 1, length - 3));
+        }
+    }
+
+    private void giveUp(Subscription subscription, String error) {
+        if (confirmed.contains(subscription)) {
+            client.breakOff("a subscription could not follow the cluster: " + error);
+        } else if (changing.contains(subscription)) {
+            changing.clear();
+            client.message(Answer.error(error));
+            client.nodeIsReady();
+            doubt(List.of()); // the command's other names end where they have begun
+        }
+    }
+
+    /** Passes a message on, unless it comes before its confirmation, or the client gets it from another node. */
+    void message(SubscriberLink from, long address, int length) {
+        if (hearingEvents > 0 || !unsettled.isEmpty()) {
+            long type = Replies.firstElement(address);
+            long name = Replies.next(type);
+            Subscription by = new Subscription(Kind.of(Replies.text(type)), Replies.text(name));
+            String channel = by.kind() == Kind.PATTERN ? Replies.text(Replies.next(name)) : by.name();
+            if (!confirmed.contains(by) || by.hearsEvents() && !nodes.isSourceOf(channel, from)) {
+                return;
+            }
+        }
         client.message(address, length);
-        if (Memory.getByte(address) != '-') {
-            subscribed.add(node);
+    }
+
+    void lost(SubscriberLink link) {
+        if (!nodes.forget(link)) {
+            return;
         }
-        ended |= endsLast(address, length) || !subscribed.contains(node);
-    }
-
-    private static boolean is(byte[] expected, long address, int length) {
-        return length == expected.length && Arrays.equals(expected, Memory.toArray(address, length));
-    }
-
-    /** Whether a message says that no subscription is left: {@code unsubscribe}, a channel or null, and 0. */
-    private static boolean endsLast(long address, int length) {
-        if (length < 20 || Memory.getByte(address + length - 4) != ':' || Memory.getByte(address + length - 3) != '0') {
-            return false;
-        }
-        String begin = Memory.toLatin1(address, Math.min(length, 24));
-        return begin.contains(END);
-    }
-
-    private void lost(NodeAddress node) {
-        if (links.remove(node) != null) {
+        if (link.held().stream().anyMatch(confirmed::contains)) {
             client.breakOff("the node of its subscriptions was lost");
+        } else {
+            unsettled.addAll(link.held());
+            answered();
         }
     }
 
     /** Ends all subscriptions. */
     void close() {
-        List<NodeLink> open = new ArrayList<>(links.values());
-        links.clear();
-        subscribed.clear();
-        monitoring = false;
-        confirmed = false;
-        open.forEach(NodeLink::close);
+        confirmed.forEach(each -> count(each, -1));
+        confirmed.clear();
+        changing.clear();
+        unsettled.clear();
+        nodes.close();
+        monitor.close();
+        loop.subscribers().remove(this);
     }
 }

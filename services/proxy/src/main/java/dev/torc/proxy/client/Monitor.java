@@ -1,0 +1,73 @@
+package dev.torc.proxy.client;
+
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.topology.Shard;
+import java.util.ArrayList;
+import java.util.List;
+
+/** MONITOR of one client: shows the commands of all shards, on connections of the client's own. */
+final class Monitor {
+    private final Client client;
+    private final List<NodeLink> links = new ArrayList<>(0);
+    private boolean confirmed;
+
+    Monitor(Client client) {
+        this.client = client;
+    }
+
+    boolean isOn() {
+        return !links.isEmpty();
+    }
+
+    void begin(Encoder encoder) {
+        ClientLoop loop = client.loop();
+        if (!loop.settings().tenants().all().stream().allMatch(client.state()::sees)) {
+            client.queue()
+                    .answer(Answer.error(
+                            "ERR MONITOR would show the commands of other tenants (expected: sent to a node itself)"));
+        } else if (loop.placement().shards().isEmpty()) {
+            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
+        } else if (!isOn()) {
+            encoder.command(1).word("MONITOR");
+            loop.placement().shards().forEach(shard -> watch(shard, encoder));
+            encoder.clear();
+        }
+    }
+
+    private void watch(Shard shard, Encoder command) {
+        NodeLink link = client.links().open(shard.primary(), client.linkKind());
+        if (link == null || !link.tell(command.address(), command.length())) {
+            client.breakOff("a node that it monitors cannot be reached");
+            return;
+        }
+        links.add(link);
+        link.expectOnlyMessages();
+        link.listen(this::show);
+        link.whenClosed(() -> {
+            if (links.contains(link)) {
+                client.breakOff("a node that it monitors was lost");
+            }
+        });
+    }
+
+    private void show(long address, int length) {
+        boolean refuses = Memory.getByte(address) == '-';
+        boolean confirms = length == Answer.OK.length && Memory.getByte(address + 1) == 'O';
+        if (!confirms || !confirmed) { // other nodes only repeat the first one's confirmation
+            client.message(address, length);
+        }
+        confirmed = true;
+        if (refuses) {
+            close();
+        }
+    }
+
+    void close() {
+        List<NodeLink> open = List.copyOf(links);
+        links.clear();
+        confirmed = false;
+        open.forEach(NodeLink::close);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.torc.proxy.client;
+
+import dev.torc.memory.Memory;
+import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.topology.NodeAddress;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Queue;
+import java.util.Set;
+
+/**
+ * One client's connection for messages from one node, and what it has subscribed to there.
+ *
+ * <p>Each command is followed by a PING. Its reply shows which command an error belongs to, because a node also ends
+ * subscriptions by itself.
+ */
+final class SubscriberLink {
+    private static final String SIGN = "torc:answered";
+    private static final byte[] SIGN_ALONE = new Answer(false).bulk(SIGN).bytes();
+    private static final byte[] SIGN_AS_MESSAGE =
+            new Answer(false).array(2).bulk("pong").bulk(SIGN).bytes();
+
+    private final Subscriptions owner;
+    private final NodeLink link;
+    private final Set<Subscription> held = new HashSet<>();
+    private final Queue<Subscription> asked = new ArrayDeque<>();
+
+    SubscriberLink(Subscriptions owner, NodeLink link) {
+        this.owner = owner;
+        this.link = link;
+        link.expectOnlyMessages();
+        link.listen(this::received);
+        link.whenClosed(() -> owner.lost(this));
+    }
+
+    NodeAddress node() {
+        return link.node();
+    }
+
+    /** Returns the subscriptions that the node has confirmed. */
+    Set<Subscription> held() {
+        return held;
+    }
+
+    /** Whether the node owes an answer. */
+    boolean isBusy() {
+        return !asked.isEmpty();
+    }
+
+    void change(Subscription subscription, boolean subscribes, Encoder encoder) {
+        encoder.command(2).word(subscription.kind().command(subscribes)).word(subscription.name());
+        encoder.command(2).word("PING").word(SIGN);
+        asked.add(subscription);
+        if (!encoder.isComplete() || !link.tell(encoder.address(), encoder.length())) {
+            link.close();
+        }
+        encoder.clear();
+    }
+
+    private void received(long address, int length) {
+        if (is(SIGN_ALONE, address, length) || is(SIGN_AS_MESSAGE, address, length)) {
+            asked.poll();
+            if (asked.isEmpty()) {
+                owner.answered();
+            }
+        } else if (Memory.getByte(address) == '-') {
+            Subscription refused = asked.peek();
+            if (refused != null) {
+                owner.refused(refused, address, length);
+            }
+        } else {
+            long type = Replies.firstElement(address);
+            if (Memory.getByte(Replies.next(type) - 4) == 'g') { // "message", "pmessage" or "smessage"
+                owner.message(this, address, length);
+            } else {
+                confirmed(Replies.text(type), Replies.text(Replies.next(type)));
+            }
+        }
+    }
+
+    private void confirmed(String type, String name) {
+        Subscription subscription = new Subscription(Subscription.Kind.of(type), name);
+        if (!type.endsWith("unsubscribe")) {
+            held.add(subscription);
+            owner.confirm();
+        } else if (held.remove(subscription)) {
+            owner.ended(subscription);
+        }
+    }
+
+    private static boolean is(byte[] expected, long address, int length) {
+        return length == expected.length && Arrays.equals(expected, Memory.toArray(address, length));
+    }
+
+    void close() {
+        link.close();
+    }
+}
