@@ -12,9 +12,11 @@ public enum Trait {
     /** The command uses every database, so a user who has only some may not run it. */
     ALL_DATABASES,
 
-    /** The command adds its second argument, or 1, to a counter. Regions add up what each of them has added. */
+    /** The command adds to a string, a field or a score. Regions add up what each of them has added. */
     ADDS,
-    /** The command subtracts its second argument, or 1, from a counter. Regions treat it like {@link #ADDS}. */
+    /** The command does the same if it has the option INCR. */
+    ADDS_BY_OPTION,
+    /** The command subtracts from a counter. Regions treat it like {@link #ADDS}. */
     SUBTRACTS,
     /** The command changes only a key's tags. Regions stamp that like a new value. */
     RETAGS,

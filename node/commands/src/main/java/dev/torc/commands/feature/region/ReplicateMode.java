@@ -10,6 +10,7 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,11 @@ final class ReplicateMode {
         return values;
     }
 
+    /** Returns the lowest stamp that an element keeps. */
+    long oldestKept(long nowMs) {
+        return Stamp.of(nowMs - regions.keptMs(), 0);
+    }
+
     // ---- reading
 
     /**
@@ -56,7 +62,7 @@ final class ReplicateMode {
         if (record == 0) {
             return known == null
                     ? KeyState.UNKNOWN
-                    : withoutValue(known, stamps.hasLostTaggedString(partition, key, 0, nowMs));
+                    : withoutValue(known, stamps.hasLostTaggedValue(partition, key, 0, nowMs));
         }
         int type = Record.plainType(record);
         String extension = values.extension(record);
@@ -73,15 +79,13 @@ final class ReplicateMode {
         return new KeyState(known.base(), type, value, extension, known.expiry(), known.parts(), Map.of());
     }
 
-    /** Leaves out elements that were evicted with the value, and a count that may have been invalidated. */
+    /** Leaves out elements that were evicted with the value, and counts that may have been invalidated. */
     private static KeyState withoutValue(KeyState known, boolean hadTags) {
         if (hadTags) {
             return new KeyState(known.base(), known.type(), null, "", known.expiry(), Map.of(), Map.of());
         }
-        Map<String, Element> removed = new HashMap<>(known.elements());
-        removed.values().removeIf(Element::isThere);
-        return new KeyState(
-                known.base(), known.type(), known.value(), "", known.expiry(), known.parts(), Map.copyOf(removed));
+        Map<String, Element> kept = withStamps(Map.of(), known.elements());
+        return new KeyState(known.base(), known.type(), known.value(), "", known.expiry(), known.parts(), kept);
     }
 
     private static Map<String, Element> withStamps(Map<String, Element> there, Map<String, Element> stamped) {
@@ -89,8 +93,8 @@ final class ReplicateMode {
         stamped.forEach((name, stamp) -> {
             Element value = there.get(name);
             if (value != null) {
-                elements.put(name, new Element(stamp.stamp(), true, value.score(), value.value()));
-            } else if (!stamp.isThere()) {
+                elements.put(name, new Element(stamp.stamp(), true, value.score(), value.value(), stamp.count()));
+            } else if (!stamp.isThere() || stamp.count() != null) {
                 elements.put(name, stamp);
             }
         });
@@ -101,7 +105,7 @@ final class ReplicateMode {
 
     /** Applies another region's state. Returns whether it was news. */
     boolean merge(Partition partition, Key key, StateEvent told, long nowMs) {
-        KeyState event = told.state().since(Stamp.of(nowMs - regions.keptMs(), 0));
+        KeyState event = told.state().since(oldestKept(nowMs));
         if (told.isPart()) {
             KeyState head = read(partition, key, nowMs, Set.of());
             int order = Merge.compareBases(head, event);
@@ -115,7 +119,7 @@ final class ReplicateMode {
     }
 
     private boolean merge(Partition partition, Key key, KeyState event, long nowMs) {
-        KeyState known = read(partition, key, nowMs, event.elements().keySet());
+        KeyState known = read(partition, key, nowMs, event.elements().keySet()).since(oldestKept(nowMs));
         KeyState merged = Merge.of(known, event);
         if (merged.equals(known) || isGoneHere(known, event)) {
             return false;
@@ -188,20 +192,35 @@ final class ReplicateMode {
 
     /** Changes the elements that differ. Both states have only those that the other region has told. */
     private boolean changeElements(Partition partition, Key key, KeyState known, KeyState merged, long nowMs) {
-        Map<String, Element> changes = new HashMap<>(merged.elements());
-        changes.entrySet()
-                .removeIf(change -> change.getValue().equals(known.elements().get(change.getKey())));
         long record = values.find(partition, key, nowMs);
+        Map<String, Element> changes = new HashMap<>();
+        merged.elements().forEach((name, element) -> {
+            // The stamps know an element that counts even if it was evicted.
+            boolean isEvicted = element.count() != null && !values.has(partition, record, name);
+            if (isEvicted || !element.equals(known.elements().get(name))) {
+                changes.put(name, element);
+            }
+        });
         // A change in place keeps the tags that this region has, and an evicted collection has none.
-        if (!merged.extension().equals(known.extension())
-                || !values.changeElements(partition, key, record, merged.type(), changes, nowMs)) {
-            Map<String, Element> all =
-                    new HashMap<>(read(partition, key, nowMs, null).elements());
-            all.putAll(changes);
-            return values.storeElements(partition, key, merged.changed(merged.type(), all), nowMs);
+        return merged.extension().equals(known.extension())
+                ? putElements(partition, key, merged, changes, nowMs)
+                : storeAnew(partition, key, merged, changes, nowMs);
+    }
+
+    /** Changes some elements of a collection, and gives it the state's expiry time. Returns whether it exists. */
+    boolean putElements(Partition partition, Key key, KeyState state, Map<String, Element> changes, long nowMs) {
+        if (!values.changeElements(partition, key, values.find(partition, key, nowMs), state.type(), changes, nowMs)) {
+            return storeAnew(partition, key, state, changes, nowMs);
         }
-        expire(partition, key, merged.expiry().atMs(), nowMs);
+        expire(partition, key, state.expiry().atMs(), nowMs);
         return values.find(partition, key, nowMs) != 0;
+    }
+
+    private boolean storeAnew(Partition partition, Key key, KeyState state, Map<String, Element> changes, long nowMs) {
+        Map<String, Element> all =
+                new HashMap<>(read(partition, key, nowMs, null).elements());
+        all.putAll(changes);
+        return values.storeElements(partition, key, state.changed(state.type(), all), nowMs);
     }
 
     private void expire(Partition partition, Key key, long expireAtMs, long nowMs) {
@@ -243,7 +262,9 @@ final class ReplicateMode {
         boolean isHere = !state.exists(nowMs)
                 || state.value() != null
                 || StampRecords.hasElements(state.type()) && !state.elements().isEmpty();
-        return isHere ? new StateEvent(state, false) : null;
+        // Of an evicted collection, only the elements that count are left.
+        boolean isPart = record == 0 && StampRecords.hasElements(state.type()) && state.exists(nowMs);
+        return isHere ? new StateEvent(state, isPart) : null;
     }
 
     /**
@@ -260,7 +281,10 @@ final class ReplicateMode {
         if (stamped == null) {
             return null;
         }
-        KeyState state = read(partition, key, nowMs, stamped.elements().keySet());
+        Set<String> late = new HashSet<>(stamped.elements().keySet());
+        late.removeIf(name ->
+                stamped.elements().get(name) instanceof Element element && element.newest() < oldestKept(nowMs));
+        KeyState state = read(partition, key, nowMs, late);
         long there = state.elements().values().stream().filter(Element::isThere).count();
         return new StateEvent(state, there < values.count(partition, record));
     }

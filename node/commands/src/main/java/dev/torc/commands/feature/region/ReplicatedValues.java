@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.region;
 
+import dev.torc.commands.feature.region.state.Count;
 import dev.torc.commands.feature.region.state.Element;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.memory.NativeBuffer;
@@ -20,6 +21,7 @@ import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -68,6 +70,13 @@ final class ReplicatedValues {
         }
     }
 
+    /** Returns the number that a string is, or null. */
+    @Nullable BigDecimal number(Partition partition, long record) {
+        boolean isShort =
+                Record.type(record) == Record.STRING && Record.valueLength(Record.layout(record)) <= Count.TEXT_MAX;
+        return isShort ? Count.number(text(partition, record)) : null;
+    }
+
     /** Returns an entry's extension without memcached's number, which differs between regions. */
     String extension(long record) {
         long own = Record.extension(record, Record.layout(record));
@@ -99,6 +108,11 @@ final class ReplicatedValues {
             }
         }
         return elements;
+    }
+
+    /** @param record a collection's record, or 0 */
+    boolean has(Partition partition, long record, String name) {
+        return record != 0 && view.open(partition, record).find(names.of(name), names.length()) != 0;
     }
 
     int count(Partition partition, long record) {

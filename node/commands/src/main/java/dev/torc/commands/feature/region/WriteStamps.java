@@ -4,22 +4,25 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.region.state.Count;
 import dev.torc.commands.feature.region.state.Element;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Stamp;
-import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.values.Kind;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs commands, and gives a stamp to what they have written to keys in replicate mode. One per event loop.
  *
- * <p>INCR and its kin add to this region's part of a counter. Changes of sets, sorted sets and hashes concern the
- * changed elements. All other writes replace the value as a whole.
+ * <p>INCR, HINCRBY, ZINCRBY and their kin add to this region's part of a number. Changes of sets, sorted sets and
+ * hashes concern the changed elements. All other writes replace the value as a whole.
  */
 public final class WriteStamps {
     private static final StateKey<Call, WriteStamps> KEY =
@@ -28,6 +31,7 @@ public final class WriteStamps {
     private final LocalRegion regions;
     private final ReplicateMode mode;
     private final HomeRegions homes;
+    private final Increments increments;
     private final NativeText name = new NativeText();
     private final Key key = new Key();
 
@@ -35,6 +39,7 @@ public final class WriteStamps {
         this.regions = regions;
         this.mode = new ReplicateMode(regions, call.keyspace());
         this.homes = new HomeRegions(regions);
+        this.increments = new Increments(regions, mode);
     }
 
     /** Runs a command that writes, under its locks. */
@@ -48,6 +53,7 @@ public final class WriteStamps {
             call.reply().error(refusal);
             return;
         }
+        Increments.Found found = increments.prepare(call);
         OwnWrites.OfThread noted = regions.writes.ofThread();
         boolean isInner = noted.isOpen;
         noted.isOpen = true;
@@ -56,36 +62,46 @@ public final class WriteStamps {
         } finally {
             noted.isOpen = false; // what follows are no commands
             try {
-                noted.take().forEach(write -> stamp(call, write));
+                noted.take().forEach(write -> stamp(call, write, found));
             } finally {
-
                 noted.isOpen = isInner;
             }
         }
     }
 
-    private void stamp(Call call, UnstampedWrite write) {
+    /** @param found what the command has added to, if it is an increment */
+    private void stamp(Call call, UnstampedWrite write, Increments.@Nullable Found found) {
         key.set(name.of(write.key), write.key.length, call.keyspace().hasher());
-        stamp(call, call.partition(key), write);
-    }
-
-    private void stamp(Call call, Partition partition, UnstampedWrite write) {
+        Partition partition = call.partition(key);
         long nowMs = call.nowMs();
         long record = mode.values().find(partition, key, nowMs);
+        if (record != 0 && write.isWhole && write.type == 0 && call.spec().has(Trait.MAKES_EXPIRING_HASH)) {
+            narrowToExpiringFields(partition, record, write);
+        }
         int type = record == 0 ? write.type : Record.plainType(record);
         KeyState before = before(partition, record, write, nowMs);
         long stamp = regions.clock.next(nowMs, regions.config().number(), before.newest());
         boolean mayGrow = before.type() == type || before.type() == KeyState.DELETED;
         boolean isTagged = write.isExtension && call.spec().has(Trait.RETAGS);
-        if (record != 0 && write.isWhole && mayGrow && isSum(call)) {
-            add(call, partition, record, before, stamp);
+        BigDecimal reply = found == null ? null : increments.number(partition, record, found.element());
+        if (found != null && reply != null && type == Record.STRING && write.isWhole && mayGrow) {
+            KeyState added = before.added(type, Stamp.region(stamp), stamp, found.number(), reply);
+            write(partition, withExpiry(added, record, stamp), nowMs);
         } else if (write.isWhole || isTagged || !mayGrow) {
-            KeyState stored = record == 0
-                    ? KeyState.deleted(stamp)
-                    : KeyState.stored(stamp, type, null, "", Record.expireAtMs(record, Record.layout(record)));
-            write(partition, stored, nowMs);
+            write(partition, record == 0 ? KeyState.deleted(stamp) : stored(partition, record, stamp), nowMs);
         } else if (!write.elements.isEmpty()) {
-            Map<String, Element> changes = elements(partition, record, write.elements, stamp);
+            Map<String, Element> changes = elements(partition, record, before, write.elements, stamp);
+            if (found != null && reply != null && found.element() instanceof String counting) {
+                Element old = before.elements()
+                        .getOrDefault(counting, Element.removed(Stamp.NONE))
+                        .current(nowMs);
+                Count count = old.added(stamp, found.number(), reply);
+                changes.computeIfPresent(
+                        counting,
+                        (_, now) -> type == Record.HASH
+                                ? Element.field(old.stamp(), now.score(), count)
+                                : Element.member(old.stamp(), count));
+            }
             KeyState after = withExpiry(before.changed(type, changes), record, stamp);
             if (before.type() == type) {
                 mode.stamps().change(partition, key, after, mode.forgetAtMs(partition, key, after, nowMs), nowMs);
@@ -102,13 +118,21 @@ public final class WriteStamps {
         }
     }
 
+    /** The store writes a hash anew when its first fields get an expiry time. Only those fields have changed. */
+    private void narrowToExpiringFields(Partition partition, long record, UnstampedWrite write) {
+        mode.values().elements(partition, record, null).forEach((field, element) -> {
+            if (element.score() != Kind.NEVER) {
+                write.addElement(field);
+                write.isWhole = false;
+            }
+        });
+    }
+
     /** Returns what was known of the key, without its value. */
     private KeyState before(Partition partition, long record, UnstampedWrite write, long nowMs) {
-        KeyState known = mode.stamps().read(partition, key, nowMs, write.elements);
+        KeyState known = mode.stamps().current(partition, key, record, write.elements, nowMs);
         if (known != null) {
-            return mode.stamps().hasLostTaggedString(partition, key, record, nowMs)
-                    ? KeyState.deleted(known.base() + 1) // all regions find the same stamp, so new counts add up
-                    : known.current(nowMs);
+            return known.since(mode.oldestKept(nowMs));
         }
         return record == 0
                 ? KeyState.UNKNOWN
@@ -125,31 +149,39 @@ public final class WriteStamps {
         return record == 0 || expireAtMs == state.expiry().atMs() ? state : state.expiring(stamp, expireAtMs);
     }
 
-    private static boolean isSum(Call call) {
-        return call.spec().has(Trait.ADDS) || call.spec().has(Trait.SUBTRACTS);
+    /** Returns the state of a value that was stored as a whole. It has the value only if that is a number. */
+    private KeyState stored(Partition partition, long record, long stamp) {
+        String number = mode.values().number(partition, record) == null
+                ? null
+                : mode.values().text(partition, record);
+        return KeyState.stored(
+                stamp, Record.plainType(record), number, "", Record.expireAtMs(record, Record.layout(record)));
     }
 
-    private void add(Call call, Partition partition, long record, KeyState before, long stamp) {
-        long by = call.count() == 2 ? 1 : Numbers.parseLong(call.address(2), call.length(2));
-        by = call.spec().has(Trait.SUBTRACTS) ? -by : by;
-        long after = Long.parseLong(mode.values().text(partition, record));
-        KeyState added =
-                withExpiry(before.added(Record.STRING, Stamp.region(stamp), stamp, by, after - by), record, stamp);
-        String total = added.text();
-        if (total != null && !total.equals(Long.toString(after))) {
-            // The value had been evicted. Other regions still know it.
-            mode.values().storeText(partition, key, total, "", added.expiry().atMs(), call.nowMs());
-        }
-        write(partition, added, call.nowMs());
-    }
-
-    private Map<String, Element> elements(Partition partition, long record, Set<String> names, long stamp) {
+    private Map<String, Element> elements(
+            Partition partition, long record, KeyState before, Set<String> names, long stamp) {
         Map<String, Element> there = record == 0 ? Map.of() : mode.values().elements(partition, record, names);
         Map<String, Element> changes = new HashMap<>();
         for (String each : names) {
-            Element element = there.get(each);
-            changes.put(each, element == null ? Element.removed(stamp) : new Element(stamp, true, element.score(), ""));
+            Element now = there.get(each);
+            changes.put(
+                    each,
+                    now == null
+                            ? Element.removed(stamp)
+                            : changed(before.elements().get(each), now, stamp));
         }
         return changes;
+    }
+
+    /** A field that only gets another expiry time goes on counting. */
+    private static Element changed(@Nullable Element old, Element now, long stamp) {
+        if (old != null
+                && old.count() instanceof Count count
+                && !now.value().isEmpty()
+                && now.value().equals(old.value())
+                && now.score() != old.score()) {
+            return Element.field(old.stamp(), now.score(), old.added(stamp, count.total(), count.total()));
+        }
+        return new Element(stamp, true, now.score(), "");
     }
 }

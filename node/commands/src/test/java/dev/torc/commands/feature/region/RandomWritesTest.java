@@ -19,11 +19,11 @@ class RandomWritesTest {
     /** Commands, with K for a key, M for one of a few names, and N for a number. */
     private static final String[] COMMANDS = {
         "text: set K N|append K N|setrange K 3 N|del K|getdel K|set K N px N00|persist K|setnx K N",
-        "counter: incr K|incrby K N|decr K|incrby K N|set K N|del K|pexpire K N00",
+        "counter: incr K|incrbyfloat K 0.N|incrby K N|decr K|incrby K N|set K N|del K|pexpire K N00",
         "list: rpush K M|lpop K|lset K 0 M|ltrim K 0 2|del K",
         "set: sadd K M M|srem K M|sadd K M|spop K|smove K any M|sadd K M M M|pexpire K N000",
-        "zset: zadd K N M|zincrby K N M|zrem K M|zpopmin K|zadd K N M N M|zremrangebyrank K 0 0",
-        "hash: hset K M N|hincrby K M N|hdel K M|hset K M N M N|hpexpire K N00 fields 1 M|hpersist K fields 1 M",
+        "zset: zadd K N M|zincrby K N M|zadd K incr 0.N M|zrem K M|zpopmin K|zadd K N M N M|zremrangebyrank K 0 0",
+        "hash: hset K M N|hincrby K M N|hincrbyfloat K M 0.N|hdel K M|hset K M N M N|hpexpire K N00 fields 1 M|hpersist K fields 1 M",
         "any: sadd K M|set K N|incr K|hset K M N|del K|rename text K|copy set K replace|copy K counter|rpush K M",
     };
 

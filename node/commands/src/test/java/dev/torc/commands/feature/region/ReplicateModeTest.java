@@ -384,7 +384,7 @@ class ReplicateModeTest {
         us.run("incr k");
         exchange("k");
         us.run("flushall");
-        assertThat(us.run("incr k")).isEqualTo(":1\r\n");
+        assertThat(us.run("incr k")).isEqualTo(":7\r\n");
         assertThat(us.run("get k")).isEqualTo("$1\r\n7\r\n");
         exchange("k");
         assertThat(eu.run("get k")).isEqualTo("$1\r\n7\r\n");

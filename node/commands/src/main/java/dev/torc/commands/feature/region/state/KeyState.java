@@ -1,14 +1,16 @@
 package dev.torc.commands.feature.region.state;
 
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a region knows of a key. Immutable. Strings are Latin-1 text, a character a byte.
  *
- * <p>Three kinds of values grow together: counters, whose regions each have a {@link Part}, and sets and hashes, whose
- * elements have stamps. All others are replaced as a whole.
+ * <p>Two kinds of values grow together: counters, whose regions each have a {@link Part}, and sets, sorted sets and
+ * hashes, whose elements have stamps, and may count too. All others are replaced as a whole.
  *
  * @param base stamp of the last command that replaced or deleted the whole value; {@link Stamp#NONE} if there was none
  * @param type type of the value, as the store numbers them; {@link #DELETED} if there is none
@@ -48,7 +50,7 @@ public record KeyState(
             newest = Math.max(newest, part.stamp());
         }
         for (Element element : elements.values()) {
-            newest = Math.max(newest, element.stamp());
+            newest = Math.max(newest, element.newest());
         }
         return newest;
     }
@@ -58,7 +60,7 @@ public record KeyState(
         return Stamp.region(base) == region
                 || Stamp.region(expiry.stamp()) == region
                 || parts.containsKey(region)
-                || elements.values().stream().anyMatch(element -> Stamp.region(element.stamp()) == region);
+                || elements.values().stream().anyMatch(element -> element.isPartlyOf(region));
     }
 
     /** Whether the key exists. For a value that was evicted, this says what other regions see. */
@@ -70,34 +72,36 @@ public record KeyState(
 
     /** Returns a string's value with what was added to it, or null if it was evicted. */
     public @Nullable String text() {
-        if (parts.isEmpty() || value == null) {
-            return value;
-        }
-        long sum = Long.parseLong(value);
-        for (Part part : parts.values()) {
-            sum += part.sum();
-        }
-        return Long.toString(sum);
+        Count count = count();
+        return count == null ? value : Count.text(count.total());
+    }
+
+    /** Returns a counter's value and parts, or null if nobody has added to this value. */
+    public @Nullable Count count() {
+        return parts.isEmpty() || value == null ? null : new Count(new BigDecimal(value), parts);
     }
 
     /**
      * Returns this state as it is without the stamps of elements that are lower than a stamp. Regions forget those.
-     * Elements that were removed so long ago are unknown.
+     * Elements that were removed so long ago are unknown. Elements that count keep their stamps.
      */
     public KeyState since(long before) {
-        if (elements.values().stream()
-                .noneMatch(element -> element.stamp() < before && element.stamp() != Stamp.NONE)) {
+        if (elements.values().stream().noneMatch(element -> isOld(element, before) && element.stamp() != Stamp.NONE)) {
             return this;
         }
         Map<String, Element> next = new HashMap<>();
         elements.forEach((name, element) -> {
-            if (element.stamp() >= before) {
+            if (!isOld(element, before)) {
                 next.put(name, element);
             } else if (element.isThere()) {
                 next.put(name, new Element(Stamp.NONE, true, element.score(), element.value()));
             }
         });
         return new KeyState(base, type, value, extension, expiry, parts, Map.copyOf(next));
+    }
+
+    private static boolean isOld(Element element, long before) {
+        return element.stamp() < before && element.count() == null;
     }
 
     /** Returns this state as if no element were known. */
@@ -123,14 +127,11 @@ public record KeyState(
     /**
      * Returns the state after a region has added to a counter.
      *
-     * @param before the value that the command found, for a state without parts
+     * @param found the number that the command found
      */
-    public KeyState added(int toType, int region, long stamp, long by, long before) {
-        Part own = parts.getOrDefault(region, new Part(Stamp.NONE, 0));
-        Map<Integer, Part> next = new HashMap<>(parts);
-        next.put(region, new Part(stamp, own.sum() + by));
-        String start = parts.isEmpty() || value == null ? Long.toString(before) : value;
-        return new KeyState(base, toType, start, extension, expiry, Map.copyOf(next), elements);
+    public KeyState added(int toType, int region, long stamp, BigDecimal found, BigDecimal reply) {
+        Count next = Objects.requireNonNullElse(count(), Count.from(found)).added(region, stamp, reply);
+        return new KeyState(base, toType, Count.text(next.start()), extension, expiry, next.parts(), elements);
     }
 
     /** Returns the state after elements of a collection have changed, which a missing key begins. */

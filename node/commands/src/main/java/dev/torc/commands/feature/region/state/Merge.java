@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region.state;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +23,11 @@ public final class Merge {
         return new KeyState(
                 a.base(),
                 a.type(),
-                greater(a.value(), b.value()),
+                start(a, b),
                 max(a.extension(), b.extension()),
                 max(a.expiry(), b.expiry()),
-                join(a.parts(), b.parts()),
-                join(a.elements(), b.elements()));
+                join(a.parts(), b.parts(), Merge::max),
+                join(a.elements(), b.elements(), Element::join));
     }
 
     /**
@@ -36,6 +37,14 @@ public final class Merge {
     public static int compareBases(KeyState a, KeyState b) {
         int byStamp = Long.compare(a.base(), b.base());
         return byStamp != 0 ? byStamp : Integer.compare(a.type(), b.type());
+    }
+
+    /** Returns the value for both states. That of a counter counts first, because only a number can have parts. */
+    private static @Nullable String start(KeyState a, KeyState b) {
+        if (a.parts().isEmpty() != b.parts().isEmpty()) {
+            return a.parts().isEmpty() ? b.value() : a.value();
+        }
+        return greater(a.value(), b.value());
     }
 
     /**
@@ -50,16 +59,16 @@ public final class Merge {
         return byLength > 0 || byLength == 0 && a.compareTo(b) >= 0 ? a : b;
     }
 
-    private static <T extends Comparable<T>> T max(T a, T b) {
+    static <T extends Comparable<T>> T max(T a, T b) {
         return a.compareTo(b) >= 0 ? a : b;
     }
 
-    private static <K, V extends Comparable<V>> Map<K, V> join(Map<K, V> a, Map<K, V> b) {
+    static <K, V> Map<K, V> join(Map<K, V> a, Map<K, V> b, BinaryOperator<V> both) {
         if (a.isEmpty() || b.isEmpty()) {
             return a.isEmpty() ? b : a;
         }
         Map<K, V> joined = new HashMap<>(a);
-        b.forEach((name, value) -> joined.merge(name, value, Merge::max));
+        b.forEach((name, value) -> joined.merge(name, value, both));
         return Map.copyOf(joined);
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region.state;
 
 import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  *       1     number of parts of a counter; for each: region (1), stamp (8), sum (8)
  *       4     number of elements; for each: stamp (8), 1 if it is there, score (8), text: name, text: value
  * </pre>
+ *
+ * <p>An element's {@link Count} stands ahead of it like another element: with the same name, the stamp of its last
+ * setting, the mark 2, and its bytes as the value. A reader that knows no counts keeps the later of the two, which has
+ * the total and the stamp of the last increment. A counter whose parts are no integers of 64 bits is written in the
+ * same way: as a string with its total, and a count with an empty name.
  */
 public final class StateFormat {
     /** First byte of such an event. */
@@ -33,6 +39,12 @@ public final class StateFormat {
     /** Bytes that an element takes at least. */
     private static final int ELEMENT_BYTES = 8 + 1 + 8 + 4 + 4;
 
+    /** Stands in the place of "is there" for a count. */
+    private static final int COUNT = 2;
+
+    /** The store's number for the type of sorted sets. */
+    private static final int SORTED_SET = 4;
+
     private StateFormat() {}
 
     public static byte[] write(KeyState state) {
@@ -42,29 +54,38 @@ public final class StateFormat {
     /** @param isPart whether the key has more elements than the state */
     public static byte[] write(KeyState state, boolean isPart) {
         Output out = new Output();
-        String value = state.value();
+        Count count = state.count();
+        Count apart = count == null || count.hasOnlyLongs() ? null : count;
+        String value = apart == null ? state.value() : state.text();
         out.write(KIND);
         out.write(state.type() | (value == null ? 0 : HAS_VALUE) | (isPart ? IS_PART : 0));
-        out.number(state.base());
+        out.number(apart == null ? state.base() : apart.newest());
         out.number(state.expiry().stamp());
         out.number(state.expiry().atMs());
         out.text(state.extension());
         if (value != null) {
             out.text(value);
         }
+        if (apart != null) {
+            out.write(0);
+            out.length(1);
+            out.count("", state.base(), apart);
+            return out.toByteArray();
+        }
         out.write(state.parts().size());
         state.parts().forEach((region, part) -> {
             out.write(region);
             out.number(part.stamp());
-            out.number(part.sum());
+            out.number(part.sum().longValue());
         });
-        out.length(state.elements().size());
+        out.length(state.elements().values().stream()
+                .mapToInt(element -> element.count() == null ? 1 : 2)
+                .sum());
         state.elements().forEach((name, element) -> {
-            out.number(element.stamp());
-            out.write(element.isThere() ? 1 : 0);
-            out.number(Double.doubleToLongBits(element.score()));
-            out.text(name);
-            out.text(element.value());
+            if (element.count() instanceof Count own) {
+                out.count(name, element.stamp(), own);
+            }
+            out.element(name, element.newest(), element.isThere() ? 1 : 0, element.score(), element.value());
         });
         return out.toByteArray();
     }
@@ -72,6 +93,18 @@ public final class StateFormat {
     private static final class Output extends ByteArrayOutputStream {
         void number(long value) {
             writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(value).array());
+        }
+
+        void count(String name, long stamp, Count count) {
+            element(name, stamp, COUNT, 0, new String(count.toBytes(), StandardCharsets.ISO_8859_1));
+        }
+
+        void element(String name, long stamp, int mark, double score, String value) {
+            number(stamp);
+            write(mark);
+            number(Double.doubleToLongBits(score));
+            text(name);
+            text(value);
         }
 
         void length(int value) {
@@ -111,28 +144,40 @@ public final class StateFormat {
         String value = (type & HAS_VALUE) == 0 ? null : text(in);
         Map<Integer, Part> parts = new HashMap<>();
         for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
-            parts.put(Byte.toUnsignedInt(in.get()), new Part(in.getLong(), in.getLong()));
+            parts.put(Byte.toUnsignedInt(in.get()), new Part(in.getLong(), BigDecimal.valueOf(in.getLong())));
         }
         if (!parts.isEmpty()) {
             Long.parseLong(value == null ? "" : value); // only integers have parts
         }
-        int count = in.getInt();
-        require(in, (long) count * ELEMENT_BYTES);
-        Map<String, Element> elements = HashMap.newHashMap(count);
-        for (int left = count; left > 0; left--) {
-            long stamp = in.getLong();
-            boolean isThere = in.get() != 0;
-            double score = Double.longBitsToDouble(in.getLong());
-            elements.put(text(in), new Element(stamp, isThere, score, text(in)));
+        type &= ~(HAS_VALUE | IS_PART) & 0xFF;
+        Map<String, Element> elements = readElements(in, type);
+        if (value != null && elements.get("") instanceof Element apart && apart.count() instanceof Count count) {
+            return new KeyState(
+                    apart.stamp(), type, Count.text(count.start()), extension, expiry, count.parts(), Map.of());
         }
-        return new KeyState(
-                base,
-                type & ~(HAS_VALUE | IS_PART) & 0xFF,
-                value,
-                extension,
-                expiry,
-                Map.copyOf(parts),
-                Map.copyOf(elements));
+        return new KeyState(base, type, value, extension, expiry, Map.copyOf(parts), elements);
+    }
+
+    private static Map<String, Element> readElements(ByteBuffer in, int type) {
+        int number = in.getInt();
+        require(in, (long) number * ELEMENT_BYTES);
+        Map<String, Element> elements = HashMap.newHashMap(number);
+        for (int left = number; left > 0; left--) {
+            long stamp = in.getLong();
+            int mark = in.get();
+            double score = Double.longBitsToDouble(in.getLong());
+            String name = text(in);
+            String value = text(in);
+            if (mark == COUNT) {
+                Count count = Count.read(ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1)));
+                elements.put(name, Element.member(stamp, count));
+            } else if (!(elements.get(name) instanceof Element ahead && ahead.count() instanceof Count count)) {
+                elements.put(name, new Element(stamp, mark != 0, score, value));
+            } else if (type != SORTED_SET) {
+                elements.put(name, Element.field(ahead.stamp(), score, count));
+            }
+        }
+        return Map.copyOf(elements);
     }
 
     private static String text(ByteBuffer in) {

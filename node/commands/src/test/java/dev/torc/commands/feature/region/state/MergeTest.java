@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -67,11 +68,22 @@ class MergeTest {
     }
 
     private static Part part(SplittableRandom random) {
-        return new Part(random.nextInt(3), random.nextInt(3));
+        return new Part(random.nextInt(3), BigDecimal.valueOf(random.nextInt(3)));
     }
 
     private static Element element(SplittableRandom random) {
-        return new Element(random.nextInt(3), random.nextBoolean(), 0, random.nextBoolean() ? "" : "v");
+        if (random.nextBoolean()) {
+            return new Element(
+                    Stamp.of(random.nextInt(3), 1), random.nextBoolean(), 0, random.nextBoolean() ? "" : "v");
+        }
+        int region = random.nextInt(2, 4);
+        Count count = Count.from(BigDecimal.valueOf(random.nextInt(-1, 2)))
+                .added(region, Stamp.of(random.nextInt(3, 6), region), BigDecimal.valueOf(random.nextInt(30), 1));
+        return Element.field(Stamp.of(random.nextInt(3), 1), random.nextInt(2), count);
+    }
+
+    private static KeyState added(KeyState state, int region, long stamp, long by, long found) {
+        return state.added(STRING, region, stamp, BigDecimal.valueOf(found), BigDecimal.valueOf(found + by));
     }
 
     @Test
@@ -84,8 +96,8 @@ class MergeTest {
     @Test
     void incrementsOfAllRegionsAddUp() {
         KeyState start = KeyState.stored(1, STRING, "10", "", Expiry.NEVER);
-        KeyState eu = start.added(STRING, 1, 2, 5, 10).added(STRING, 1, 4, 1, 15);
-        KeyState us = start.added(STRING, 2, 3, 7, 10);
+        KeyState eu = added(added(start, 1, 2, 5, 10), 1, 4, 1, 15);
+        KeyState us = added(start, 2, 3, 7, 10);
         assertThat(Merge.of(eu, us).text()).isEqualTo("23");
         assertThat(Merge.of(Merge.of(eu, us), us).text()).as("again").isEqualTo("23");
     }
@@ -96,8 +108,7 @@ class MergeTest {
         KeyState eu = old.current(300);
         KeyState us = old.current(999);
         assertThat(eu).isEqualTo(us);
-        KeyState both =
-                Merge.of(eu.added(STRING, 1, Stamp.of(300, 1), 2, 0), us.added(STRING, 2, Stamp.of(999, 2), 3, 0));
+        KeyState both = Merge.of(added(eu, 1, Stamp.of(300, 1), 2, 0), added(us, 2, Stamp.of(999, 2), 3, 0));
         assertThat(both.text()).isEqualTo("5");
         assertThat(both.exists(1_000)).isTrue();
         assertThat(Merge.of(both, old)).isEqualTo(both);
@@ -105,7 +116,7 @@ class MergeTest {
 
     @Test
     void bytesThatAreNoStateAreRefused() {
-        byte[] event = StateFormat.write(KeyState.stored(7, STRING, "v", "", 5).added(STRING, 1, 2, 3, 4));
+        byte[] event = StateFormat.write(added(KeyState.stored(7, STRING, "v", "", 5), 1, 2, 3, 4));
         assertThat(StateFormat.read(event)).isNotNull();
         SplittableRandom random = new SplittableRandom(3);
         for (int length = 0; length < event.length; length++) {

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.region.state;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -127,7 +128,8 @@ final class World {
         int by = random.nextInt(1, 5);
         added.merge(new Life(key, before.base(), STRING), (long) by, Long::sum);
         String text = before.text();
-        return before.added(STRING, region.number, stamp, by, isNumber(text) ? Long.parseLong(text) : 0);
+        long found = isNumber(text) ? Long.parseLong(text) : 0;
+        return before.added(STRING, region.number, stamp, BigDecimal.valueOf(found), BigDecimal.valueOf(found + by));
     }
 
     private static boolean isNumber(String text) {
@@ -219,7 +221,9 @@ final class World {
         }
         Life life = new Life(key, state.base(), state.type());
         if (state.type() == STRING && !state.parts().isEmpty()) {
-            long sum = state.parts().values().stream().mapToLong(Part::sum).sum();
+            long sum = state.parts().values().stream()
+                    .mapToLong(part -> part.sum().longValueExact())
+                    .sum();
             long expected = added.getOrDefault(life, 0L);
             return sum == expected ? "" : "increments are " + sum + " (expected: " + expected + ")";
         }
