@@ -69,14 +69,29 @@ final class SubscriberLink {
             if (refused != null) {
                 owner.refused(refused, address, length);
             }
-        } else {
+        } else if (beginsWithStrings(address, 3)) {
+            owner.message(this, address, length);
+        } else if (beginsWithStrings(address, 2)) { // a confirmation ends with a number
             long type = Replies.firstElement(address);
-            if (Memory.getByte(Replies.next(type) - 4) == 'g') { // "message", "pmessage" or "smessage"
-                owner.message(this, address, length);
-            } else {
-                confirmed(Replies.text(type), Replies.text(Replies.next(type)));
+            confirmed(Replies.text(type), Replies.text(Replies.next(type)));
+        } else {
+            link.close();
+        }
+    }
+
+    /** Whether a complete reply is an array or a push whose first elements are bulk strings. */
+    private static boolean beginsWithStrings(long address, int count) {
+        int type = Memory.getByte(address);
+        if (type != '*' && type != '>' || Replies.number(address) < count) {
+            return false;
+        }
+        long at = Replies.firstElement(address);
+        for (int i = 0; i < count; i++, at = Replies.next(at)) {
+            if (Memory.getByte(at) != '$' || Replies.number(at) < 0) {
+                return false;
             }
         }
+        return true;
     }
 
     private void confirmed(String type, String name) {
