@@ -56,6 +56,18 @@ console:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 512Mi}
 
+# Relays keep this cluster in step with other regions: see "Regions" in docs/kubernetes.md. No region: no relays.
+relay:
+  region: ""
+  # Some of Kafka's brokers, separated by commas.
+  kafka: ""
+  count: 2
+  # More options of `torc relay`, such as --prefix=staging. or --kafka-config=FILE.
+  args: []
+  resources:
+    requests: {cpu: 200m, memory: 1536Mi}
+    limits: {memory: 1536Mi}
+
 # Backups by `torc backup`, into s3://BUCKET/FOLDER.
 backup:
   to: ""
@@ -129,7 +141,7 @@ networkPolicy:
   # Empty: nobody, or with a monitor the pods of any namespace with the label app.kubernetes.io/name: prometheus.
   monitoring: []
 
-# On all objects. nodes, managers, proxy, console and backup take `labels` and `annotations` for their workload alone.
+# On all objects. nodes, managers, proxy, console, relay and backup take `labels` and `annotations` for their workload.
 commonLabels: {}
 commonAnnotations: {}
 
@@ -137,8 +149,8 @@ commonAnnotations: {}
 #   {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
 podSecurityContext: {}
 
-# The rest is for all pods. nodes, managers, proxy, console and backup take the same names for their own pods: their
-# lists are added to these, and their other values win.
+# The rest is for all pods. nodes, managers, proxy, console, relay and backup take the same names for their own pods:
+# their lists are added to these, and their other values win.
 podLabels: {}
 podAnnotations: {}
 priorityClassName: ""

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the chart for Kubernetes renders. */
 class ChartTest {
-    private static final String ALL_PARTS = "backup.to=s3://backups/shop,console.enabled=true";
+    private static final String ALL_PARTS =
+            "backup.to=s3://backups/shop,console.enabled=true,relay.region=eu,relay.kafka=broker:9092";
     private static final String NODES = "StatefulSet shop-torc-nodes";
     private static final String MANAGERS = "StatefulSet shop-torc-managers";
     private static final String BACKUP = "CronJob shop-torc-backup";
@@ -62,6 +63,24 @@ class ChartTest {
 
         assertThat(render(ALL_PARTS).objects).isEqualTo(chart.objects);
         assertThat(chart.object("Secret shop-torc")).doesNotContainKeys("data", "stringData");
+    }
+
+    @Test
+    void relaysGetTheirOptionsAndTheUsersJars() throws Exception {
+        Chart chart = Chart.renderValues("""
+                relay:
+                  region: eu
+                  kafka: one:9092,two:9092
+                  args: [--prefix=staging.]
+                  extraVolumeMounts: [{name: jars, mountPath: /etc/torc/plugins}]
+                """);
+
+        Map<String, Object> relay = chart.container("Deployment shop-torc-relay");
+        assertThat(String.valueOf(relay.get("args")))
+                .contains("relay, --region, eu, --kafka, one:9092,two:9092", "--prefix=staging.");
+        assertThat(maps(relay.get("volumeMounts"))).contains(Map.of("name", "jars", "mountPath", "/etc/torc/plugins"));
+        assertThat(render().objects).doesNotContainKey("Deployment shop-torc-relay");
+        assertThat(Chart.refusal("relay.region=eu")).contains("relay.kafka");
     }
 
     @Test
