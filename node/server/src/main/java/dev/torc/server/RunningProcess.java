@@ -1,6 +1,5 @@
 package dev.torc.server;
 
-import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.feature.users.UserLine;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.server.session.NetworkMemory;
@@ -8,44 +7,21 @@ import dev.torc.settings.Settings;
 import dev.torc.settings.SettingsException;
 import dev.torc.storage.FileNames;
 import dev.torc.text.TextFile;
-import dev.torc.transport.TransportConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-final class RunningProcess implements ServerProcess {
+final class RunningProcess extends JvmProcess {
     private final TorcServer server;
     private final TorcServer.Surroundings surroundings;
     private final NetworkMemory.Budget network;
-    private final long startedMs = System.currentTimeMillis();
-    private final String runId;
 
     RunningProcess(TorcServer server, TorcServer.Surroundings surroundings, NetworkMemory.Budget network) {
         this.server = server;
         this.surroundings = surroundings;
         this.network = network;
-        byte[] id = new byte[20];
-        new SecureRandom().nextBytes(id);
-        this.runId = HexFormat.of().formatHex(id);
-    }
-
-    @Override
-    public long pid() {
-        return ProcessHandle.current().pid();
-    }
-
-    @Override
-    public long startedMs() {
-        return startedMs;
-    }
-
-    @Override
-    public String runId() {
-        return runId;
     }
 
     @Override
@@ -59,23 +35,8 @@ final class RunningProcess implements ServerProcess {
     }
 
     @Override
-    public long residentBytes() {
-        return ProcessFacts.residentBytes();
-    }
-
-    @Override
     public long pageBytesResident() {
         return server.pages().residentBytes();
-    }
-
-    @Override
-    public long userCpuMicros() {
-        return ProcessFacts.userCpuMicros();
-    }
-
-    @Override
-    public long systemCpuMicros() {
-        return ProcessFacts.systemCpuMicros();
     }
 
     @Override
@@ -86,43 +47,6 @@ final class RunningProcess implements ServerProcess {
     @Override
     public long loopSystemCpuMicros() {
         return ProcessFacts.threadCpuMicros(surroundings.loopThreads(), false);
-    }
-
-    @Override
-    public long heapUsedBytes() {
-        Runtime runtime = Runtime.getRuntime();
-        return runtime.totalMemory() - runtime.freeMemory();
-    }
-
-    @Override
-    public long heapLiveBytes() {
-        System.gc();
-        return heapUsedBytes();
-    }
-
-    @Override
-    public int scriptStackBytes() {
-        return TransportConfig.STACK_BYTES / 4 * 3;
-    }
-
-    @Override
-    public void startThread(Runnable task) {
-        Thread.ofPlatform().daemon().name("torc-coroutine").start(task);
-    }
-
-    @Override
-    public long heapMaxBytes() {
-        return Runtime.getRuntime().maxMemory();
-    }
-
-    @Override
-    public long machineMemoryBytes() {
-        return ProcessFacts.machineMemoryBytes();
-    }
-
-    @Override
-    public String operatingSystem() {
-        return ProcessFacts.operatingSystem();
     }
 
     @Override
@@ -140,11 +64,6 @@ final class RunningProcess implements ServerProcess {
         Settings settings = server.state().settings();
         int port = settings.network.port.intValue();
         return port != 0 ? port : settings.tls.port.intValue();
-    }
-
-    @Override
-    public String executable() {
-        return FileNames.value(ProcessHandle.current().info().command().orElse(""));
     }
 
     @Override
@@ -230,21 +149,9 @@ final class RunningProcess implements ServerProcess {
     }
 
     @Override
-    public byte[] secureRandom(int count) {
-        byte[] bytes = new byte[count];
-        new SecureRandom().nextBytes(bytes);
-        return bytes;
-    }
-
-    @Override
     public boolean shutdown(ShutdownRequest request) {
         server.state().log().info("Received SHUTDOWN");
         return server.shutdown(request);
-    }
-
-    @Override
-    public void halt() {
-        Runtime.getRuntime().halt(0);
     }
 
     @Override
@@ -255,14 +162,5 @@ final class RunningProcess implements ServerProcess {
     @Override
     public void purgeMemory() {
         server.memoryKeeper().purge();
-    }
-
-    @Override
-    public void sleep(long milliseconds) {
-        try {
-            Thread.sleep(milliseconds);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -9,6 +9,7 @@ import dev.torc.proxy.topology.AskedUsers;
 import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
+import dev.torc.server.KeylessProcess;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.server.session.NetworkMemory;
 import dev.torc.transport.BindAddress;
@@ -40,6 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class ProxyServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyServer.class);
 
+    private static final String THREADS = "torc-proxy";
     private static final int BACKLOG = 511;
     private static final int KEEP_ALIVE_SECONDS = 300;
 
@@ -67,18 +69,24 @@ public final class ProxyServer implements AutoCloseable {
             throws IOException {
         this.settings = settings;
         budget = new NetworkMemory.Budget(settings.memoryBytes());
-        state = new ProxyState(version, settings.clients(), this::suspectTopology);
+        state = new ProxyState(settings.clients(), this::suspectTopology);
         topology = source.apply(this::moveTo);
         moveTo(topology.first());
         users = new AskedUsers(login(settings), state::placement, state.users()::haveClients, state::users);
         state.users().source(users::ask);
         TransportConfig config =
-                new TransportConfig(settings.loops(), 0, "torc-proxy", true, this::open, this::housekeeping);
+                new TransportConfig(settings.loops(), 0, THREADS, true, this::open, this::housekeeping);
         transport = settings.hasTls() ? Transports.netty(config) : Transports.choose(config);
         useCertificates();
         plain = listen(settings.port(), false);
         encrypted = listen(settings.tlsPort(), true);
         memcached = listen(settings.memcachedPort(), false);
+        Listener first = plain == null ? encrypted : plain;
+        if (first != null) {
+            int threads = settings.loops();
+            state.process(new KeylessProcess(
+                    version, new KeylessProcess.Service(transport, THREADS, threads, first, pages, budget)));
+        }
         transport.start();
         moveTo(topology.first()); // passes the topology to the event loops too
         admin = settings.adminPort() == 0

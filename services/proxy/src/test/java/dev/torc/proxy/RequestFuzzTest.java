@@ -57,7 +57,6 @@ class RequestFuzzTest {
     };
 
     private static final ProxyState STATE = new ProxyState(
-            "test",
             new ClientSettings(
                     Tenants.open(),
                     1_000_000,

@@ -37,8 +37,7 @@ final class ScriptedCluster {
     /** Starts with all slots at the node of port 1. */
     ScriptedCluster() {
         LinkSettings links = new LinkSettings(null, null, false, 3_600_000, 3_600_000);
-        ProxyState state =
-                new ProxyState("test", new ClientSettings(Tenants.open(), 100, 0, PATIENCE_MS, -1, links), () -> {});
+        ProxyState state = new ProxyState(new ClientSettings(Tenants.open(), 100, 0, PATIENCE_MS, -1, links), () -> {});
         proxy = new ClientLoop(loop, state, new LoopMemory(PAGES, new NetworkMemory.Budget(64L << 20)));
         place(1);
     }

@@ -75,7 +75,7 @@ class SimulationTest {
                     (address, socket) -> nodes.get(address.getPort() - 1).accept(socket));
             ClientSettings settings = new ClientSettings(
                     Tenants.open(), 100, 0, 3_600_000, -1, new LinkSettings(null, null, false, 60_000, 60_000));
-            state = new ProxyState("test", settings, () -> suspected = true);
+            state = new ProxyState(settings, () -> suspected = true);
             state.placement(placement());
             proxy = new ClientLoop(loop, state, new LoopMemory(PAGES, budget));
         }

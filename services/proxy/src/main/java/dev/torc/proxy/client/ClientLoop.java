@@ -53,7 +53,7 @@ public final class ClientLoop {
     private final @Nullable HotKeys hotKeys;
     private @Nullable MemcachedDispatcher memcached;
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueNs));
-    private final LoopStats stats = new LoopStats();
+    private final LoopStats stats;
     private final Set<Tracking> tracking = new LinkedHashSet<>();
     private final Set<Subscriptions> subscribers = new LinkedHashSet<>();
     private Placement placement;
@@ -63,6 +63,7 @@ public final class ClientLoop {
     public ClientLoop(EventLoop loop, ProxyState proxy, LoopMemory memory) {
         this.loop = loop;
         this.proxy = proxy;
+        this.stats = proxy.newLoopStats();
         this.memory = memory;
         this.links = new UserLinks(loop, memory, proxy.settings().nodes());
         this.parked = new RequestStore(memory.pool());

@@ -1,9 +1,18 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.commands.feature.server.info.InfoCommand;
 import dev.torc.proxy.topology.Shard;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-/** Writes the reply to INFO, which describes the proxy, not its nodes. */
+/**
+ * Writes the reply to INFO, which describes the proxy, not its nodes. It has a server's fields, and one more section.
+ */
 final class InfoText {
     private final ClientLoop loop;
 
@@ -12,47 +21,51 @@ final class InfoText {
     }
 
     String text(CommandWords words) {
-        StringBuilder text = new StringBuilder();
-        if (wants(words, "server")) {
-            text.append("# Server\r\nredis_version:").append(RedisVersion.TEXT);
-            text.append("\r\nredis_mode:standalone\r\ntorc_role:proxy\r\ntorc_version:")
-                    .append(loop.proxy().version());
-            text.append("\r\nprocess_id:").append(ProcessHandle.current().pid());
-            text.append("\r\nuptime_in_seconds:")
-                    .append(loop.proxy().uptimeSeconds())
-                    .append("\r\n\r\n");
+        Set<String> wanted = InfoCommand.wanted(
+                IntStream.range(1, words.count()).mapToObj(words::text).toList());
+        String text = loop.proxy().info(wanted, ownFields());
+        if (Collections.disjoint(wanted, Set.of("proxy", "default", "all", "everything"))) {
+            return text;
         }
-        if (wants(words, "clients")) {
-            text.append("# Clients\r\nconnected_clients:").append(loop.proxy().clients());
-            text.append("\r\nblocked_clients:").append(loop.proxy().blockedClients());
-            text.append("\r\nmaxclients:").append(loop.settings().clientsMax()).append("\r\n\r\n");
-        }
-        if (wants(words, "replication")) {
-            text.append("# Replication\r\nrole:master\r\nconnected_slaves:0\r\n\r\n");
-        }
-        if (wants(words, "cluster")) {
-            text.append("# Cluster\r\ncluster_enabled:0\r\n\r\n");
-        }
-        if (wants(words, "proxy")) {
-            text.append("# Proxy\r\nshards:")
-                    .append(loop.placement().shards().size())
-                    .append("\r\nhot_replies:")
-                    .append(loop.proxy().hotReplies())
-                    .append("\r\n");
-            int number = 0;
-            for (Shard shard : loop.placement().shards()) {
-                text.append("shard").append(number++).append(":primary=").append(shard.primary());
-                text.append(",replicas=").append(shard.replicas().size()).append("\r\n");
-            }
-        }
-        return text.toString();
+        return (text.isEmpty() ? "" : text + "\r\n") + proxySection();
     }
 
-    private static boolean wants(CommandWords words, String section) {
-        boolean all = words.count() == 1;
-        for (int i = 1; i < words.count(); i++) {
-            all |= words.is(i, section) || words.is(i, "all") || words.is(i, "everything") || words.is(i, "default");
+    private Map<String, Object> ownFields() {
+        ProxyState proxy = loop.proxy();
+        Collection<Client> clients = proxy.byId().values();
+        Map<String, Object> fields = new HashMap<>();
+        fields.put("connected_clients", proxy.clients());
+        fields.put("maxclients", loop.settings().clientsMax());
+        fields.put("blocked_clients", proxy.blockedClients());
+        fields.put(
+                "tracking_clients", count(clients, client -> client.tracking().isOn()));
+        fields.put(
+                "pubsub_clients",
+                count(clients, client -> client.subscriptions().areThere()));
+        fields.put(
+                "watching_clients",
+                count(clients, client -> client.transaction().isWatching()));
+        fields.put("total_connections_received", proxy.lastClientId());
+        fields.put("total_commands_processed", proxy.requests());
+        fields.put("maxmemory", 0);
+        fields.put("maxmemory_human", "0B");
+        fields.put("maxmemory_policy", "unknown"); // job queues warn unless the policy is noeviction
+        return fields;
+    }
+
+    private static long count(Collection<Client> clients, Predicate<Client> test) {
+        return clients.stream().filter(test).count();
+    }
+
+    private String proxySection() {
+        StringBuilder text = new StringBuilder("# Proxy\r\nshards:");
+        text.append(loop.placement().shards().size());
+        text.append("\r\nhot_replies:").append(loop.proxy().hotReplies()).append("\r\n");
+        int number = 0;
+        for (Shard shard : loop.placement().shards()) {
+            text.append("shard").append(number++).append(":primary=").append(shard.primary());
+            text.append(",replicas=").append(shard.replicas().size()).append("\r\n");
         }
-        return all;
+        return text.toString();
     }
 }

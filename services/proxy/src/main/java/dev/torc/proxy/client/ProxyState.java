@@ -3,17 +3,19 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.Placement;
+import dev.torc.server.KeylessProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /** State that all event loops of a proxy share. Any thread may use it. */
 public final class ProxyState {
-    private final String version;
     private final Runnable topologyHint;
     private final long startedNs = System.nanoTime();
     private final AtomicLong ids = new AtomicLong();
@@ -36,12 +38,13 @@ public final class ProxyState {
     private final Pause pause = new Pause();
     private final AtomicInteger databases = new AtomicInteger(1);
     private final AtomicLong subscriptionBytes = new AtomicLong();
+    private final List<LoopStats> loops = new CopyOnWriteArrayList<>();
+    private volatile @Nullable KeylessProcess process;
     private volatile ClientSettings settings;
     private volatile Placement placement;
 
     /** @param topologyHint runs when a node behaves as if the topology had changed */
-    public ProxyState(String version, ClientSettings settings, Runnable topologyHint) {
-        this.version = version;
+    public ProxyState(ClientSettings settings, Runnable topologyHint) {
         this.settings = settings;
         this.placement = ClusterPlacement.of(List.of());
         this.topologyHint = topologyHint;
@@ -57,8 +60,31 @@ public final class ProxyState {
         subscriptionBytes.addAndGet(bytes);
     }
 
-    String version() {
-        return version;
+    /** Sets what INFO describes, before the first client of Redis's protocol connects. */
+    public void process(KeylessProcess described) {
+        process = described;
+    }
+
+    /** Returns the sections of INFO that a server has too, with the proxy's own values of some fields. */
+    String info(Set<String> wanted, Map<String, ?> own) {
+        KeylessProcess described = process;
+        return described == null ? "" : described.info(wanted, own).toString();
+    }
+
+    /** Returns the counters of a new event loop. */
+    LoopStats newLoopStats() {
+        LoopStats stats = new LoopStats();
+        loops.add(stats);
+        return stats;
+    }
+
+    /** Returns how many requests the nodes have answered. */
+    long requests() {
+        return loops.stream().mapToLong(LoopStats::requests).sum();
+    }
+
+    long lastClientId() {
+        return ids.get();
     }
 
     long uptimeSeconds() {

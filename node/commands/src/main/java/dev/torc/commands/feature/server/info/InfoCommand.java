@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** INFO [section ...]: replies with the server's state. */
 public final class InfoCommand {
@@ -39,35 +41,60 @@ public final class InfoCommand {
             new Section("keyspace", true, KeyspaceSection::keyspace),
             new Section("objectives", true, Objectives::section));
 
+    /** Sections that a proxy leaves out. An empty one would say that its nodes have no keys, or have had no errors. */
+    private static final Set<String> OF_KEYS =
+            Set.of("commandstats", "errorstats", "latencystats", "regions", "ssd", "curve", "keyspace", "objectives");
+
+    private static final Section SERVER_OF_PROXY = new Section("server", true, (now, out) -> {
+        ProcessSections.server(now, out);
+        out.field("torc_role", "proxy");
+    });
+
     private InfoCommand() {}
 
     public static void info(Call call) {
+        Set<String> wanted =
+                wanted(IntStream.range(1, call.count()).mapToObj(call::text).toList());
+        String text = read(SECTIONS, new InfoSource(call.server(), call.nowMs()), wanted, new InfoText())
+                .toString();
+        call.reply().verbatim("txt", text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Returns the names of sections in lower case, or default, all, everything, as INFO's arguments ask for them. */
+    public static Set<String> wanted(List<String> arguments) {
         Set<String> wanted = new HashSet<>();
-        for (int i = 1; i < call.count(); i++) {
-            wanted.add(call.text(i).toLowerCase(Locale.ROOT));
-        }
-        if (call.count() == 1) {
+        arguments.forEach(argument -> wanted.add(argument.toLowerCase(Locale.ROOT)));
+        if (arguments.isEmpty()) {
             wanted.add("default");
         }
         if (wanted.contains("module_list")) {
             wanted.add("modules");
         }
-        String text = read(call.server(), wanted, call.nowMs()).toString();
-        call.reply().verbatim("txt", text.getBytes(StandardCharsets.ISO_8859_1));
+        return wanted;
     }
 
     /** Returns all fields of all sections. */
     public static InfoText all(ServerState server, long nowMs) {
-        return read(server, Set.of("all"), nowMs);
+        return read(SECTIONS, new InfoSource(server, nowMs), Set.of("all"), new InfoText());
     }
 
-    /** @param wanted names of sections in lower case, or default, all, everything; unknown names are ignored */
-    private static InfoText read(ServerState server, Set<String> wanted, long nowMs) {
+    /**
+     * Returns the sections that a proxy has too.
+     *
+     * @param own values that stand for those of some fields
+     */
+    public static InfoText ofProxy(ServerState server, Set<String> wanted, Map<String, ?> own) {
+        List<Section> sections = SECTIONS.stream()
+                .filter(section -> !OF_KEYS.contains(section.name))
+                .map(section -> section.name.equals("server") ? SERVER_OF_PROXY : section)
+                .toList();
+        return read(sections, new InfoSource(server, server.wallMs()), wanted, new InfoText(own));
+    }
+
+    private static InfoText read(List<Section> sections, InfoSource now, Set<String> wanted, InfoText out) {
         boolean all = wanted.contains("all") || wanted.contains("everything");
         boolean byDefault = wanted.contains("default");
-        InfoSource now = new InfoSource(server, nowMs);
-        InfoText out = new InfoText();
-        for (Section section : SECTIONS) {
+        for (Section section : sections) {
             if (all || byDefault && section.byDefault || wanted.contains(section.name)) {
                 section.writer.write(now, out);
             }

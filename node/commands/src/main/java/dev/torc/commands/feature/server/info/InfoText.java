@@ -14,6 +14,16 @@ public final class InfoText {
     private final StringBuilder out = new StringBuilder(6000);
     private final Map<String, Number> numbers = new HashMap<>();
     private final Map<String, String> words = new HashMap<>();
+    private final Map<String, ?> replaced;
+
+    InfoText() {
+        this(Map.of());
+    }
+
+    /** @param replaced values that the text shows instead of those that its fields are given */
+    InfoText(Map<String, ?> replaced) {
+        this.replaced = replaced;
+    }
 
     /** Begins a section. */
     void section(String title) {
@@ -40,7 +50,10 @@ public final class InfoText {
     }
 
     private InfoText line(String name, String value) {
-        out.append(name).append(':').append(value).append("\r\n");
+        out.append(name)
+                .append(':')
+                .append(replaced.containsKey(name) ? replaced.get(name) : value)
+                .append("\r\n");
         return this;
     }
 

@@ -1,0 +1,83 @@
+package dev.torc.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.peers.FreePort;
+import dev.torc.server.TorcServer;
+import dev.torc.settings.Settings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that the proxy answers itself have the fields and subcommands that they have at a server. */
+@Timeout(60)
+@SuppressWarnings("NullAway.Init")
+class LikeAServerTest {
+    private static TorcServer server;
+    private static ProxyServer proxy;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        Settings settings = new Settings(directory.toString());
+        settings.load(
+                "bind 127.0.0.1\nport " + FreePort.find() + "\nevent-loops 1\nsave \"\"\nadmin-port 0\n",
+                _ -> "",
+                _ -> true);
+        server = new TorcServer(settings, CommandFamilies.all(), TorcServer.Surroundings.none());
+        server.start();
+        proxy = TestProxy.to(server.port());
+    }
+
+    @AfterAll
+    static void stop() {
+        proxy.close();
+        server.close();
+    }
+
+    private static String ask(int port, String command) {
+        try (TestClient client = new TestClient(port)) {
+            return client.say(command);
+        }
+    }
+
+    private static List<String> find(String pattern, int port, String command) {
+        return Pattern.compile(pattern)
+                .matcher(ask(port, command))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    @Test
+    void infoHasAllSectionsButThoseAboutKeysAndCommands() {
+        List<String> ofKeys = List.of(
+                "Commandstats", "Errorstats", "Latencystats", "Regions", "SSD", "Curve", "Keyspace", "Objectives");
+        List<String> sections = find("(?<=# )\\w+", server.port(), "INFO all").stream()
+                .filter(section -> ofKeys.stream().noneMatch(section::equalsIgnoreCase))
+                .toList();
+        assertThat(sections).contains("Server", "Memory");
+        for (String section : sections) {
+            assertThat(find("(?m)^(?!torc_role)\\w+(?=:)", proxy.port(), "INFO " + section))
+                    .as(section)
+                    .isEqualTo(find("(?m)^\\w+(?=:)", server.port(), "INFO " + section));
+        }
+        assertThat(ask(proxy.port(), "INFO")).doesNotContain("# Keyspace");
+    }
+
+    @Test
+    void infoDescribesTheProxy() {
+        assertThat(ask(proxy.port(), "INFO server"))
+                .contains("\ntorc_role:proxy\r", "\ntcp_port:" + proxy.port() + "\r", "\nevent_loops:2\r")
+                .contains(find("\nos:.*", server.port(), "INFO server"))
+                .doesNotContain(find("run_id:.*", server.port(), "INFO server"));
+        assertThat(ask(proxy.port(), "INFO clients")).contains("\nmaxclients:1000\r");
+    }
+}
