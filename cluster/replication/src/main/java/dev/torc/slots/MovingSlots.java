@@ -255,6 +255,13 @@ public final class MovingSlots implements AutoCloseable {
         }
 
         @Override
+        public SlotSet kept() {
+            synchronized (MovingSlots.this) {
+                return fetches.stream().map(fetch -> fetch.what().slots()).reduce(owned, SlotSet::with);
+            }
+        }
+
+        @Override
         public void hold(SlotFetch fetch) {
             synchronized (MovingSlots.this) {
                 if (!fetches.contains(fetch)) {

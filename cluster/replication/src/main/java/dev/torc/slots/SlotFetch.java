@@ -2,6 +2,7 @@ package dev.torc.slots;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.feed.RangeTarget;
 import dev.torc.links.Changes;
 import dev.torc.links.Connector;
@@ -18,13 +19,16 @@ import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
+import dev.torc.store.MarkNotes;
 import dev.torc.store.SlotSet;
 import dev.torc.store.SsdTier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -50,6 +54,9 @@ final class SlotFetch implements Runnable {
     interface Home {
         /** Returns the number of the epoch in which this server leads, or 0 while its role is still changing. */
         long leadingEpoch();
+
+        /** Returns all slots that the shard has or fetches. */
+        SlotSet kept();
 
         /** Lets commands on these slots, and commands on all keys, wait. Returns when all running ones have ended. */
         void hold(SlotFetch fetch);
@@ -87,6 +94,10 @@ final class SlotFetch implements Runnable {
     private final LoopLog log;
     private final Connector connector;
     private final Home home;
+
+    /** The source's notes about how far it has heard other regions. */
+    private final Set<String> marks = new HashSet<>();
+
     private volatile boolean stopped;
     private volatile @Nullable Socket socket;
     private String problem = "";
@@ -261,6 +272,8 @@ final class SlotFetch implements Runnable {
             return;
         }
         flushes = keyspace.flushes();
+        marks.clear();
+        noteMarks(); // a replica that lags may have only a part of the copy when the slots become this shard's
         long deleted = to.delete(what.slots());
         server.log()
                 .info(
@@ -280,11 +293,30 @@ final class SlotFetch implements Runnable {
         switch (change.effect()) {
             case FLUSH -> to.delete(what.slots()); // other data on this server does not come from the source
             case SWAP -> throw new IllegalStateException("databases change places in no cluster");
-            case NOTE -> SharedNotes.take(server, change);
+            case NOTE -> note(change);
             case INVALIDATE ->
                 ChangeReplay.apply(keyspace, change, new Key(), nowMs); // applying this again does no harm
             default -> to.make(change, nowMs);
         }
+    }
+
+    private void note(Change change) {
+        if (!MarkNotes.isOne(change)) {
+            SharedNotes.take(server, change);
+        } else if (change.number() == 0) {
+            marks.remove(MarkNotes.text(change));
+        } else {
+            marks.add(MarkNotes.text(change));
+        }
+    }
+
+    /** Notes here how far the slots' data has heard other regions. The source may be behind this shard. */
+    private void noteMarks() {
+        SlotSet slots = what.slots();
+        SlotSet kept = home.kept();
+        SourceMarks own = SourceMarks.of(server);
+        Objects.requireNonNull(writer)
+                .note(slots, () -> own.arrive(slots, MarkNotes.read(marks).of(slots), kept));
     }
 
     private void makeRoom(long bytes) throws IOException {
@@ -322,6 +354,7 @@ final class SlotFetch implements Runnable {
         if (reached == null || held) {
             throw new LinkException("a hold (expected: changes first, and one hold)");
         }
+        noteMarks();
         held = true;
         home.hold(this);
         home.reached("target-held");

@@ -77,6 +77,29 @@ final class SlotWriter implements AutoCloseable {
         }
     }
 
+    /**
+     * Changes notes about some slots, with all partitions locked.
+     *
+     * @throws CancellationException if the slots may not be changed any more
+     */
+    void note(SlotSet about, Runnable changes) {
+        while (true) {
+            keyspace.lockAll();
+            try {
+                if (!log.isOn() || !about.without(slots.get()).isEmpty()) {
+                    throw new CancellationException("slots " + about + " are not fetched any more");
+                }
+                if (log.hasRoomFor(SLICE)) {
+                    changes.run();
+                    return;
+                }
+            } finally {
+                keyspace.unlockAll();
+            }
+            LockSupport.parkNanos(this, ROOM_WAIT_NS);
+        }
+    }
+
     /** Deletes the keys of these slots that may be changed. Returns their number. */
     long delete(SlotSet which) {
         long[] deleted = new long[1];

@@ -25,6 +25,9 @@ public final class Notes {
     /** First word of texts that are patterns whose keys INVALIDATE MATCH has yet to delete. */
     public static final String MATCH = "match ";
 
+    /** First word of texts that say how far the data has heard a source of changes: {@link MarkNotes}. */
+    public static final String HEARD = "heard ";
+
     /** Maximum number of notes. */
     public static final int COUNT_MAX = 1_000;
 

@@ -4,6 +4,7 @@ import dev.torc.journal.Appender;
 import dev.torc.journal.Journal;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeSink;
+import dev.torc.store.MarkNotes;
 import java.util.function.BooleanSupplier;
 
 /** The keyspace's sink: gives each change to the appender of the thread that makes it. */
@@ -73,8 +74,8 @@ final class JournalSink implements ChangeSink {
     public void changed(Change change) {
         Writer writer = writers.get();
         writer.appender.changed(change);
-        if (!guardsReads.getAsBoolean()) {
-            return;
+        if (!guardsReads.getAsBoolean() || MarkNotes.isOne(change)) {
+            return; // marks change several times a second, and no read depends on them
         }
         boolean hasKey = change.keyLength() > 0;
         if (!writer.grouping) {

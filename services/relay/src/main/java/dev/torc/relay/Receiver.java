@@ -1,200 +1,191 @@
 package dev.torc.relay;
 
-import dev.torc.nodes.ClusterClient;
-import dev.torc.nodes.RefusedException;
-import dev.torc.store.Slots;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
-import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.WakeupException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the events of all other regions and hands them to the own cluster. Relays of a region share the partitions by
- * Kafka's consumer group. What was read counts as done when the cluster has it, so a relay that dies repeats some of
- * it, and a cluster that is down holds up the reading, not memory.
+ * Hands the events of all other regions to the own cluster, and notes in each shard how far it has heard. It has no
+ * thread, socket or clock of its own: somebody calls {@link #step} again and again.
+ *
+ * <p><b>The rule.</b> A shard's marks never pass an event that its data lacks. The marks lie in the shard's journal,
+ * behind the events, so they are the truth after every restart, failover and slot move. The receiver only runs ahead of
+ * them for a moment, and a shard's token tells whether it has kept everything meanwhile.
+ *
+ * <p><b>The cure for every failure</b> is to begin anew: read the marks, and read the log from the lowest one. A shard
+ * gets only the keys' events that it lacks.
  */
-final class Receiver extends Worker {
+final class Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
-    private static final Duration POLL = Duration.ofMillis(100);
-    private static final long PATIENCE_MS = 5_000;
-    private static final long RETRY_MS = 500;
-    private static final long COMMIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final int SLOTS_AT_ONCE = 64;
-    private static final byte[] REGION = "REGION".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] MERGE = "MERGE".getBytes(StandardCharsets.US_ASCII);
 
-    private record Received(String region, int partition, Event event) {}
+    /** Time between two writes of the marks. */
+    static final long STORE_MS = 200;
 
-    private final Consumer<byte[], byte[]> consumer;
-    private final Topics topics;
-    private final ClusterClient calls;
-    private final AllPrimaries primaries;
-    private final HeardClocks clocks;
-    private final Repair repair;
-    private final Traffic traffic;
-    private long committedNs = System.nanoTime();
+    /** Time between two tries of what has failed. */
+    static final long RETRY_MS = 1_000;
 
-    /** @param consumer that no other thread uses */
-    Receiver(
-            Consumer<byte[], byte[]> consumer,
-            Topics topics,
-            Home home,
-            HeardClocks clocks,
-            Repair repair,
-            Traffic traffic) {
-        super(Thread.ofPlatform().name("receiver").daemon());
-        this.consumer = consumer;
-        this.topics = topics;
-        this.calls = home.calls(PATIENCE_MS);
-        this.primaries = new AllPrimaries(home);
-        this.clocks = clocks;
-        this.repair = repair;
-        this.traffic = traffic;
+    /** The relay's part that sends and compares replicated keys. */
+    interface Mending {
+        /** Sends digests to all other regions. They answer with the keys that differ, and with their own digests. */
+        void ask(List<Event.Digests> questions) throws IOException;
+
+        /** Compares another region's digests with those here, later. */
+        void compare(Event.Digests digests);
     }
 
-    @Override
-    void run() {
-        try (Consumer<byte[], byte[]> _ = consumer;
-                ClusterClient _ = calls;
-                AllPrimaries _ = primaries) {
-            consumer.subscribe(topics.ofOthers());
-            while (!isClosing()) {
-                List<Received> events = poll(POLL);
-                if (!events.isEmpty()) {
-                    applyAll(events);
-                }
-                if (System.nanoTime() - committedNs > COMMIT_NS) {
-                    consumer.commitAsync((_, problem) -> {
-                        if (problem != null) { // the next one says the same again
-                            LOG.debug("Kafka does not note what was read: {}", problem.getMessage());
-                        }
-                    });
-                    committedNs = System.nanoTime();
-                }
-            }
-            consumer.commitSync();
-        } catch (WakeupException e) {
-            LOG.debug("Leaving the group");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (KafkaException e) {
-            LOG.error("Events of other regions are not read any more", e);
-        }
+    private final String own;
+    private final EventLog log;
+    private final Nodes nodes;
+    private final Mending mending;
+    private final Delivery delivery;
+    private final LongSupplier clockMs;
+    private final Map<String, Long> heard = new ConcurrentHashMap<>();
+    private SortedMap<String, SourceReader> sources = new TreeMap<>();
+    private int partitions;
+    private long storeAtMs;
+    private long retryAtMs;
+    private long beginAtMs;
+    private boolean isFailing;
+
+    /**
+     * @param own name of the own region
+     * @param clockMs never goes back, and begins anywhere
+     */
+    Receiver(String own, EventLog log, Nodes nodes, Mending mending, Traffic traffic, LongSupplier clockMs) {
+        this.own = own;
+        this.log = log;
+        this.nodes = nodes;
+        this.mending = mending;
+        this.delivery = new Delivery(nodes, traffic);
+        this.clockMs = clockMs;
+        this.storeAtMs = clockMs.getAsLong();
+        this.retryAtMs = storeAtMs;
+        this.beginAtMs = storeAtMs;
     }
 
-    private List<Received> poll(Duration timeout) {
-        List<Received> events = new ArrayList<>();
+    /** Returns up to when this region has everything from each other one, in Unix milliseconds there. Any thread. */
+    Map<String, Long> heard() {
+        return Map.copyOf(heard);
+    }
+
+    /** Does the next piece of work. */
+    void step() {
         try {
-            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(timeout)) {
-                Event event = Event.read(record.key(), record.value());
-                if (event != null) {
-                    events.add(new Received(Topics.regionOf(record.topic()), record.partition(), event));
-                }
-            }
-        } catch (NoOffsetForPartitionException e) {
-            consumer.seekToBeginning(e.partitions()); // this region is new, or the other one is
-        } catch (OffsetOutOfRangeException e) {
-            LOG.warn("This region was cut off for so long that Kafka has dropped events. It compares its data now");
-            for (TopicPartition partition : e.partitions()) {
-                int partitions = consumer.partitionsFor(partition.topic()).size();
-                Event.Forget slots = Topics.slots(partition.partition(), partitions);
-                events.add(new Received(Topics.regionOf(partition.topic()), partition.partition(), slots));
-                repair.compare(slots.firstSlot(), slots.lastSlot());
-            }
-            consumer.seekToBeginning(e.partitions());
-        }
-        return events;
-    }
-
-    /** Applies events, for as long as it takes. Meanwhile the group hears that this relay lives. */
-    private void applyAll(List<Received> events) throws InterruptedException {
-        boolean isFailing = false;
-        while (!isClosing()) {
-            try {
-                apply(events);
-                if (isFailing) {
-                    consumer.resume(consumer.paused());
-                    LOG.info("The cluster takes events of other regions again");
-                }
+            List<EventLog.Entry> entries = log.poll();
+            if (!log.awaitsSeek() && log.share().size() == partitions) {
+                apply(entries);
+                doWhatIsDue();
                 return;
-            } catch (IOException e) {
-                if (!isFailing) {
-                    LOG.warn("The cluster does not take events of other regions now: {}", e.getMessage());
-                    isFailing = true;
+            }
+            log.pause(); // the entries are dropped, so no partition may go on
+            if (clockMs.getAsLong() >= beginAtMs) {
+                begin();
+            }
+        } catch (HearingShard.ChangedException e) {
+            LOG.debug("Events are read again from the marks on: {}", e.getMessage());
+            log.pause();
+        } catch (IOException e) {
+            if (!isFailing) {
+                LOG.warn("Events of other regions have to wait: {}", e.getMessage());
+                isFailing = true;
+            }
+            log.pause();
+            beginAtMs = clockMs.getAsLong() + RETRY_MS / 2;
+        }
+    }
+
+    /** Stores the marks as far as the shards take them, so that the next reader repeats little. */
+    void finish() {
+        for (SourceReader source : sources.values()) {
+            try {
+                source.store();
+                if (!log.awaitsSeek() && log.share().size() == partitions) {
+                    source.commit(log);
                 }
-                Thread.sleep(RETRY_MS);
-                consumer.pause(consumer.assignment());
-                events.addAll(poll(Duration.ZERO)); // of partitions that were added just now
+            } catch (IOException e) {
+                LOG.debug("Some events will come again: {}", e.getMessage());
             }
         }
     }
 
-    private void apply(List<Received> events) throws IOException {
-        List<ClusterClient.Request> merges = new ArrayList<>();
-        for (Received received : events) {
-            switch (received.event) {
-                case Event.Key key ->
-                    merges.add(new ClusterClient.Request(Slots.of(key.key()), REGION, MERGE, key.key(), key.state()));
-                case Event.Tags tags -> forgetTags(tags.hashes());
-                case Event.Forget slots -> forgetSlots(slots);
-                case Event.Clock _, Event.Digests _ -> {} // they speak of what is ahead of them
-            }
+    private void begin() throws IOException {
+        finish();
+        SortedMap<String, SortedMap<EventLog.Partition, EventLog.Extent>> extents = new TreeMap<>();
+        log.extents()
+                .forEach((partition, extent) -> extents.computeIfAbsent(partition.source(), _ -> new TreeMap<>())
+                        .put(partition, extent));
+        SortedMap<String, SourceReader> next = new TreeMap<>();
+        for (Map.Entry<String, SortedMap<EventLog.Partition, EventLog.Extent>> source : extents.entrySet()) {
+            String name = source.getKey();
+            next.put(name, new SourceReader(name, nodes, delivery, source.getValue(), sources.get(name)));
         }
-        calls.call(merges, (index, reply) -> {
-            if (reply.isError() || reply.item(0).isError()) {
-                traffic.refused(reply.isError() ? reply.text() : reply.item(0).text());
-            } else {
-                traffic.merged();
-            }
-        });
-        for (Received received : events) {
-            if (received.event instanceof Event.Clock clock) {
-                clocks.heard(received.region, received.partition, clock);
-            } else if (received.event instanceof Event.Digests digests) {
-                repair.compare(digests);
-            }
-        }
+        sources = next;
+        partitions = log.share().size();
+        sources.values().forEach(source -> source.seek(log));
     }
 
-    private void forgetTags(List<Integer> hashes) throws IOException {
-        List<String> words = new ArrayList<>(List.of("REGION", "FORGET", "TAG"));
-        hashes.forEach(hash -> words.add(Integer.toString(hash)));
-        run(words);
+    private PartitionReader reader(EventLog.Entry entry) {
+        return source(entry).reader(entry.partition());
     }
 
-    private void forgetSlots(Event.Forget slots) throws IOException {
-        for (int first = slots.firstSlot(); first <= slots.lastSlot(); first += SLOTS_AT_ONCE) {
-            int last = Math.min(slots.lastSlot(), first + SLOTS_AT_ONCE - 1);
-            run(List.of("REGION", "FORGET", "SLOTS", Integer.toString(first), Integer.toString(last)));
-        }
+    private SourceReader source(EventLog.Entry entry) {
+        return Objects.requireNonNull(sources.get(entry.partition().source()));
     }
 
-    /** Runs a command on all shards. */
-    private void run(List<String> words) throws IOException {
-        try {
-            primaries.callOne(words.toArray(String[]::new));
-            traffic.merged();
-        } catch (RefusedException e) {
-            if (e.isForTheMoment()) {
-                throw e;
+    private void apply(List<EventLog.Entry> entries) throws IOException {
+        List<Event> needed = new ArrayList<>();
+        int[] indexes = new int[entries.size()];
+        for (int i = 0; i < indexes.length; i++) {
+            EventLog.Entry entry = entries.get(i);
+            Event event = entry.event();
+            indexes[i] = -1;
+            if (event != null && reader(entry).isNeeded(entry)) {
+                indexes[i] = needed.size();
+                needed.add(event);
             }
-            traffic.refused(String.valueOf(e.getMessage()));
+        }
+        Map<Integer, String> refusals = delivery.apply(needed);
+        for (int i = 0; i < indexes.length; i++) {
+            EventLog.Entry entry = entries.get(i);
+            if (entry.event() instanceof Event.Clock clock) {
+                source(entry).confirmed(clock.heard().getOrDefault(own, 0L));
+            } else if (entry.event() instanceof Event.Digests digests
+                    && reader(entry).isNew(entry)) {
+                mending.compare(digests);
+            }
+            reader(entry).pass(entry, refusals.get(indexes[i]));
         }
     }
 
-    @Override
-    void wake() {
-        consumer.wakeup();
+    private void doWhatIsDue() throws IOException {
+        if (clockMs.getAsLong() >= storeAtMs) {
+            for (Map.Entry<String, SourceReader> source : sources.entrySet()) {
+                source.getValue().store();
+                source.getValue().commit(log);
+                heard.put(source.getKey(), source.getValue().confirm());
+                source.getValue().askForMending(mending, clockMs.getAsLong());
+            }
+            storeAtMs = clockMs.getAsLong() + STORE_MS;
+            if (isFailing) {
+                LOG.info("Events of other regions go on");
+                isFailing = false;
+            }
+        }
+        if (clockMs.getAsLong() >= retryAtMs) {
+            for (SourceReader source : sources.values()) {
+                if (source.retry()) {
+                    log.pause();
+                }
+            }
+            retryAtMs = clockMs.getAsLong() + RETRY_MS;
+        }
     }
 }

@@ -27,9 +27,8 @@ public final class Relay implements AutoCloseable {
     private final EventSender sender;
     private final ShardShares shares;
     private final ClockSender clock;
-    private final HeardClocks heard;
     private final Repair repair;
-    private final Receiver receiver;
+    private final ReceiverThread receiver;
     private final Map<String, ShardPublisher> publishers = new ConcurrentHashMap<>();
 
     /**
@@ -52,12 +51,10 @@ public final class Relay implements AutoCloseable {
                 made.positions(),
                 home,
                 new ShardWork());
-        heard = new HeardClocks(topics.region(), home);
-        clock = new ClockSender(sender, events, shares::shards, heard::heard);
         repair = new Repair(home, sender, events, mendRate, traffic);
-        receiver = new Receiver(
-                kafka.consumer("torc-relay-" + topics.region(), "none"), topics, home, heard, repair, traffic);
-        heard.start();
+        KafkaLog others = new KafkaLog(kafka.consumer("torc-relay-" + topics.region(), "none"), kafka.admin(), topics);
+        receiver = new ReceiverThread(others, topics.region(), home, sender, repair, traffic);
+        clock = new ClockSender(sender, events, shares::shards, receiver::heard);
         repair.start();
         receiver.start();
         shares.start();
@@ -99,7 +96,7 @@ public final class Relay implements AutoCloseable {
 
     /** @throws IOException if a part has ended by an error, so that this relay does not do its work any more */
     void checkWorking() throws IOException {
-        for (Worker part : List.of(shares, receiver, clock, heard, repair)) {
+        for (Worker part : List.of(shares, receiver, clock, repair)) {
             part.checkWorking();
         }
         for (Worker publisher : publishers.values()) {
@@ -184,7 +181,6 @@ public final class Relay implements AutoCloseable {
         shares.close();
         receiver.close();
         clock.close();
-        heard.close();
         repair.close();
         producer.close();
     }

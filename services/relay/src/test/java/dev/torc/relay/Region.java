@@ -1,5 +1,7 @@
 package dev.torc.relay;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.torc.links.SocketConnector;
 import dev.torc.nodes.Cluster;
 import dev.torc.peers.FreePort;
@@ -28,20 +30,38 @@ final class Region implements AutoCloseable {
     final String name;
     private final String brokers;
     private final int port = FreePort.find();
-    private final TorcServer server;
-    private final TestClient client;
+    private final Path directory;
+    private final List<String> settings = new ArrayList<>();
+    private TorcServer server;
+    private TestClient client;
     private final List<Relay> relays = new ArrayList<>();
 
     /** @param lines of redis.conf */
     Region(String name, Path directory, String brokers, String... lines) throws IOException {
         this.name = name;
         this.brokers = brokers;
-        List<String> all =
-                new ArrayList<>(List.of("port " + port, "regions " + ALL, "region " + name, "region-replicate r:*"));
-        all.addAll(List.of(lines));
-        server = RunningServer.create(directory, new WithReplication(), all.toArray(String[]::new));
+        this.directory = directory;
+        settings.addAll(List.of("port " + port, "regions " + ALL, "region " + name, "region-replicate r:*"));
+        settings.addAll(List.of(lines));
+        startServer();
+    }
+
+    private void startServer() throws IOException {
+        server = RunningServer.create(directory, new WithReplication(), settings.toArray(String[]::new));
         server.start();
         client = new TestClient(port);
+    }
+
+    /** Starts the server anew, with what SAVE has written last. */
+    void restart() throws IOException {
+        client.close();
+        server.close();
+        startServer();
+        await().until(() -> ask("ping").equals("+PONG"));
+    }
+
+    int port() {
+        return port;
     }
 
     Home home() {

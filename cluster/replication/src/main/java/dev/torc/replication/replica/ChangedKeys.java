@@ -2,6 +2,7 @@ package dev.torc.replication.replica;
 
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
+import dev.torc.store.MarkNotes;
 import dev.torc.store.Notes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -41,6 +42,9 @@ final class ChangedKeys {
     }
 
     void add(Change change) {
+        if (MarkNotes.isOne(change)) {
+            return;
+        }
         changes++;
         if (change.db() == Keyspace.HIDDEN || isOverfull()) {
             return; // no command can write to the hidden database

@@ -120,10 +120,15 @@ final class Metrics {
     }
 
     private void regions(long nowMs, Exposition out) {
-        if (server.replication().primary() != null) {
-            return; // relays tell primaries
-        }
         RegionClocks clocks = RegionClocks.of(server);
+        for (String source : clocks.outside()) {
+            out.gauge(
+                    "torc_source_behind_seconds",
+                    "How old changes of a source that is no region may be that are missing here",
+                    clocks.behindMs(source, nowMs) / MILLIS_A_SECOND,
+                    "source",
+                    source);
+        }
         for (String region : clocks.others()) {
             out.gauge(
                     "torc_region_behind_seconds",
@@ -131,6 +136,9 @@ final class Metrics {
                     clocks.behindMs(region, nowMs) / MILLIS_A_SECOND,
                     "region",
                     region);
+        }
+        if (server.replication().primary() != null) {
+            return; // replicas hear no confirmations
         }
         for (String region : clocks.others()) {
             out.gauge(

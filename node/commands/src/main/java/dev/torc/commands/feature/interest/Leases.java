@@ -230,6 +230,16 @@ public final class Leases {
         }
     }
 
+    /** Ends the leases of a range of slots, whose values may be out of date. The partition is locked. */
+    public void outdate(Partition partition, int db, int firstSlot, int lastSlot) {
+        for (Lease lease : List.copyOf(leasesOf(partition))) {
+            int slot = Hasher.slot(lease.key.hash);
+            if (lease.key.db == db && slot >= firstSlot && slot <= lastSlot) {
+                lease.outdated();
+            }
+        }
+    }
+
     /**
      * Ends the leases of keys whose slots have moved to another node, because this node does not hear of changes there.
      * Locks as it goes.

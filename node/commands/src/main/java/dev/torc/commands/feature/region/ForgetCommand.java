@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.interest.Leases;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.Invalidations;
@@ -75,6 +76,10 @@ final class ForgetCommand {
                 key.set(copy.address(), name.length, keyspace.hasher());
                 keyspace.partitionOf(key).forget(RegionCommands.DB, key);
             }
+        }
+        for (int i = 0; i < keyspace.partitions(); i++) { // clients may be loading old values, of missing keys too
+            Leases.of(call.server())
+                    .outdate(keyspace.partition(i), RegionCommands.DB, (int) call.integer(3), (int) call.integer(4));
         }
         call.reply().ok();
     }

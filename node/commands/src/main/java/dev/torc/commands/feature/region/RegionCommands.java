@@ -3,7 +3,9 @@ package dev.torc.commands.feature.region;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.MemoryNeed;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.commands.feature.region.state.StateFormat;
 import dev.torc.protocol.reply.Reply;
@@ -31,7 +33,8 @@ public final class RegionCommands {
 
     public static void register(CommandRegistry.Builder commands) {
         commands.on("region|changed", call -> of(call).changed(call))
-                .on("region|merge", call -> of(call).merge(call))
+                .on("region|merge", RegionCommands::memoryToMerge, call -> of(call).merge(call))
+                .on("region|marks", Locking.ALL, MarksCommand::marks)
                 .onAllShards("region|forget", Locking.ALL, ForgetCommand::forget)
                 .on("region|digest", Locking.NONE, call -> of(call).slots.digest(call))
                 .on("region|events", Locking.NONE, call -> of(call).slots.events(call))
@@ -71,6 +74,21 @@ public final class RegionCommands {
         }
     }
 
+    /** An invalidation stores nothing, so it passes a server whose memory is full. */
+    private static long memoryToMerge(Call call) {
+        RegionConfig config = LocalRegion.of(call.server()).config();
+        for (int i = 2; i + 1 < call.count(); i += 2) {
+            if (config.isReplicated(call.address(i), call.length(i)) && !storesNothing(call.bytes(i + 1))) {
+                return 0;
+            }
+        }
+        return MemoryNeed.NOTHING;
+    }
+
+    private static boolean storesNothing(byte[] event) {
+        return !isState(event) || event.length > 1 && event[1] == KeyState.DELETED;
+    }
+
     private void merge(Call call) {
         if (!regions.config().isOn()) {
             call.reply().error(RegionErrors.NO_REGION);
@@ -92,8 +110,11 @@ public final class RegionCommands {
         byte[] event = call.bytes(i + 1);
         String refusal = isReplicated ? mergeState(call, key, event) : mergeDigest(call, key, event);
         if (refusal != null) {
+            // Whatever the event was to say, the value here may be older.
+            call.partition(key).forget(DB, key);
+            call.partition(key).outdate(DB, key);
             regions.figures().refused.increment();
-            call.reply().error(refusal);
+            call.reply().error(RegionErrors.FORGOTTEN + refusal);
         }
     }
 
@@ -116,7 +137,7 @@ public final class RegionCommands {
         }
         long newest = event.state().newest();
         if (RegionClock.isTooFarAhead(newest, call.nowMs())) {
-            return "ERR stamp that is " + (Stamp.ms(newest) - call.nowMs())
+            return "stamp that is " + (Stamp.ms(newest) - call.nowMs())
                     + " ms in the future (expected: at most " + RegionClock.MOST_AHEAD_MS
                     + "; check the clocks of both regions)";
         }

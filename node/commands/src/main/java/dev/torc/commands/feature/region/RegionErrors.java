@@ -6,10 +6,14 @@ import dev.torc.protocol.reply.ErrorReply;
 final class RegionErrors {
     static final ErrorReply NO_REGION = ErrorReply.of(
             "ERR this server has no region (expected: the settings regions and region, like eu=1 us=2 and eu)");
-    static final String BAD_EVENT = "ERR this is no event that this version knows (expected: what REGION CHANGED"
+
+    /** Begins the error for an event that was not applied. The key is forgotten, so the event need not come again. */
+    static final String FORGOTTEN = "FORGOTTEN ";
+
+    static final String BAD_EVENT = "this is no event that this version knows (expected: what REGION CHANGED"
             + " returned in another region, unchanged)";
     static final String OTHER_MODE =
-            "ERR one region replicates this key and the other does not (expected: the same region-replicate in both)";
+            "one region replicates this key and the other does not (expected: the same region-replicate in both)";
     static final ErrorReply BAD_PAIRS =
             ErrorReply.of("ERR a key without its event (expected: key event, and as many more such pairs as you like)");
     static final ErrorReply BAD_FORGET = ErrorReply.of(

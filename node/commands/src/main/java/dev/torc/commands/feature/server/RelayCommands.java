@@ -8,6 +8,7 @@ import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.store.Marks;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -82,7 +83,7 @@ final class RelayCommands {
                             + String.join(" ", clocks.others()) + ")");
             return;
         }
-        if (call.count() % 2 == 0 || partitions > RegionClocks.PARTITIONS_MAX) {
+        if (call.count() % 2 == 0 || partitions > Marks.PARTITIONS_MAX) {
             call.reply().error(BAD_CLOCK);
             return;
         }
@@ -99,7 +100,7 @@ final class RelayCommands {
         call.reply().integer(clocks.heardMs(region));
     }
 
-    /** REGION FRESH milliseconds [region …]: an error if changes of another region may be missing that are older. */
+    /** REGION FRESH milliseconds [source …]: an error if changes of a source may be missing that are older. */
     static void fresh(Call call) {
         if (!call.isInteger(2) || call.integer(2) < 0) {
             call.reply().error("ERR age '" + call.text(2) + "' (expected: milliseconds)");
@@ -107,24 +108,26 @@ final class RelayCommands {
         }
         RegionClocks clocks = RegionClocks.of(call.server());
         List<String> regions = clocks.others();
+        List<String> sources = new ArrayList<>(regions);
+        sources.addAll(clocks.outside());
         if (call.count() > 3) {
             List<String> asked = new ArrayList<>();
             for (int i = 3; i < call.count(); i++) {
                 asked.add(call.text(i));
             }
-            if (!regions.containsAll(asked)) {
+            if (!asked.stream().allMatch(name -> regions.contains(name) || RegionClocks.isOutside(name))) {
                 call.reply()
                         .error("ERR regions '" + String.join(" ", asked) + "' (expected: some of "
-                                + String.join(" ", regions) + ")");
+                                + String.join(" ", sources) + ")");
                 return;
             }
-            regions = asked;
+            sources = asked;
         }
-        for (String region : regions) {
-            if (call.nowMs() - clocks.heardMs(region) > call.integer(2)) {
+        for (String source : sources) {
+            if (call.nowMs() - clocks.heardMs(source) > call.integer(2)) {
                 call.reply()
-                        .error("STALE changes of region " + region + " may have been missing for "
-                                + clocks.behindMs(region, call.nowMs()) + " ms");
+                        .error("STALE changes of " + (regions.contains(source) ? "region " : "") + source
+                                + " may have been missing for " + clocks.behindMs(source, call.nowMs()) + " ms");
                 return;
             }
         }

@@ -3,20 +3,24 @@ package dev.torc.commands.feature.stats;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.settings.RegionSettings;
+import dev.torc.store.Marks;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How old this region's knowledge of each other region may be, and theirs of this one. Relays tell it, some times a
- * second. Times are Unix milliseconds of the region that wrote. Any thread.
+ * How old this server's knowledge of each source of changes may be, and other regions' knowledge of this one. A source
+ * is another region, or has a name of the form {@code KIND:NAME}. Times are Unix milliseconds of the source. Any
+ * thread.
+ *
+ * <p>What was heard lies in the {@link SourceMarks}. Relays of release 10c41fa3 write no marks: they tell times by
+ * REGION CLOCK, which are kept here, in memory.
  */
 public final class RegionClocks {
-    /** The most partitions of a region's events. */
-    public static final int PARTITIONS_MAX = 10_000;
+    private static final Pattern SOURCE = Pattern.compile("([a-z]{1,16}:)?[a-z0-9][a-z0-9-]{0,62}");
 
     private static final StateKey<ServerState, RegionClocks> KEY = new StateKey<>(RegionClocks::new);
 
@@ -40,17 +44,29 @@ public final class RegionClocks {
             return confirmedMs;
         }
 
-        synchronized long heardMs() {
-            return Arrays.stream(heardMs).min().orElse(0);
+        /** An older relay and a newer one may each read some of the partitions. */
+        synchronized long heardMs(Marks marks) {
+            long first = heardMs.length == 0 ? 0 : Long.MAX_VALUE;
+            for (int partition = 0; partition < heardMs.length; partition++) {
+                long markedMs = heardMs.length == marks.partitions()
+                        ? marks.of(partition).timeMs()
+                        : 0;
+                first = Math.min(first, Math.max(heardMs[partition], markedMs));
+            }
+            return Math.max(first, marks.heardMs());
         }
     }
 
     private final RegionSettings settings;
+    private final SourceMarks marks;
+    private final ServerState server;
     private final long startMs;
     private final Map<String, Clock> clocks = new ConcurrentHashMap<>();
 
     private RegionClocks(ServerState server) {
         this.settings = server.settings().regions;
+        this.marks = SourceMarks.of(server);
+        this.server = server;
         this.startMs = server.process().startedMs();
     }
 
@@ -70,6 +86,30 @@ public final class RegionClocks {
         return others;
     }
 
+    boolean hasOthers() {
+        return !others().isEmpty();
+    }
+
+    /** Whether a text has the form of a source's name. */
+    public static boolean isSource(String name) {
+        return SOURCE.matcher(name).matches();
+    }
+
+    /** Whether a text names a source that is no region. No setting lists these. */
+    public static boolean isOutside(String name) {
+        return name.contains(":") && isSource(name);
+    }
+
+    /** Returns the sources that are no regions and of which this server has marks. */
+    public List<String> outside() {
+        return marks.all().keySet().stream().filter(RegionClocks::isOutside).toList();
+    }
+
+    /** Forgets the times that REGION CLOCK has told of a region, because its marks went back. */
+    public void forget(String region) {
+        clocks.remove(region);
+    }
+
     private Clock clock(String region) {
         return clocks.computeIfAbsent(region, _ -> new Clock());
     }
@@ -84,17 +124,22 @@ public final class RegionClocks {
         clock(region).confirmed(timeMs);
     }
 
-    /** Returns the time before which everything that a region wrote is here; 0 if that is not known yet. */
-    public long heardMs(String region) {
-        return clock(region).heardMs();
+    /** Returns the time before which everything that a source wrote is here; 0 if that is not known yet. */
+    public long heardMs(String source) {
+        if (marks.areOfNewerSlots() && server.replication().primary() != null) {
+            return 0;
+        }
+        Marks marked = marks.all().getOrDefault(source, Marks.NONE);
+        Clock told = clocks.get(source);
+        return told == null ? marked.heardMs() : told.heardMs(marked);
     }
 
     /**
-     * Returns for how long changes of a region may have been missing here. If nothing was heard of it, that is since
+     * Returns for how long changes of a source may have been missing here. If nothing was heard of it, that is since
      * this server's start.
      */
-    public long behindMs(String region, long nowMs) {
-        return ageMs(heardMs(region), nowMs);
+    public long behindMs(String source, long nowMs) {
+        return ageMs(heardMs(source), nowMs);
     }
 
     /** Returns for how long a region may have lacked changes that were made here. */

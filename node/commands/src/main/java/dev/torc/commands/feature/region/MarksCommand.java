@@ -1,0 +1,77 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.stats.RegionClocks;
+import dev.torc.commands.feature.stats.SourceMarks;
+import dev.torc.store.Marks;
+
+/**
+ * REGION MARKS: reads or changes how far this shard has heard a source. All partitions are locked. The reply has a
+ * token, the shard's slots and its marks.
+ *
+ * <p>A relay reads the token, applies events, and raises the marks with that token. If the shard has lost data or got
+ * other slots in between, the token is void, and the relay begins again at the marks.
+ */
+final class MarksCommand {
+    private MarksCommand() {}
+
+    static void marks(Call call) {
+        String source = call.text(2);
+        if (!RegionClocks.isSource(source)) {
+            call.reply().error("ERR source (expected: the name of a region, or KIND:NAME, in small letters)");
+            return;
+        }
+        SourceMarks marks = SourceMarks.of(call.server());
+        try {
+            if (call.count() > 3 && !change(call, marks, source)) {
+                return;
+            }
+        } catch (IllegalArgumentException e) {
+            call.reply().error("ERR " + e.getMessage());
+            return;
+        }
+        call.reply().array(3);
+        call.reply().bulk(marks.token());
+        call.reply().bulk(marks.slots().toString());
+        call.reply().bulk(marks.all().getOrDefault(source, Marks.NONE).toString());
+    }
+
+    /** Returns false if it has replied with an error. */
+    private static boolean change(Call call, SourceMarks marks, String source) {
+        Marks before = marks.all().getOrDefault(source, Marks.NONE);
+        boolean raises = call.is(3, "raise") && call.count() == 6;
+        Marks after;
+        if (raises || call.is(3, "gap") && call.count() == 7) {
+            after = before.with(Marks.parse(call.text(5))).mending(raises ? 0 : partitions(call, 6));
+            if (!call.text(4).equals(marks.token()) || raises && !before.fit(after.log())) {
+                call.reply().error("CHANGED this shard has other data now (expected: its present token and log)");
+                return false;
+            }
+        } else if (call.is(3, "lower") && call.count() == 5) {
+            after = before.lowest(Marks.parse(call.text(4)));
+        } else if (call.is(3, "drop") && call.count() == 4) {
+            after = Marks.NONE;
+        } else {
+            throw new IllegalArgumentException(
+                    "change of marks (expected: RAISE token marks, GAP token marks partitions, LOWER marks, or DROP)");
+        }
+        if (!marks.put(source, after)) {
+            call.reply()
+                    .error("ERR no room for the marks of '" + source + "' (expected: at most " + SourceMarks.SOURCES_MAX
+                            + " sources, and fewer partitions or functions)");
+            return false;
+        }
+        if (!raises) {
+            marks.voidToken();
+            RegionClocks.of(call.server()).forget(source);
+        }
+        return true;
+    }
+
+    private static int partitions(Call call, int i) {
+        if (!call.isInteger(i) || call.integer(i) < 1 || call.integer(i) > Marks.PARTITIONS_MAX) {
+            throw new IllegalArgumentException("number of partitions (expected: 1 to " + Marks.PARTITIONS_MAX + ")");
+        }
+        return (int) call.integer(i);
+    }
+}

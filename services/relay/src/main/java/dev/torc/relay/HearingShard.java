@@ -1,0 +1,172 @@
+package dev.torc.relay;
+
+import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.Marks;
+import dev.torc.store.SlotSet;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One shard of the own region, and how far it has heard one source. The marks here run ahead of those in the shard
+ * until {@link #store}. They hold as long as the shard's token stays the same.
+ */
+final class HearingShard {
+    /** Thrown if a shard has lost data or got other slots, so that what was applied to it may be gone. */
+    static final class ChangedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        ChangedException(String what) {
+            super(what);
+        }
+    }
+
+    private final Nodes nodes;
+    private final Node primary;
+    private final String source;
+    private final SlotSet slots;
+
+    /** The marks that the shard had at first. */
+    private final Marks found;
+
+    /** The marks of the partitions that this relay reads. */
+    private final SortedMap<Integer, Marks.Mark> marks = new TreeMap<>();
+
+    /** Null for a node of a release that keeps no marks. */
+    private @Nullable String token;
+
+    private String log;
+    private int partitions;
+
+    private HearingShard(Nodes nodes, Node primary, String source, @Nullable String token, SlotSet slots, Marks found) {
+        this.nodes = nodes;
+        this.primary = primary;
+        this.source = source;
+        this.token = token;
+        this.slots = slots;
+        this.found = found;
+        this.log = found.log();
+    }
+
+    /** @throws IOException if the node is not reached, or takes no writes now */
+    static HearingShard ask(Nodes nodes, Node primary, String source) throws IOException {
+        RespValue reply = nodes.callAt(primary, "REGION", "MARKS", source);
+        if (reply.isError() && reply.text().startsWith("ERR unknown subcommand")) {
+            SlotSet slots = SlotSet.of(nodes.slots().slotsOf(primary));
+            return new HearingShard(nodes, primary, source, null, slots, Marks.NONE);
+        }
+        checked(primary, reply);
+        try {
+            return new HearingShard(
+                    nodes,
+                    primary,
+                    source,
+                    reply.item(0).text(),
+                    SlotSet.parse(reply.item(1).text()),
+                    Marks.parse(reply.item(2).text()));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(NodeAccess.address(primary) + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static RespValue checked(Node primary, RespValue reply) throws IOException {
+        if (reply.isError()) {
+            throw reply.text().startsWith("CHANGED ")
+                    ? new ChangedException(NodeAccess.address(primary) + " has other data or slots now")
+                    : new RefusedException(NodeAccess.address(primary), reply.text());
+        }
+        return reply;
+    }
+
+    SlotSet slots() {
+        return slots;
+    }
+
+    boolean keepsMarks() {
+        return token != null;
+    }
+
+    /**
+     * Takes a partition up. Where a shard has no mark because nodes or relays were too old for marks, Kafka's offset
+     * counts.
+     *
+     * @return false if the log does not have the events that the shard lacks, or has too many of them
+     */
+    boolean begin(int partition, EventLog.Extent extent, long replayMax) {
+        Marks.Mark mark = found.of(partition);
+        boolean adopts = mark.offset() == 0 && (!extent.isMarked() || !keepsMarks());
+        long offset = adopts ? extent.committed() : mark.offset();
+        log = extent.log();
+        marks.put(partition, new Marks.Mark(offset, found.fit(log) ? mark.timeMs() : 0, mark.isMending()));
+        return found.fit(log)
+                && offset >= extent.start()
+                && offset <= extent.end()
+                && (offset > 0 || extent.end() <= replayMax);
+    }
+
+    Marks.Mark mark(int partition) {
+        return marks.getOrDefault(partition, Marks.Mark.NONE);
+    }
+
+    void mark(int partition, Marks.Mark mark) {
+        marks.put(partition, mark);
+    }
+
+    /** Notes to how many partitions the source writes. */
+    void partitions(int count) {
+        partitions = Math.max(partitions, count);
+    }
+
+    /**
+     * Stores marks that jump over lost events. These may have concerned any slot, so all partitions are mending then.
+     *
+     * @param count the partitions of the source's log
+     */
+    void storeGap(int count) throws IOException {
+        marks.replaceAll((_, mark) -> new Marks.Mark(mark.offset(), mark.timeMs(), true));
+        if (token != null) {
+            RespValue reply = nodes.callAt(primary, "REGION", "MARKS", source, "GAP", token, news(), count);
+            token = checked(primary, reply).item(0).text();
+        }
+    }
+
+    private Marks news() {
+        return new Marks(log, partitions, marks);
+    }
+
+    /**
+     * Stores the marks in the shard.
+     *
+     * @throws ChangedException if the marks here do not hold any more
+     */
+    void store() throws IOException {
+        if (token != null) {
+            checked(primary, nodes.callAt(primary, "REGION", "MARKS", source, "RAISE", token, news()));
+        }
+    }
+
+    /**
+     * Tells the shard up to when the source has everything from this region.
+     *
+     * @return up to when the shard has everything from the source, in all partitions; 0 if it knows no such region
+     */
+    long confirm(long confirmedMs) throws IOException {
+        List<Object> words = new ArrayList<>(List.of("REGION", "CLOCK", source, confirmedMs, partitions));
+        if (!keepsMarks()) {
+            marks.headMap(partitions).forEach((partition, mark) -> words.addAll(List.of(partition, mark.timeMs())));
+        }
+        RespValue reply = nodes.callAt(primary, words.toArray());
+        return reply.isError() ? 0 : reply.integer();
+    }
+
+    @Override
+    public String toString() {
+        return NodeAccess.address(primary);
+    }
+}

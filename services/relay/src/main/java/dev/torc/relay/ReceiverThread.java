@@ -1,0 +1,76 @@
+package dev.torc.relay;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.WakeupException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a {@link Receiver} between Kafka and the real cluster. */
+final class ReceiverThread extends Worker {
+    private static final Logger LOG = LoggerFactory.getLogger(ReceiverThread.class);
+    private static final long PATIENCE_MS = 2_000;
+
+    private final KafkaLog log;
+    private final ConnectedNodes nodes;
+    private final Receiver receiver;
+
+    ReceiverThread(KafkaLog log, String region, Home home, EventSender sender, Repair repair, Traffic traffic) {
+        super(Thread.ofPlatform().name("receiver").daemon());
+        this.log = log;
+        this.nodes = new ConnectedNodes(home, PATIENCE_MS);
+        this.receiver = new Receiver(
+                region,
+                log,
+                nodes,
+                new Mending(sender, repair),
+                traffic,
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    private record Mending(EventSender sender, Repair repair) implements Receiver.Mending {
+        @Override
+        public void ask(List<Event.Digests> questions) throws IOException {
+            EventSender.Batch batch = sender.new Batch();
+            for (Event.Digests question : questions) {
+                batch.send(question.firstSlot(), question);
+            }
+            batch.await();
+        }
+
+        @Override
+        public void compare(Event.Digests digests) {
+            repair.compare(digests);
+        }
+    }
+
+    /** Returns up to when this region has everything from each other one. */
+    Map<String, Long> heard() {
+        return receiver.heard();
+    }
+
+    @Override
+    void run() {
+        try (KafkaLog _ = log;
+                ConnectedNodes _ = nodes) {
+            try {
+                while (!isClosing()) {
+                    receiver.step();
+                }
+            } catch (WakeupException e) {
+                LOG.debug("Leaving the group");
+            }
+            receiver.finish();
+        } catch (KafkaException e) {
+            LOG.error("Events of other regions are not read any more", e);
+        }
+    }
+
+    @Override
+    void wake() {
+        log.wake();
+    }
+}

@@ -1,0 +1,458 @@
+package dev.torc.relay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.SlotMap;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.Slots;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real server of region us hears region eu. The test is eu's relay, Kafka, and the receiver's thread and clock. */
+@Timeout(120)
+class ReceiverTest {
+    private static final String MISSING = "$-1";
+    private static final long HOUR_MS = 3_600_000;
+
+    /** A key in the upper half of the slots, and one in the second quarter. */
+    private static final String HIGH = "foo";
+
+    private static final String LOW = "bar";
+
+    private final MemoryLog log = new MemoryLog("eu", 2);
+    private final List<Event.Digests> questions = new ArrayList<>();
+    private final List<Event.Digests> compared = new ArrayList<>();
+    private Path directory;
+    private Region eu;
+    private Region us;
+    private ConnectedNodes ofEu;
+    private ConnectedNodes ofUs;
+    private Receiver receiver;
+    private long clockMs;
+
+    /** The time of eu's last clock. Each is an hour later than the one before, and all are in the past. */
+    private long toldMs = System.currentTimeMillis() - 1_000 * HOUR_MS;
+
+    @BeforeEach
+    void start(@TempDir Path temporary) throws IOException {
+        directory = temporary;
+        eu = region("eu", "eu");
+        us = region("us", "us");
+        ofEu = new ConnectedNodes(eu.home(), 0);
+        ofUs = new ConnectedNodes(us.home(), 0);
+        startReceiver(ofUs);
+    }
+
+    private Region region(String name, String folder, String... lines) throws IOException {
+        return new Region(name, Files.createDirectories(directory.resolve(folder)), "", lines);
+    }
+
+    private void startReceiver(Nodes nodes) {
+        log.pause();
+        Receiver.Mending mending = new Receiver.Mending() {
+            @Override
+            public void ask(List<Event.Digests> asked) {
+                questions.addAll(asked);
+            }
+
+            @Override
+            public void compare(Event.Digests digests) {
+                compared.add(digests);
+            }
+        };
+        receiver = new Receiver("us", log, nodes, mending, new Traffic(), () -> clockMs);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        ofEu.close();
+        ofUs.close();
+        eu.close();
+        us.close();
+    }
+
+    /** Lets the receiver do all that it can. */
+    private void run() {
+        for (int i = 0; i < 6; i++) {
+            clockMs += Receiver.RETRY_MS;
+            receiver.step();
+        }
+    }
+
+    private void append(String key, byte[] state) {
+        byte[] name = key.getBytes(UTF_8);
+        log.append(Topics.partition(Slots.of(name), log.count()), new Event.Key(name, state));
+    }
+
+    private void tell(String key) throws IOException {
+        append(
+                key,
+                ofEu.callAll("REGION", "CHANGED", key)
+                        .values()
+                        .iterator()
+                        .next()
+                        .item(0)
+                        .bytes());
+    }
+
+    /** Sets a key in eu, and tells it with a clock behind it. */
+    private void change(String key, String value) throws IOException {
+        eu.ask("set " + key + " " + value);
+        tell(key);
+        tellClock();
+    }
+
+    private void tellClock() {
+        toldMs += HOUR_MS;
+        for (int partition = 0; partition < log.count(); partition++) {
+            log.append(partition, clock(log.count()));
+        }
+    }
+
+    private Event.Clock clock(int partitions) {
+        return new Event.Clock(partitions, Map.of("server", toldMs), Map.of());
+    }
+
+    /** Answers the receiver's questions as eu's relay does, if these are all of its replicated keys. */
+    private void answer(String... keys) throws IOException {
+        for (String key : keys) {
+            tell(key);
+        }
+        for (Event.Digests question : questions) {
+            for (int slot = question.firstSlot(), i = 0; i < question.digests().size(); i++) {
+                log.append(Topics.partition(slot + i, log.count()), new Event.Digests(1, slot + i, List.of("0")));
+            }
+        }
+        questions.clear();
+        tellClock();
+    }
+
+    private boolean vouches(Region region) throws IOException {
+        return region.ask("region fresh " + (System.currentTimeMillis() - toldMs + HOUR_MS / 2) + " eu")
+                .equals("+OK");
+    }
+
+    @Test
+    void invalidationsPassAFullServer() throws IOException {
+        us.ask("set k old");
+        change("r:deleted", "old");
+        run();
+        us.ask("config set maxmemory-policy noeviction maxmemory 1");
+        eu.ask("del r:deleted");
+        tell("r:deleted");
+        change("k", "new");
+        run();
+
+        assertThat(us.ask("exists k r:deleted")).isEqualTo(":0");
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void aValueWithoutRoomStopsTheClockButNoInvalidation() throws IOException {
+        change("r:{a}", "old");
+        run();
+        long committed = log.committed(1);
+        us.ask("set {a}k old");
+        us.ask("config set maxmemory-policy noeviction maxmemory 1");
+        change("r:{a}", "new");
+        change("{a}k", "new");
+        run();
+        receiver.finish();
+
+        assertThat(us.ask("get {a}k")).isEqualTo(MISSING);
+        assertThat(vouches(us)).isFalse();
+        assertThat(log.committed(1)).isEqualTo(committed);
+
+        us.ask("config set maxmemory 0");
+        run();
+        assertThat(us.ask("get r:{a}")).isEqualTo("new");
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void anEventWithoutRightsStopsTheClock() throws IOException {
+        us.ask("set k old");
+        us.ask("acl setuser default -region|merge");
+        change("k", "new");
+        run();
+        assertThat(vouches(us)).isFalse();
+
+        us.ask("acl setuser default +@all");
+        run();
+        assertThat(us.ask("get k")).isEqualTo(MISSING);
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void eventsThatCanNeverBeAppliedForgetTheirKeys() throws IOException {
+        us.ask("mset bad old r:bad old r:plain old other old");
+        append("bad", new byte[] {99});
+        append("r:bad", new byte[] {3, 1});
+        eu.ask("config set region-replicate other");
+        change("r:plain", "new");
+        change("other", "new");
+        run();
+
+        assertThat(us.ask("exists bad r:bad r:plain other")).isEqualTo(":0");
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void aServerThatComesBackFromASnapshotHearsAgain() throws IOException {
+        us.ask("mset k old untouched old");
+        change("r:k", "old");
+        run();
+        us.ask("save");
+        change("k", "new");
+        change("r:k", "new");
+        run();
+        assertThat(vouches(us)).isTrue();
+
+        us.restart();
+        assertThat(us.ask("get k")).isEqualTo("old");
+        assertThat(vouches(us)).isFalse();
+        run();
+        assertThat(us.ask("get k")).isEqualTo(MISSING);
+        assertThat(us.ask("get r:k")).isEqualTo("new");
+        assertThat(us.ask("get untouched")).isEqualTo("old");
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void marksDoNotPassEventsThatWereLostSinceTheLastMark() throws IOException {
+        us.ask("set k old");
+        tellClock();
+        run();
+        us.ask("save");
+        change("k", "new");
+        receiver.step(); // applies the event, but it is not yet time for the marks
+        assertThat(us.ask("get k")).isEqualTo(MISSING);
+        us.restart();
+        ofUs.close(); // the receiver's next command gets a new connection, and no error tells of the restart
+
+        run();
+        assertThat(us.ask("get k")).isEqualTo(MISSING);
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void aReplicaVouchesOnlyForWhatItHas() throws IOException {
+        try (Region replica = region("us", "replica", "replicaof 127.0.0.1 " + us.port())) {
+            us.ask("set k old");
+            tellClock();
+            run();
+            await().until(() -> vouches(replica));
+            assertThat(replica.ask("info regions")).containsPattern("region_eu:behind_ms=\\d+\r\n");
+
+            replica.ask("replicaof no one");
+            change("k", "new");
+            run();
+            assertThat(vouches(us)).isTrue();
+            assertThat(vouches(replica)).isFalse();
+
+            try (ConnectedNodes successor = new ConnectedNodes(replica.home(), 0)) {
+                startReceiver(successor);
+                run();
+            }
+            assertThat(replica.ask("get k")).isEqualTo(MISSING);
+            assertThat(vouches(replica)).isTrue();
+        }
+    }
+
+    @Test
+    void noEventComesTwiceWhenKafkaForgetsItsOffsets() throws IOException {
+        change("k", "new");
+        run();
+        us.ask("set k newest");
+        log.forgetCommits();
+        startReceiver(ofUs);
+        run();
+
+        assertThat(us.ask("get k")).isEqualTo("newest");
+    }
+
+    @Test
+    void droppedEventsAreMendedBeforeTheClockGoesOn() throws IOException {
+        us.ask("set k old");
+        change("r:k", "old");
+        run();
+        change("k", "new");
+        change("r:k", "new");
+        log.drop(0);
+        log.drop(1);
+        log.forgetCommits();
+        tellClock();
+        run();
+        tellClock();
+        run();
+        assertThat(us.ask("get k")).isEqualTo(MISSING);
+        assertThat(us.ask("get r:k")).isEqualTo("old");
+        assertThat(vouches(us)).isFalse();
+
+        us.ask("set k loaded");
+        questions.clear();
+        startReceiver(ofUs); // the next relay asks again, but forgets nothing
+        tellClock();
+        run();
+        assertThat(vouches(us)).isFalse();
+        answer("r:k");
+        run();
+        assertThat(us.ask("get r:k")).isEqualTo("new");
+        assertThat(us.ask("get k")).isEqualTo("loaded");
+        assertThat(vouches(us)).isTrue();
+        assertThat(compared).hasSize(Slots.COUNT);
+    }
+
+    @Test
+    void aQuestionWithoutAnAnswerIsRepeated() {
+        tellClock();
+        log.drop(0);
+        run();
+        tellClock();
+        run();
+        assertThat(questions).isNotEmpty();
+        questions.clear();
+        clockMs += SourceReader.ASK_AGAIN_MS;
+        run();
+
+        assertThat(questions).isNotEmpty();
+    }
+
+    @Test
+    void droppedEventsMayBeOfSlotsThatThePartitionNoLongerHas() throws IOException {
+        us.ask("set " + LOW + " old");
+        change("r:{" + LOW + "}", "old");
+        run();
+        change(LOW, "new");
+        change("r:{" + LOW + "}", "new");
+        log.drop(0);
+        log.growTo(4); // the keys are in partition 1 now
+        run();
+        tellClock();
+        run();
+        assertThat(us.ask("get " + LOW)).isEqualTo(MISSING);
+
+        questions.replaceAll(all -> new Event.Digests(2, 0, all.digests().subList(0, Slots.COUNT / 4)));
+        answer();
+        run();
+        assertThat(vouches(us)).as("only partition 0 is mended").isFalse();
+    }
+
+    @Test
+    void theHighestNumberOfPartitionsCounts() throws IOException {
+        tellClock();
+        run();
+        log.growTo(4);
+        log.append(0, clock(4));
+        run();
+        assertThat(vouches(us))
+                .as("new partitions have nothing of earlier times")
+                .isTrue();
+
+        toldMs += HOUR_MS;
+        log.append(0, clock(2)); // from a relay that does not know of the new partitions yet
+        log.append(1, clock(2));
+        run();
+        assertThat(vouches(us)).isFalse();
+        tellClock();
+        run();
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void offsetsOfADeletedTopicDoNotCountInTheNextOne() throws IOException {
+        us.ask("set " + HIGH + " old");
+        tellClock();
+        run();
+        change(HIGH, "new");
+        log.replace(1);
+        tellClock();
+        tellClock();
+        run();
+        assertThat(us.ask("get " + HIGH)).isEqualTo(MISSING);
+
+        tellClock();
+        run();
+        answer();
+        run();
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void anUpgradeGoesOnAtTheOffsetsOfTheOlderRelay() throws IOException {
+        change("k", "new");
+        log.commitAllUnmarked();
+        log.drop(0);
+        log.drop(1);
+        us.ask("set k newest");
+        tellClock();
+        run();
+
+        assertThat(us.ask("get k")).isEqualTo("newest");
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void anOlderServerGetsEventsAndTimes() throws IOException {
+        startReceiver(new Nodes() {
+            @Override
+            public SlotMap slots() throws IOException {
+                return ofUs.slots();
+            }
+
+            @Override
+            public void call(List<ClusterClient.Request> requests, ClusterClient.Replies replies) throws IOException {
+                ofUs.call(requests, replies);
+            }
+
+            @Override
+            public RespValue callAt(Node node, Object... words) throws IOException {
+                return words[1].equals("MARKS") ? ofUs.callAt(node, "REGION", "UNKNOWN") : ofUs.callAt(node, words);
+            }
+        });
+        us.ask("set k old");
+        change("k", "new");
+        run();
+
+        assertThat(us.ask("get k")).isEqualTo(MISSING);
+        assertThat(vouches(us)).isTrue();
+        assertThat(receiver.heard()).containsEntry("eu", toldMs);
+    }
+
+    @Test
+    void theReceiverOutlivesALogWithoutALeader() throws IOException {
+        us.ask("set k old");
+        change("k", "new");
+        log.down(true);
+        for (int i = 0; i < 100; i++) {
+            run();
+        }
+        log.down(false);
+        run();
+
+        assertThat(us.ask("get k")).isEqualTo(MISSING);
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void marksAreNoReasonToSave() throws IOException {
+        tellClock();
+        run();
+
+        assertThat(vouches(us)).isTrue();
+        assertThat(us.ask("info persistence")).contains("rdb_changes_since_last_save:0\r\n");
+    }
+}
