@@ -1,9 +1,9 @@
 /**
- * Lua 5.1 as redis-server 7.0 gives it to scripts. It knows nothing of the server.
+ * Lua 5.1 as Redis 8.8 gives it to scripts. It knows nothing of the server.
  *
  * <pre>{@code
  * LuaState lua = new LuaState(Budget.UNLIMITED);   // one for each thread that runs scripts
- * LuaTable globals = Libraries.install(lua);       // string, table, math, ... as Redis has them
+ * LuaTable globals = Libraries.install(lua, new RandomNumbers(seed)); // string, table, math, ... as Redis has them
  *
  * LuaTable greet = new LuaTable();
  * greet.set("hello", LuaFunction.of(args -> {

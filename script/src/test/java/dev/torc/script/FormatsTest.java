@@ -31,7 +31,7 @@ class FormatsTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        redis = RedisServer.start(directory);
+        redis = RedisServer.startNewer(directory);
     }
 
     @AfterAll

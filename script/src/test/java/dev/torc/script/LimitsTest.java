@@ -11,6 +11,7 @@ import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
+import dev.torc.script.value.RandomNumbers;
 import dev.torc.script.value.ScriptStopped;
 import java.time.Duration;
 import java.util.HashSet;
@@ -221,7 +222,7 @@ class LimitsTest {
                 throw new IllegalStateException(e);
             }
         });
-        LuaTable globals = Libraries.install(lua);
+        LuaTable globals = Libraries.install(lua, new RandomNumbers(1));
         String script = "return coroutine.wrap(function() return 7 end)()";
 
         Object results =
@@ -238,7 +239,7 @@ class LimitsTest {
             threads.add(thread);
             thread.start();
         });
-        LuaTable globals = Libraries.install(lua);
+        LuaTable globals = Libraries.install(lua, new RandomNumbers(1));
         String script =
                 "for i = 1, 20 do coroutine.wrap(function() pcall(coroutine.yield) coroutine.yield() end)() end";
 

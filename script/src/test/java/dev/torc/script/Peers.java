@@ -36,7 +36,7 @@ final class Peers implements AutoCloseable {
     private final Sandbox sandbox = new Sandbox();
 
     Peers(Path directory) {
-        server = RedisServer.start(directory, "--save", "");
+        server = RedisServer.startNewer(directory, "--save", "");
     }
 
     /** @param script may call {@code show} with what it wants to have compared */

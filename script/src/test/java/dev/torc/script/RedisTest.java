@@ -1,5 +1,7 @@
 package dev.torc.script;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -39,9 +41,9 @@ class RedisTest {
     void writtenScripts() throws IOException {
         try (InputStream file = RedisTest.class.getResourceAsStream("scripts.txt")) {
             String all = new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.ISO_8859_1);
-            all.lines()
+            assertAll(all.lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("--"))
-                    .forEach(line -> peers.compare(line.replace("\\N", "\n")));
+                    .map(line -> () -> peers.compare(line.replace("\\N", "\n"))));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.torc.script;
 
 import dev.torc.script.formats.BitLibrary;
 import dev.torc.script.formats.JsonLibrary;
+import dev.torc.script.formats.JsonSettings;
 import dev.torc.script.formats.MessagePackLibrary;
 import dev.torc.script.formats.StructLibrary;
 import dev.torc.script.interpreter.Chunk;
@@ -12,12 +13,16 @@ import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
+import dev.torc.script.value.RandomNumbers;
 import dev.torc.script.value.Values;
 import org.jspecify.annotations.Nullable;
 
 /** Runs scripts as Redis runs them with EVAL, and shows their replies as text. */
 final class Sandbox {
     static final int STACK_BYTES = 400 << 10;
+
+    /** Where the random numbers of each redis-server begin. */
+    private static final long REDIS_START = 0x1234ABCD330EL;
 
     final LuaState lua;
     final LuaTable globals;
@@ -29,8 +34,8 @@ final class Sandbox {
     Sandbox(Budget budget) {
         lua = new LuaState(
                 budget, STACK_BYTES, task -> Thread.ofPlatform().daemon().start(task));
-        globals = Libraries.install(lua);
-        globals.set("cjson", JsonLibrary.create());
+        globals = Libraries.install(lua, new RandomNumbers(REDIS_START));
+        globals.set("cjson", JsonLibrary.create(new JsonSettings()));
         globals.set("cmsgpack", MessagePackLibrary.create());
         globals.set("struct", StructLibrary.create());
         globals.set("bit", BitLibrary.create());

@@ -8,6 +8,7 @@ import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
+import dev.torc.script.value.RandomNumbers;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -87,7 +88,7 @@ final class ScriptBenchmark {
 
     private static double measure(String script) {
         LuaState lua = new LuaState(Budget.UNLIMITED);
-        LuaTable globals = Libraries.install(lua);
+        LuaTable globals = Libraries.install(lua, new RandomNumbers(1));
         LuaTable redis = new LuaTable();
         redis.set("call", new Call());
         globals.set("redis", redis);

@@ -1,9 +1,9 @@
 package dev.torc.script.formats;
 
-import dev.torc.script.formats.JsonSettings.InvalidNumbers;
 import dev.torc.script.value.Arguments;
 import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaNumber;
+import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.LuaUserdata;
@@ -15,12 +15,29 @@ public final class JsonLibrary {
     /** Stands for JSON's null in a table, because an entry with Lua's nil does not exist. */
     static final LuaUserdata NULL = new LuaUserdata("(nil)");
 
-    private final JsonSettings settings = new JsonSettings();
+    private static final LuaString IS_LIST = LuaString.of("__is_cjson_array");
 
-    private JsonLibrary() {}
+    private final JsonSettings settings;
 
-    public static LuaTable create() {
-        return new JsonLibrary().functions();
+    private JsonLibrary(JsonSettings settings) {
+        this.settings = settings;
+    }
+
+    public static LuaTable create(JsonSettings settings) {
+        return new JsonLibrary(settings).functions();
+    }
+
+    /** Makes a table one that is written as a list, whatever it contains. */
+    static void markAsList(LuaState lua, LuaTable table) {
+        LuaTable metatable = new LuaTable(lua, 0, 1);
+        metatable.set(IS_LIST, true);
+        metatable.makeReadOnly();
+        table.setMetatable(metatable);
+    }
+
+    static boolean isMarkedAsList(LuaTable table) {
+        LuaTable metatable = table.metatable();
+        return metatable != null && Values.isTrue(metatable.get(IS_LIST));
     }
 
     private LuaTable functions() {
@@ -28,38 +45,28 @@ public final class JsonLibrary {
         library.set("_NAME", LuaString.of("cjson"));
         library.set("_VERSION", LuaString.of("2.1.0"));
         library.set("null", NULL);
-        library.set("new", LuaFunction.of(args -> create()));
+        library.set("new", LuaFunction.of(args -> create(new JsonSettings())));
         library.set("encode", LuaFunction.of(args -> {
             requireOne(args);
-            return new JsonWriter(args.lua(), settings).write(args.get(1));
+            return new JsonWriter(args.lua(), view(args)).write(args.get(1));
         }));
         library.set("decode", LuaFunction.of(args -> {
             requireOne(args);
-            return new JsonReader(args.lua(), settings, args.string(1)).read();
+            return new JsonReader(args.lua(), view(args), args.string(1)).read();
         }));
-        library.set("encode_sparse_array", LuaFunction.of(this::sparse));
-        library.set("encode_max_depth", LuaFunction.of(args -> {
-            settings.encodeDepthMax = integer(args, 1, 1, Integer.MAX_VALUE, settings.encodeDepthMax, 1);
-            return LuaNumber.of(settings.encodeDepthMax);
-        }));
-        library.set("decode_max_depth", LuaFunction.of(args -> {
-            settings.decodeDepthMax = integer(args, 1, 1, Integer.MAX_VALUE, settings.decodeDepthMax, 1);
-            return LuaNumber.of(settings.decodeDepthMax);
-        }));
-        library.set("encode_number_precision", LuaFunction.of(args -> {
-            settings.digits = integer(args, 1, 1, 14, settings.digits, 1);
-            return LuaNumber.of(settings.digits);
-        }));
-        library.set("encode_keep_buffer", LuaFunction.of(args -> {
-            settings.keepsBuffer = truth(args, settings.keepsBuffer, 1);
-            return settings.keepsBuffer;
-        }));
-        library.set("decode_invalid_numbers", LuaFunction.of(args -> {
-            settings.readsInvalid = truth(args, settings.readsInvalid, 1);
-            return settings.readsInvalid;
-        }));
-        library.set("encode_invalid_numbers", LuaFunction.of(this::writeInvalid));
+        library.set("encode_sparse_array", setter(3, this::sparse));
+        library.set("encode_max_depth", number(JsonSetting.ENCODE_DEPTH_MAX, Integer.MAX_VALUE));
+        library.set("decode_max_depth", number(JsonSetting.DECODE_DEPTH_MAX, Integer.MAX_VALUE));
+        library.set("encode_number_precision", number(JsonSetting.DIGITS, 14));
+        library.set("encode_keep_buffer", truth(JsonSetting.KEEPS_BUFFER));
+        library.set("decode_invalid_numbers", truth(JsonSetting.READS_INVALID));
+        library.set("decode_array_with_array_mt", truth(JsonSetting.MARKS_LISTS));
+        library.set("encode_invalid_numbers", setter(1, this::writesInvalid));
         return library;
+    }
+
+    private JsonSettings.View view(Arguments args) {
+        return args.lua().view(settings);
     }
 
     private static void requireOne(Arguments args) {
@@ -68,44 +75,51 @@ public final class JsonLibrary {
         }
     }
 
-    private @Nullable Object[] sparse(Arguments args) {
-        settings.sparseAsObject = truth(args, settings.sparseAsObject, 3);
-        settings.sparseRatio = integer(args, 2, 0, Integer.MAX_VALUE, settings.sparseRatio, 3);
-        settings.sparseSafe = integer(args, 3, 0, Integer.MAX_VALUE, settings.sparseSafe, 3);
-        return LuaFunction.values(
-                settings.sparseAsObject, LuaNumber.of(settings.sparseRatio), LuaNumber.of(settings.sparseSafe));
-    }
+    // ---- settings: each function sets those that it is given, and returns all of its own
 
-    private Object writeInvalid(Arguments args) {
-        requireAtMost(args, 1);
-        if (args.get(1) instanceof Boolean truth) {
-            settings.writesInvalid = truth ? InvalidNumbers.KEPT : InvalidNumbers.REFUSED;
-        } else if (args.has(1)) {
-            settings.writesInvalid = option(args);
-        }
-        return switch (settings.writesInvalid) {
-            case REFUSED -> false;
-            case KEPT -> true;
-            case NULL -> LuaString.of("null");
-        };
-    }
-
-    private static InvalidNumbers option(Arguments args) {
-        String text = args.string(1).toString();
-        for (InvalidNumbers each : InvalidNumbers.values()) {
-            if (each.option.equals(text)) {
-                return each;
+    private static LuaFunction setter(int argumentsMax, LuaFunction.Body body) {
+        return LuaFunction.of(args -> {
+            if (args.count() > argumentsMax) {
+                throw args.wrong(argumentsMax + 1, "found too many arguments");
             }
-        }
-        throw args.wrong(1, "invalid option '" + text + "'");
+            return body.call(args);
+        });
     }
 
-    /** Returns the first argument as a setting that is on or off, or {@code otherwise} if there is none. */
-    private static boolean truth(Arguments args, boolean otherwise, int argumentsMax) {
-        requireAtMost(args, argumentsMax);
-        if (!args.has(1)) {
-            return otherwise;
+    private LuaFunction number(JsonSetting setting, int max) {
+        return setter(1, args -> number(args, 1, setting, 1, max));
+    }
+
+    private LuaFunction truth(JsonSetting setting) {
+        return setter(1, args -> truth(args, setting));
+    }
+
+    private @Nullable Object[] sparse(Arguments args) {
+        return LuaFunction.values(
+                truth(args, JsonSetting.SPARSE_AS_OBJECT),
+                number(args, 2, JsonSetting.SPARSE_RATIO, 0, Integer.MAX_VALUE),
+                number(args, 3, JsonSetting.SPARSE_SAFE, 0, Integer.MAX_VALUE));
+    }
+
+    private Object writesInvalid(Arguments args) {
+        JsonSettings.View view = view(args);
+        if (args.get(1) instanceof LuaString text && text.toString().equals("null")) {
+            view.set(JsonSetting.WRITES_INVALID, JsonSetting.AS_NULL);
+        } else {
+            truth(args, JsonSetting.WRITES_INVALID);
         }
+        int value = view.get(JsonSetting.WRITES_INVALID);
+        return value == JsonSetting.AS_NULL ? LuaString.of("null") : Boolean.valueOf(value != 0);
+    }
+
+    private boolean truth(Arguments args, JsonSetting setting) {
+        if (args.has(1)) {
+            view(args).set(setting, isOn(args) ? 1 : 0);
+        }
+        return view(args).isOn(setting);
+    }
+
+    private static boolean isOn(Arguments args) {
         if (args.get(1) instanceof Boolean truth) {
             return truth;
         }
@@ -117,21 +131,14 @@ public final class JsonLibrary {
         };
     }
 
-    private static int integer(Arguments args, int index, int min, int max, int otherwise, int argumentsMax) {
-        requireAtMost(args, argumentsMax);
-        if (!args.has(index)) {
-            return otherwise;
+    private Double number(Arguments args, int index, JsonSetting setting, int min, int max) {
+        if (args.has(index)) {
+            long value = Values.toLong(args.number(index));
+            if (value < min || value > max) {
+                throw args.wrong(index, "expected integer between " + min + " and " + max);
+            }
+            view(args).set(setting, (int) value);
         }
-        long value = Values.toLong(args.number(index));
-        if (value < min || value > max) {
-            throw args.wrong(index, "expected integer between " + min + " and " + max);
-        }
-        return (int) value;
-    }
-
-    private static void requireAtMost(Arguments args, int count) {
-        if (args.count() > count) {
-            throw args.wrong(count + 1, "found too many arguments");
-        }
+        return LuaNumber.of(view(args).get(setting));
     }
 }

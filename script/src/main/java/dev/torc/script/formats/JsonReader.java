@@ -27,7 +27,7 @@ final class JsonReader {
     }
 
     private final LuaState lua;
-    private final JsonSettings settings;
+    private final JsonSettings.View settings;
     private final LuaString json;
     private int next;
     private int depth;
@@ -36,7 +36,7 @@ final class JsonReader {
     private @Nullable Object value;
     private String problem = "";
 
-    JsonReader(LuaState lua, JsonSettings settings, LuaString json) {
+    JsonReader(LuaState lua, JsonSettings.View settings, LuaString json) {
         this.lua = lua;
         this.settings = settings;
         this.json = json;
@@ -91,6 +91,9 @@ final class JsonReader {
 
     private LuaTable readList() {
         LuaTable table = descend();
+        if (settings.isOn(JsonSetting.MARKS_LISTS)) {
+            JsonLibrary.markAsList(lua, table);
+        }
         advance();
         if (token == Token.ARR_END) {
             depth--;
@@ -109,7 +112,7 @@ final class JsonReader {
     }
 
     private LuaTable descend() {
-        if (++depth > settings.decodeDepthMax) {
+        if (++depth > settings.get(JsonSetting.DECODE_DEPTH_MAX)) {
             throw new LuaError("Found too many nested data structures (" + depth + ") at character " + next);
         }
         return new LuaTable(lua);
@@ -173,7 +176,7 @@ final class JsonReader {
             value = false;
         } else if (takes("null")) {
             token = Token.NULL;
-        } else if (settings.readsInvalid && isInvalidNumber()) {
+        } else if (settings.isOn(JsonSetting.READS_INVALID) && isInvalidNumber()) {
             number();
         } else {
             failed("invalid token");
@@ -220,7 +223,7 @@ final class JsonReader {
     }
 
     private void number() {
-        if (!settings.readsInvalid && isInvalidNumber()) {
+        if (!settings.isOn(JsonSetting.READS_INVALID) && isInvalidNumber()) {
             failed("invalid number");
             return;
         }

@@ -1,34 +1,68 @@
 package dev.torc.script.formats;
 
-/** Settings that scripts can change. Each {@code cjson.new()} has its own. */
-final class JsonSettings {
-    /** How infinite numbers and NaN are written, which JSON does not have. */
-    enum InvalidNumbers {
-        REFUSED("false"),
-        /** Written as {@code nan}, {@code inf} or {@code -inf}. */
-        KEPT("true"),
-        NULL("null");
+import dev.torc.script.value.Shared;
+import java.util.Arrays;
 
-        final String option;
+/** The settings of a library {@code cjson}. They last from script to script. Each {@code cjson.new()} has its own. */
+public final class JsonSettings implements Shared<JsonSettings.View> {
+    private static final int[] INITIAL =
+            Arrays.stream(JsonSetting.values()).mapToInt(each -> each.initial).toArray();
 
-        InvalidNumbers(String option) {
-            this.option = option;
+    /** The settings as one script sees them. */
+    public static final class View {
+        private int[] values;
+
+        /** One bit for each setting that the script has set. */
+        private int changed;
+
+        private View(int[] values) {
+            this.values = values;
+        }
+
+        int get(JsonSetting setting) {
+            return values[place(setting)];
+        }
+
+        boolean isOn(JsonSetting setting) {
+            return get(setting) != 0;
+        }
+
+        void set(JsonSetting setting, int value) {
+            values = changed == 0 ? values.clone() : values;
+            values[place(setting)] = value;
+            changed |= 1 << place(setting);
+        }
+
+        @SuppressWarnings("EnumOrdinal") // the numbers never leave this class
+        private static int place(JsonSetting setting) {
+            return setting.ordinal();
         }
     }
 
-    /** Whether a list with too many holes becomes an object instead of an error. */
-    boolean sparseAsObject;
-    /**
-     * A list has too many holes if its largest index exceeds its length times this ratio, and also {@link #sparseSafe}.
-     */
-    int sparseRatio = 2;
-    /** Lists whose largest index is at most this may have any number of holes. */
-    int sparseSafe = 10;
+    /** The array is replaced, never changed. */
+    private volatile int[] values = INITIAL;
 
-    int encodeDepthMax = 1000;
-    int decodeDepthMax = 1000;
-    int digits = 14;
-    InvalidNumbers writesInvalid = InvalidNumbers.REFUSED;
-    boolean readsInvalid = true;
-    boolean keepsBuffer = true;
+    @Override
+    public View open() {
+        return new View(values);
+    }
+
+    @Override
+    public void close(View view) {
+        if (view.changed != 0 && !Arrays.equals(view.values, values)) {
+            take(view);
+        }
+    }
+
+    private synchronized void take(View view) {
+        int[] before = values;
+        int[] next = new int[before.length];
+        Arrays.setAll(next, i -> (view.changed >> i & 1) != 0 ? view.values[i] : before[i]);
+        values = next;
+    }
+
+    /** Gives all settings their first values again. */
+    public synchronized void reset() {
+        values = INITIAL;
+    }
 }

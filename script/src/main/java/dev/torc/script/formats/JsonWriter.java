@@ -16,10 +16,10 @@ final class JsonWriter {
     private static final int OBJECT = -1;
 
     private final LuaState lua;
-    private final JsonSettings settings;
+    private final JsonSettings.View settings;
     private final ByteOutput out;
 
-    JsonWriter(LuaState lua, JsonSettings settings) {
+    JsonWriter(LuaState lua, JsonSettings.View settings) {
         this.lua = lua;
         this.settings = settings;
         this.out = new ByteOutput(lua);
@@ -49,11 +49,12 @@ final class JsonWriter {
     }
 
     private void write(LuaTable table, int depth) {
-        if (depth > settings.encodeDepthMax) {
+        if (depth > settings.get(JsonSetting.ENCODE_DEPTH_MAX)) {
             throw new LuaError("Cannot serialise, excessive nesting (" + depth + ")");
         }
-        int length = lengthOf(table);
-        if (length > 0) {
+        boolean marked = JsonLibrary.isMarkedAsList(table);
+        int length = marked ? table.length() : lengthOf(table);
+        if (marked || length > 0) {
             out.write('[');
             for (int i = 1; i <= length; i++) {
                 if (i > 1) {
@@ -92,10 +93,10 @@ final class JsonWriter {
             }
             entries++;
         }
-        boolean sparse = settings.sparseRatio > 0
-                && largest > (long) entries * settings.sparseRatio
-                && largest > settings.sparseSafe;
-        if (sparse && !settings.sparseAsObject) {
+        int ratio = settings.get(JsonSetting.SPARSE_RATIO);
+        boolean sparse =
+                ratio > 0 && largest > (long) entries * ratio && largest > settings.get(JsonSetting.SPARSE_SAFE);
+        if (sparse && !settings.isOn(JsonSetting.SPARSE_AS_OBJECT)) {
             throw refused(table, "excessively sparse array");
         }
         return sparse ? OBJECT : largest;
@@ -115,14 +116,14 @@ final class JsonWriter {
 
     private void writeNumber(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
-            switch (settings.writesInvalid) {
-                case REFUSED -> throw refused(number, "must not be NaN or Inf");
-                case NULL -> out.writeAscii("null");
-                case KEPT -> out.writeAscii(Double.isNaN(number) ? "nan" : number > 0 ? "inf" : "-inf");
+            switch (settings.get(JsonSetting.WRITES_INVALID)) {
+                case 0 -> throw refused(number, "must not be NaN or Inf");
+                case JsonSetting.AS_NULL -> out.writeAscii("null");
+                default -> out.writeAscii(Double.isNaN(number) ? "nan" : number > 0 ? "inf" : "-inf");
             }
             return;
         }
-        out.writeAscii(NumberText.general(number, settings.digits));
+        out.writeAscii(NumberText.general(number, settings.get(JsonSetting.DIGITS)));
     }
 
     private void writeText(LuaString text) {

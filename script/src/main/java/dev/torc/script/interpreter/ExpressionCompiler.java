@@ -171,7 +171,15 @@ class ExpressionCompiler {
             first = binary.left();
         }
         Node left = compile(first);
+        List<Node> pieces = new ArrayList<>();
+        int carry = chain.size() > Binary.NESTED_MAX ? slots++ : -1;
+        int links = 0;
         for (Binary binary : chain) {
+            if (links++ == Binary.NESTED_MAX) {
+                pieces.add(left);
+                left = new Logic.Kept(carry);
+                links = 1;
+            }
             Node right = compile(binary.right());
             if (isReadLate(binary.left(), binary.right())) {
                 int slot = slots++;
@@ -180,7 +188,8 @@ class ExpressionCompiler {
             }
             left = combine(binary, left, right);
         }
-        return left;
+        pieces.add(left);
+        return pieces.size() == 1 ? left : new Chain(pieces.toArray(Node[]::new), carry);
     }
 
     /** Returns whether {@code first} is a variable that {@code second} may change. */

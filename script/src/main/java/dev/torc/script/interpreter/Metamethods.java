@@ -114,7 +114,7 @@ final class Metamethods {
         try {
             table.set(key, value);
         } catch (LuaError error) {
-            throw site.leaving(error, null);
+            throw table.isReadOnly() ? site.error(Values.describe(error.value())) : site.leaving(error, null);
         }
     }
 

@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class BaseLibrary {
     private static final LuaString PROTECTED = LuaString.of("__metatable");
 
+    private static final int LIBRARIES_KB = 32;
+
+    /** What Lua's collector has for its pause and its speed. Scripts cannot tune Java's. */
+    private static final int COLLECTOR_PERCENT = 200;
+
     private BaseLibrary() {}
 
     static void addTo(LuaTable globals) {
@@ -83,17 +88,18 @@ final class BaseLibrary {
         return switch (args.string(1, LuaString.of("collect")).toString()) {
             case "count" -> kilobytes(args.lua());
             case "step" -> true;
-            case "collect", "stop", "restart", "setpause", "setstepmul" -> LuaNumber.of(0);
+            case "collect", "stop", "restart" -> LuaNumber.of(0);
+            case "setpause", "setstepmul" -> LuaNumber.of(COLLECTOR_PERCENT);
             default -> throw args.wrong(1, "invalid option '" + args.string(1) + "'");
         };
     }
 
     /**
-     * Returns the memory that scripts have requested so far. Java's heap is shared, so its size says nothing about
-     * scripts.
+     * Returns the memory of the libraries and what this script has requested so far. Java's heap is shared, so its size
+     * says nothing about scripts.
      */
     private static Double kilobytes(LuaState lua) {
-        return LuaNumber.of((double) (lua.allocated() >> 10));
+        return LuaNumber.of((double) (LIBRARIES_KB + (lua.allocated() >> 10)));
     }
 
     private static Object setMetatable(Arguments args) {
@@ -105,7 +111,7 @@ final class BaseLibrary {
             throw new LuaError("cannot change a protected metatable");
         }
         if (table.isReadOnly()) {
-            throw new LuaError("Attempt to modify a readonly table");
+            throw LuaTable.readOnlyError();
         }
         table.setMetatable(args.get(2) instanceof LuaTable metatable ? metatable : null);
         return table;
@@ -222,6 +228,7 @@ final class BaseLibrary {
 
     /** Returns the text of an error reply instead of the table around it, as Redis's {@code pcall} does. */
     private static @Nullable Object textOf(@Nullable Object failure) {
-        return failure instanceof LuaTable table && table.get("err") instanceof LuaString text ? text : failure;
+        Object text = failure instanceof LuaTable table ? table.get("err") : null;
+        return text instanceof LuaString || text instanceof Double ? text : failure;
     }
 }

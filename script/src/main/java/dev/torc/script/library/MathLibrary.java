@@ -6,6 +6,7 @@ import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaTable;
+import dev.torc.script.value.RandomNumbers;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 
@@ -15,7 +16,7 @@ final class MathLibrary {
 
     private MathLibrary() {}
 
-    static LuaTable create() {
+    static LuaTable create(RandomNumbers random) {
         LuaTable library = new LuaTable();
         set(library, "abs", Math::abs);
         set(library, "acos", x -> orNaN(x, Math.acos(x)));
@@ -46,9 +47,11 @@ final class MathLibrary {
         library.set("max", LuaFunction.of(args -> extreme(args, 1)));
         library.set("min", LuaFunction.of(args -> extreme(args, -1)));
         library.set("modf", LuaFunction.of(MathLibrary::wholeAndFraction));
-        library.set("random", LuaFunction.of(MathLibrary::random));
+        library.set(
+                "random",
+                LuaFunction.of(args -> random(args, args.lua().view(random).next())));
         library.set("randomseed", LuaFunction.of(args -> {
-            args.lua().random().seed(args.smallInteger(1));
+            args.lua().view(random).seed(args.smallInteger(1));
             return LuaFunction.NONE;
         }));
         return library;
@@ -111,8 +114,7 @@ final class MathLibrary {
         return Math.scalb(number, exponent);
     }
 
-    private static Object random(Arguments args) {
-        double random = args.lua().random().next();
+    private static Object random(Arguments args, double random) {
         return switch (args.count()) {
             case 0 -> random;
             case 1 -> {

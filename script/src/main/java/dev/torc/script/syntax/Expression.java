@@ -26,7 +26,10 @@ public sealed interface Expression {
     /** {@code object:name(arguments)} */
     record MethodCall(Expression object, LuaString name, List<Expression> arguments, int line) implements Expression {}
 
-    record Binary(Operator operator, Expression left, Expression right, int line) implements Expression {}
+    record Binary(Operator operator, Expression left, Expression right, int line) implements Expression {
+        /** Of a chain such as {@code a + b + c}, at most this many operators are nested while it runs. */
+        public static final int NESTED_MAX = 32;
+    }
 
     record Unary(Operator operator, Expression operand, int line) implements Expression {}
 

@@ -15,7 +15,7 @@ abstract class ExpressionParser {
     private static final int UNARY_PRIORITY = 8;
     private static final int MAX_LEVELS = 200;
     /**
-     * Maximum number of links in a chain such as {@code a + b + c}. Links are not levels of the syntax, but each needs
+     * Maximum number of links in a chain such as {@code a.b:c().d}. Links are not levels of the syntax, but each needs
      * some stack when it runs.
      */
     private static final int MAX_HEIGHT = 1_000;
@@ -84,12 +84,14 @@ abstract class ExpressionParser {
             left = simple();
         }
         Operator operator = Operator.binary(lexer.kind);
-        while (operator != null && operator.left > priority) {
-            int leftHeight = height;
+        int tallest = height;
+        for (int links = 1; operator != null && operator.left > priority; links++) {
             lexer.next();
             left = readHere(left);
             Expression right = expression(operator.right);
-            grow(Math.max(leftHeight, height));
+            tallest = Math.max(tallest, height);
+            grow(tallest
+                    + Math.min(links - 1, 2 * Expression.Binary.NESTED_MAX)); // a concatenation may join two chains
             left = new Expression.Binary(operator, left, right, lexer.lastLine);
             operator = Operator.binary(lexer.kind);
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * {@link LuaUserdata} and {@link Coroutine}. A function returns its value itself. If it returns none or several, it
  * returns an {@code Object[]} of them: {@link #NONE} or {@link #values}. {@link #first} and {@link #all} read a result.
  */
-public abstract class LuaFunction {
+public abstract class LuaFunction extends LuaObject {
     /** An empty list of values, for arguments and results. */
     public static final @Nullable Object[] NONE = new Object[0];
 

@@ -1,7 +1,9 @@
 package dev.torc.script.value;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,20 +29,23 @@ public final class LuaState {
     private static final int MAX_VALUES = 8_000;
 
     private static final int MAX_COROUTINES = 500;
+    private static final int VIEW_BYTES = 200;
     private static final Executor NO_THREADS = task -> {
         throw new LuaError("coroutines are not available here");
     };
 
-    private final Budget budget;
+    private Budget budget;
     private final Executor threads;
-    private final RandomNumbers random = new RandomNumbers();
+    private final Map<Shared<?>, OpenView<?>> views = new HashMap<>();
     private int stepsLeft = STEPS;
     /** Fewer than {@link #POLLS} once the script has a large value, because each operation on it takes long. */
     private int polls = POLLS;
 
     private int pollsLeft = POLLS;
     private long bytesAsked;
+    /** Bytes that the running script has requested, without {@link #bytesAsked}. */
     private long allocated;
+
     private int stackLeft;
     private int javaCalls;
     private @Nullable LuaTable stringMetatable;
@@ -62,6 +67,11 @@ public final class LuaState {
         this.budget = budget;
         this.threads = threads;
         stackLeft = stackBytes;
+    }
+
+    /** Replaces the budget, between two scripts. */
+    public void limitBy(Budget next) {
+        budget = next;
     }
 
     /** Counts a step. Library functions with long loops must call this, too. */
@@ -132,7 +142,7 @@ public final class LuaState {
         });
     }
 
-    /** Returns all bytes that were requested so far. */
+    /** Returns all bytes that were requested since the last script ended. */
     public long allocated() {
         return allocated + bytesAsked;
     }
@@ -172,7 +182,7 @@ public final class LuaState {
 
     /**
      * Calls any value, for example a callback. {@link LuaFunction} describes the result. When the outermost call
-     * returns, all coroutines end.
+     * returns, the script ends: its coroutines end, and its views are closed.
      */
     public @Nullable Object call(@Nullable Object function, @Nullable Object... args) {
         if (!(function instanceof LuaFunction callable)) {
@@ -188,17 +198,39 @@ public final class LuaState {
         } finally {
             stackLeft = stackBefore;
             if (--javaCalls == 0) {
-                polls = POLLS;
-                if (!alive.isEmpty()) {
-                    List.copyOf(alive).forEach(Coroutine::kill);
-                }
+                endScript();
             }
         }
     }
 
-    /** Returns the generator behind {@code math.random}. */
-    public RandomNumbers random() {
-        return random;
+    private void endScript() {
+        polls = POLLS;
+        allocated = -bytesAsked;
+        if (!alive.isEmpty()) {
+            List.copyOf(alive).forEach(Coroutine::kill);
+        }
+        if (!views.isEmpty()) {
+            views.values().forEach(OpenView::close);
+            views.clear();
+        }
+    }
+
+    private record OpenView<V>(Shared<V> shared, V view) {
+        void close() {
+            shared.close(view);
+        }
+    }
+
+    /** Returns the running script's view of a shared state. */
+    @SuppressWarnings("unchecked") // a state's view has that state's type
+    public <V> V view(Shared<V> shared) {
+        OpenView<V> open = (OpenView<V>) views.get(shared);
+        if (open == null) {
+            allocate(VIEW_BYTES);
+            open = new OpenView<>(shared, shared.open());
+            views.put(shared, open);
+        }
+        return open.view;
     }
 
     public @Nullable LuaTable stringMetatable() {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>These methods are Lua's "raw" access: they know no metamethods. Keys and values are as {@link LuaFunction} says.
  */
-public final class LuaTable {
+public final class LuaTable extends LuaObject {
     private static final int MAX_BITS = 26;
     private static final @Nullable Object[] NOTHING = new Object[0];
     private static final int[] NO_LINKS = {};
@@ -77,6 +77,11 @@ public final class LuaTable {
     /** Makes all later changes fail. Redis does this for its globals and libraries. */
     public void makeReadOnly() {
         readOnly = true;
+    }
+
+    /** Returns the error for a change of a read-only table. Only an assignment adds its position to the text. */
+    public static LuaError readOnlyError() {
+        return new LuaError(LuaString.of("Attempt to modify a readonly table"), 0);
     }
 
     /** Replaces the value of an existing key, even in a read-only table. Only the host may call this. */
@@ -139,7 +144,7 @@ public final class LuaTable {
      */
     public void set(@Nullable Object key, @Nullable Object value) {
         if (readOnly) {
-            throw new LuaError("Attempt to modify a readonly table");
+            throw readOnlyError();
         }
         if (key instanceof Double number) {
             int whole = (int) (double) number;
@@ -371,7 +376,7 @@ public final class LuaTable {
             return (truth ? 1 : 0) & (size - 1);
         }
         // Redis uses the address in memory here, so scripts cannot rely on an order.
-        return Integer.remainderUnsigned(System.identityHashCode(key), (size - 1) | 1);
+        return Integer.remainderUnsigned(addressOf(key), (size - 1) | 1);
     }
 
     private int home(double key) {

@@ -47,7 +47,7 @@ public final class Values {
     }
 
     static String address(Object value) {
-        return String.format("0x%014x", System.identityHashCode(value) * 16L);
+        return String.format("0x%014x", LuaObject.addressOf(value) * 16L);
     }
 
     /** Returns a number's text like {@code tostring} and {@code ..}: {@code %.14g}. */

@@ -10,6 +10,13 @@ import org.jspecify.annotations.Nullable;
  * {@link CommandRegistry.Builder#onScript}.
  */
 public interface InnerCommands {
+    enum Permission {
+        GRANTED,
+        DENIED,
+        UNKNOWN_COMMAND,
+        WRONG_ARITY
+    }
+
     /**
      * Begins a script. Returns the error to reply if it must not run, or null.
      *
@@ -30,6 +37,9 @@ public interface InnerCommands {
      */
     boolean run(long[] addresses, int[] lengths, int count, Output reply, int protocol);
 
-    /** Whether the client has the right to run a command; null: there is no such command. */
-    @Nullable Boolean permits(long[] addresses, int[] lengths, int count);
+    /** Replies with the error of an inner command. The outer command fails, but the error is not counted again. */
+    void passOn(String error);
+
+    /** Returns whether the client has the right to run a command. */
+    Permission permission(long[] addresses, int[] lengths, int count);
 }

@@ -174,6 +174,16 @@ final class Execution {
         nestedErrors += errors() - errorsBefore;
     }
 
+    /** Notes that the last error belongs to a command inside the running one. */
+    void errorWasNested() {
+        nestedErrors++;
+    }
+
+    /** Lets the running command fail with the error of a command inside it. */
+    void errorPassedOn() {
+        nestedErrors--;
+    }
+
     /** Counts a waiting command that ends with an error. */
     void refused(BlockedCommand command) {
         stats.wentOn(command.spec, true, 0);

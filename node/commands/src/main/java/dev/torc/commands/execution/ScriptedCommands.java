@@ -4,12 +4,14 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.InnerCommands;
+import dev.torc.commands.call.ScriptClock;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +26,12 @@ final class ScriptedCommands implements InnerCommands {
     private final Admission admission;
     private final ScriptAdmission rules;
     private final Monitors monitors;
+    private final ScriptClock clock;
 
     ScriptedCommands(Call call, Execution execution, Admission admission, ScriptAdmission rules) {
         this.registry = call.server().commands();
         this.rules = rules;
+        this.clock = ScriptClock.of(call);
         this.monitors = Monitors.of(call.server());
         this.call = call;
         this.execution = execution;
@@ -39,16 +43,27 @@ final class ScriptedCommands implements InnerCommands {
         if (monitors.any()) {
             monitors.feed(call, call.nowMs());
         }
+        clock.scriptBegins();
         return rules.begin(flags);
     }
 
     @Override
-    public @Nullable Boolean permits(long[] addresses, int[] lengths, int count) {
+    public void passOn(String error) {
+        String line = "-" + error.replace('\r', ' ').replace('\n', ' ') + "\r\n";
+        call.reply().encoded(line.getBytes(StandardCharsets.ISO_8859_1));
+        execution.errorPassedOn();
+    }
+
+    @Override
+    public Permission permission(long[] addresses, int[] lengths, int count) {
         Call.Request outer = call.request();
         try {
             call.arguments(addresses, lengths, 0, count);
             CommandSpec spec = registry.table().resolve(call);
-            return spec == null || !spec.allowsArguments(count) ? null : admission.permits(call.client(), spec);
+            if (spec == null || !spec.allowsArguments(count)) {
+                return spec == null ? Permission.UNKNOWN_COMMAND : Permission.WRONG_ARITY;
+            }
+            return admission.permits(call.client(), spec) ? Permission.GRANTED : Permission.DENIED;
         } finally {
             call.request(outer);
         }
@@ -71,13 +86,13 @@ final class ScriptedCommands implements InnerCommands {
             CommandSpec spec = registry.table().resolve(call);
             CommandHandler handler = spec == null ? null : registry.handler(spec);
             if (spec == null || handler == null || !spec.allowsArguments(count)) {
-                admission.reject(spec == null ? UNKNOWN : WRONG_ARITY, spec);
+                reject(spec == null ? UNKNOWN : WRONG_ARITY, spec);
                 return false;
             }
             long hash = admission.hashOfKey(spec);
             String refusal = rules.admit(client, spec, hash, nowMs);
             if (refusal != null) {
-                admission.reject(refusal, spec);
+                reject(refusal, spec);
                 return false;
             }
             call.begin(client, spec, nowMs);
@@ -90,5 +105,11 @@ final class ScriptedCommands implements InnerCommands {
             call.begin(client, outer.spec(), nowMs);
             call.request(outer);
         }
+    }
+
+    /** Refuses an inner command. The script may catch the error, so its own command has not failed yet. */
+    private void reject(String error, @Nullable CommandSpec spec) {
+        admission.reject(error, spec);
+        execution.errorWasNested();
     }
 }

@@ -10,8 +10,6 @@ final class OlderFamilies {
     private static final Set<String> NAMES = Set.of("""
             streams consumer-groups stream
 
-            scripts functions
-
             connection client protocol config server info debug persistence replication users tracking
 
             command

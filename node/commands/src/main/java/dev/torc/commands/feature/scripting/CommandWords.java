@@ -7,7 +7,6 @@ import dev.torc.protocol.text.Numbers;
 import dev.torc.script.value.Arguments;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
-import dev.torc.script.value.NumberText;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandWords {
     private static final int OWN_BYTES = 32 << 10;
-
-    /** Numbers become text as by C's {@code %.17g}, which writes whole numbers below {@link #PLAIN_END} in full. */
-    private static final int PRECISION = 17;
-
-    private static final double PLAIN_END = 1e17;
 
     /** Room for a number's text, and for what writing it may overwrite. */
     private static final int NUMBER_BYTES = 32;
@@ -42,7 +36,7 @@ final class CommandWords {
     void take(Arguments arguments, BufferPool pool) {
         count = arguments.count();
         if (count == 0) {
-            throw error("ERR Please specify at least one argument for this redis lib call");
+            throw CommandError.of("ERR Please specify at least one argument for this redis lib call");
         }
         if (count > addresses.length) {
             addresses = new long[Math.max(count, 2 * addresses.length)];
@@ -56,7 +50,7 @@ final class CommandWords {
             } else if (word instanceof Double) {
                 bytes += NUMBER_BYTES;
             } else {
-                throw error("ERR Lua redis lib command arguments must be strings or integers");
+                throw CommandError.of("ERR Lua redis lib command arguments must be strings or integers");
             }
         }
         long to = bytes <= OWN_BYTES ? own.address() : borrow(bytes, pool);
@@ -75,22 +69,14 @@ final class CommandWords {
     }
 
     private static int put(long to, double number) {
-        long whole = (long) number;
-        boolean isWhole = Double.doubleToRawLongBits(number) == Double.doubleToRawLongBits((double) whole); // -0 is not
-        return isWhole && Math.abs(number) < PLAIN_END
-                ? Numbers.putLong(to, whole)
-                : put(to, LuaString.of(NumberText.general(number, PRECISION)));
-    }
-
-    /** Returns an error that a script catches as a table, like those of {@code redis.call}. */
-    static CommandError error(String text) {
-        return CommandError.of(text);
+        return Numbers.putDouble(to, number == 0 ? 0 : number); // -0 becomes 0, as in Redis
     }
 
     private long borrow(long bytes, BufferPool pool) {
         chunk = bytes > Integer.MAX_VALUE ? 0 : pool.acquire((int) bytes);
         if (chunk == 0) {
-            throw error("ERR a command of a script is too long for the clients' memory (see: maxmemory-clients)");
+            throw CommandError.of(
+                    "ERR a command of a script is too long for the clients' memory (see: maxmemory-clients)");
         }
         lender = pool;
         return chunk;

@@ -20,6 +20,7 @@ enum Evaluation implements ScriptHandler {
 
     private static final StateKey<Call, Last> LAST = new StateKey<>(call -> new Last());
     private static final int SHA1_LENGTH = 40;
+    private static final String NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
 
     private record Found(Evaluation by, byte[] argument, ScriptCache.Entry entry) {}
 
@@ -45,7 +46,9 @@ enum Evaluation implements ScriptHandler {
 
     @Override
     public void run(Call call) {
-        if (ScriptingCommands.hasKeys(call, Errors.NOT_AN_INTEGER.text())) {
+        if (this == BY_DIGEST && call.length(1) != SHA1_LENGTH) {
+            call.reply().error(NO_SCRIPT);
+        } else if (ScriptingCommands.hasKeys(call, Errors.NOT_AN_INTEGER.text())) {
             try {
                 ScriptMachine.of(call).run(find(call));
             } catch (ScriptException e) {
@@ -71,24 +74,24 @@ enum Evaluation implements ScriptHandler {
                 throw new ScriptException(Errors.ARGUMENTS_TOO_LONG.text());
             }
             byte[] argument = Memory.toArray(call.address(1), call.length(1));
-            found = new Found(this, argument, lookUp(ScriptCache.of(call.server()), argument, call.nowMs()));
+            found = new Found(this, argument, lookUp(ScriptCache.of(call.server()), argument));
             last.found = new WeakReference<>(found);
         }
-        return found.entry.use(call.nowMs());
+        return found.entry.use();
     }
 
     private static boolean isArgument(byte[] bytes, Call call) {
         return bytes.length == call.length(1) && Memory.startsWith(call.address(1), bytes);
     }
 
-    private ScriptCache.Entry lookUp(ScriptCache cache, byte[] argument, long nowMs) {
+    private ScriptCache.Entry lookUp(ScriptCache cache, byte[] argument) {
         if (this == BY_TEXT) {
-            return cache.compiled(LuaString.wrap(argument), nowMs);
+            return cache.evaluate(LuaString.wrap(argument));
         }
         ScriptCache.Entry entry =
                 argument.length == SHA1_LENGTH ? cache.find(new String(argument, StandardCharsets.ISO_8859_1)) : null;
         if (entry == null) {
-            throw new ScriptException("NOSCRIPT No matching script. Please use EVAL.");
+            throw new ScriptException(NO_SCRIPT);
         }
         return entry;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class FunctionCall implements ScriptHandler {
     @Override
     public boolean usesAnyKey(Call call) {
-        return true;
+        return true; // this also lets functions run one at a time, which share their variables
     }
 
     @Override

@@ -16,11 +16,13 @@ final class FunctionCommands {
     private FunctionCommands() {}
 
     static void load(Call call) {
-        boolean replaces = call.count() == 4 && call.is(2, "replace");
-        if (call.count() > 3 && !replaces) {
-            call.reply().error("ERR Unknown option given: " + call.text(2));
-            return;
+        for (int i = 2; i < call.count() - 1; i++) {
+            if (!call.is(i, "replace")) {
+                call.reply().error("ERR Unknown option given: " + call.text(i));
+                return;
+            }
         }
+        boolean replaces = call.count() > 3;
         try {
             String source = call.text(call.count() - 1);
             String name = Library.nameIn(source);
@@ -30,7 +32,7 @@ final class FunctionCommands {
                     && LoadedLibraries.of(call).library(name) != null) {
                 throw new ScriptException(exists); // Redis says so before it looks at the code
             }
-            LibraryOutline library = load(call, source);
+            Library library = ScriptMachine.of(call).load(source);
             change(call, draft -> {
                 if (!replaces && draft.isInTheWay(library)) {
                     throw new ScriptException(exists);
@@ -41,10 +43,6 @@ final class FunctionCommands {
         } catch (ScriptException e) {
             call.reply().error(e.reply());
         }
-    }
-
-    private static LibraryOutline load(Call call, String source) {
-        return LibraryOutline.of(ScriptMachine.of(call).load(source));
     }
 
     /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
@@ -71,6 +69,7 @@ final class FunctionCommands {
             call.reply().error("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
             return;
         }
+        SharedLuaState.of(call.server()).json(ScriptKind.FUNCTION).reset();
         change(call, draft -> {
             draft.clear();
             return "+OK";
@@ -98,7 +97,7 @@ final class FunctionCommands {
         }
         String wanted = pattern;
         Collection<Library> found = LoadedLibraries.of(call).all().stream()
-                .filter(library -> wanted == null || Glob.matches(wanted, library.name(), false))
+                .filter(library -> wanted == null || Glob.matches(wanted, library.name(), true))
                 .toList();
         call.reply().array(found.size());
         for (Library library : found) {
@@ -165,9 +164,7 @@ final class FunctionCommands {
         reply.bulk("libraries_count");
         reply.integer(libraries.all().size());
         reply.bulk("functions_count");
-        reply.integer(libraries.all().stream()
-                .mapToInt(library -> library.functions().size())
-                .sum());
+        reply.integer(libraries.functionCount());
     }
 
     // ---- dumps
@@ -196,15 +193,15 @@ final class FunctionCommands {
     /** Adds all libraries, or none if one is wrong. */
     private static void restore(Call call, boolean flushes, boolean replaces) {
         try {
-            List<LibraryOutline> added = new ArrayList<>();
+            List<Library> added = new ArrayList<>();
             for (String text : DumpPayload.functions(call.address(2), call.length(2))) {
-                added.add(load(call, text));
+                added.add(ScriptMachine.of(call).load(text));
             }
             change(call, draft -> {
                 if (flushes) {
                     draft.clear();
                 }
-                for (LibraryOutline library : added) {
+                for (Library library : added) {
                     if (!replaces && draft.isInTheWay(library)) {
                         throw new ScriptException("ERR Library " + library.name() + " already exists");
                     }

@@ -142,8 +142,11 @@ final class KeyUse {
                     expressions(call.arguments());
                 }
                 case Expression.Binary binary -> {
-                    expression(binary.left());
-                    expression(binary.right());
+                    Expression rest = binary;
+                    for (; rest instanceof Expression.Binary link; rest = link.left()) { // too long for recursion
+                        expression(link.right());
+                    }
+                    expression(rest);
                 }
                 case Expression.Unary unary -> {
                     if (unary.operator() != Operator.LENGTH || !isGlobal(unary.operand(), KEYS)) {

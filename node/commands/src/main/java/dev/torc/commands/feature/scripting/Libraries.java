@@ -6,9 +6,9 @@ import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.Notes;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The texts of a server's libraries of functions. A single server keeps them as {@link Notes}, so that restarts and
- * replicas have them. A cluster has them among its {@link Definitions}. Thread-safe.
+ * A server's libraries of functions. A single server keeps their texts as {@link Notes}, so that restarts and replicas
+ * have them. A cluster has them among its {@link Definitions}. Thread-safe.
  */
 public final class Libraries {
     private static final StateKey<ServerState, Libraries> KEY = new StateKey<>(Libraries::new);
@@ -37,8 +37,11 @@ public final class Libraries {
     /** The libraries that other nodes have deleted last. */
     private final SequencedSet<String> deletedElsewhere = new LinkedHashSet<>();
 
-    /** Outlines by text. They are kept because only a run of its text tells what a library registers. */
-    private Map<String, LibraryOutline> outlines = new HashMap<>();
+    /** The libraries that have been run, by their texts. Each holds the variables that its functions keep. */
+    private final Map<String, Library> byText = new HashMap<>();
+
+    /** Null after a change that the texts may not show. */
+    private volatile @Nullable LoadedLibraries loaded;
 
     private Libraries(ServerState server) {
         this.server = server;
@@ -77,22 +80,37 @@ public final class Libraries {
         return last.sources;
     }
 
-    synchronized List<LibraryOutline> outlines() {
-        Map<String, LibraryOutline> next = new HashMap<>();
-        List<LibraryOutline> all = new ArrayList<>();
-        for (String source : sources()) {
-            LibraryOutline known = outlines.get(source);
-            all.add(known != null ? known : LibraryOutline.of(source, server.log()));
-            next.put(source, all.getLast());
+    /** Returns the current libraries. Runs those that have come from a file or from another node. */
+    LoadedLibraries loaded() {
+        LoadedLibraries last = loaded;
+        return last != null && last.areFrom(sources()) ? last : loadNew();
+    }
+
+    private synchronized LoadedLibraries loadNew() {
+        List<String> sources = sources();
+        byText.keySet().retainAll(new HashSet<>(sources));
+        sources.forEach(source -> byText.computeIfAbsent(source, this::load));
+        LoadedLibraries next = new LoadedLibraries(sources, byText.values());
+        loaded = next;
+        return next;
+    }
+
+    /** An invalid library has no functions, so that it can still be deleted. */
+    private Library load(String source) {
+        try {
+            return Library.load(source, server, new LoadBudget());
+        } catch (ScriptException e) {
+            // The library was valid when it was added, perhaps in another version of Torc.
+            server.log().error("A library of functions cannot be used: {}", e.reply());
+            return new Library(nameIn(source), source, Map.of());
         }
-        outlines = next;
-        return all;
     }
 
     private String apply(LibraryDraft.Edit edit, LibraryDraft draft) {
         try {
             String reply = edit.apply(draft);
-            draft.added().values().forEach(library -> outlines.put(library.source(), library));
+            draft.added().values().forEach(library -> byText.put(library.source(), library));
+            loaded = null;
             return reply;
         } catch (ScriptException e) {
             return "-" + e.reply();
@@ -103,18 +121,18 @@ public final class Libraries {
 
     /** Makes a change whole or not at all, and returns its reply. The caller has locked all partitions. */
     synchronized String changeHere(LibraryDraft.Edit edit) {
-        List<LibraryOutline> before = outlines();
+        Collection<Library> before = loaded().all();
         LibraryDraft draft = new LibraryDraft(before, false, _ -> false);
         String reply = apply(edit, draft);
         if (reply.startsWith("-")) {
             return reply;
         }
-        List<LibraryOutline> gone = before.stream()
+        List<Library> gone = before.stream()
                 .filter(old ->
                         draft.deleted().contains(old.name()) || draft.added().containsKey(old.name()))
                 .toList();
         gone.forEach(old -> note(old, 0));
-        for (LibraryOutline library : draft.added().values()) {
+        for (Library library : draft.added().values()) {
             if (!note(library, 1)) { // other notes take room too
                 draft.added().values().forEach(each -> note(each, 0));
                 gone.forEach(old -> note(old, 1));
@@ -124,7 +142,7 @@ public final class Libraries {
         return reply;
     }
 
-    private boolean note(LibraryOutline library, long number) {
+    private boolean note(Library library, long number) {
         return server.keyspace().note(0, Notes.FUNCTION + library.source(), number);
     }
 
@@ -132,7 +150,7 @@ public final class Libraries {
 
     /** A change as a {@link Definitions.Edit}. */
     synchronized String changeInCluster(LibraryDraft.Edit edit, Map<Subject, String> changes) {
-        LibraryDraft draft = new LibraryDraft(outlines(), true, deletedElsewhere::contains);
+        LibraryDraft draft = new LibraryDraft(loaded().all(), true, deletedElsewhere::contains);
         String reply = apply(edit, draft);
         draft.deleted().forEach(name -> changes.put(new Subject(Kind.LIBRARY, name), Definitions.NONE));
         draft.added().forEach((name, library) -> changes.put(new Subject(Kind.LIBRARY, name), library.source()));
@@ -164,7 +182,8 @@ public final class Libraries {
             deletedElsewhere.remove(name);
             if (!change.getValue().equals(Definitions.NONE)) {
                 sharedByName.put(name, change.getValue());
-            } else if (sharedByName.remove(name) != null) {
+            } else if (sharedByName.containsKey(name)) {
+                byText.remove(sharedByName.remove(name));
                 deletedElsewhere.add(name);
             }
         }

@@ -1,23 +1,26 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.ScriptFlag;
+import dev.torc.commands.call.ServerState;
 import dev.torc.script.interpreter.Chunk;
 import dev.torc.script.value.Arguments;
+import dev.torc.script.value.Budget;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.ScriptStopped;
+import dev.torc.script.value.Values;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
- * A library that an event loop has loaded by running its script.
+ * A library whose script has run.
  *
  * @param source the script as it was sent, with one character for each byte
  * @param functions the functions that the script has registered
@@ -29,17 +32,16 @@ record Library(String name, String source, Map<String, Function> functions) {
             "Library names can only contain letters, numbers, or underscores(_) and must be at least one character long";
 
     /**
-     * Loads a library.
+     * Loads a library. Until its script ends, it sees little more than {@code redis.register_function}.
      *
-     * @param globals globals for its functions when they run; while the library is loaded, it sees little more than
-     *     {@code redis.register_function}
      * @throws ScriptException if the library is invalid
      */
-    static Library load(String source, LuaState lua, LuaTable globals, Logger log) {
+    static Library load(String source, ServerState server, Budget budget) {
+        Sandbox sandbox = Sandbox.forFunctions(server);
         Shebang shebang = shebang(source);
         String name = nameIn(shebang);
         Map<String, Function> functions = new LinkedHashMap<>();
-        LuaTable redis = RedisLibrary.forLoading(log);
+        LuaTable redis = RedisLibrary.forLoading(server.log());
         LuaTable whileLoading = new LuaTable();
         boolean[] loaded = {false};
         redis.set("register_function", LuaFunction.of(args -> {
@@ -48,19 +50,19 @@ record Library(String name, String source, Map<String, Function> functions) {
             }
             return register(args, functions);
         }));
-        ScriptMachine.refuseUnknownNames(redis);
+        Sandbox.refuseUnknownNames(redis);
         redis.makeReadOnly();
         whileLoading.set("redis", redis);
-        ScriptMachine.refuseUnknownNames(whileLoading);
+        Sandbox.refuseUnknownNames(whileLoading);
         LuaTable environment = new LuaTable();
         environment.setMetatable(lookingUpIn(whileLoading));
         environment.makeReadOnly();
-        run(shebang.body(), lua, environment);
+        run(shebang.body(), sandbox.newState(budget), environment);
         loaded[0] = true;
         if (functions.isEmpty()) {
             throw new ScriptException("ERR No functions registered");
         }
-        environment.setMetatable(lookingUpIn(globals));
+        environment.setMetatable(lookingUpIn(sandbox.globals()));
         return new Library(name, source, functions);
     }
 
@@ -78,7 +80,7 @@ record Library(String name, String source, Map<String, Function> functions) {
         if (!Shebang.isIn(text)) {
             throw new ScriptException("ERR Missing library metadata");
         }
-        return Shebang.of(text, "ERR Invalid library metadata");
+        return Shebang.of(text, "ERR Invalid library metadata", "ERR Invalid library metadata");
     }
 
     private static LuaTable lookingUpIn(LuaTable globals) {
@@ -111,13 +113,13 @@ record Library(String name, String source, Map<String, Function> functions) {
         String engine = shebang.engine().substring(2);
         String name = null;
         for (String option : shebang.options()) {
-            if (!option.startsWith("name=")) {
+            if (!option.regionMatches(true, 0, "name=", 0, "name=".length())) {
                 throw new ScriptException("ERR Invalid metadata value given: " + option);
             }
             if (name != null) {
                 throw new ScriptException("ERR Invalid metadata value, name argument was given multiple times");
             }
-            name = option.substring("name=".length()).replaceAll("^([\"'])(.*)\\1$", "$2");
+            name = option.substring("name=".length());
         }
         if (name == null) {
             throw new ScriptException("ERR Library name was not given");
@@ -152,13 +154,14 @@ record Library(String name, String source, Map<String, Function> functions) {
         if (args.count() != 2) {
             throw CommandError.of("ERR wrong number of arguments to redis.register_function");
         }
-        if (!(args.get(1) instanceof LuaString name)) {
+        LuaString name = text(args.get(1));
+        if (name == null) {
             throw CommandError.of("ERR first argument to redis.register_function must be a string");
         }
         if (!(args.get(2) instanceof LuaFunction body)) {
             throw CommandError.of("ERR second argument to redis.register_function must be a function");
         }
-        return new Function(name.toString(), body, null, ScriptFlag.none());
+        return new Function(name.toString(), args.lua(), body, null, ScriptFlag.none());
     }
 
     private static Function named(Arguments args) {
@@ -172,7 +175,7 @@ record Library(String name, String source, Map<String, Function> functions) {
         var flags = ScriptFlag.none();
         for (int i = table.first(); i >= 0; i = table.after(i)) {
             Object value = table.valueAt(i);
-            switch (String.valueOf(table.keyAt(i))) {
+            switch (String.valueOf(table.keyAt(i)).toLowerCase(Locale.ROOT)) {
                 case "function_name" -> name = string(value, "function_name");
                 case "description" -> description = string(value, "description");
                 case "callback" -> {
@@ -198,19 +201,28 @@ record Library(String name, String source, Map<String, Function> functions) {
         if (body == null) {
             throw CommandError.of("ERR redis.register_function must get a callback argument");
         }
-        return new Function(name.toString(), body, description == null ? null : description.toString(), flags);
+        return new Function(
+                name.toString(), args.lua(), body, description == null ? null : description.toString(), flags);
     }
 
     private static LuaString string(@Nullable Object value, String argument) {
-        if (value instanceof LuaString text) {
+        LuaString text = text(value);
+        if (text != null) {
             return text;
         }
         throw CommandError.of("ERR " + argument + " argument given to redis.register_function must be a string");
     }
 
+    /** Returns a string or the text of a number, and null for other values. */
+    private static @Nullable LuaString text(@Nullable Object value) {
+        return value instanceof Double number ? Values.textOf(number) : value instanceof LuaString text ? text : null;
+    }
+
     private static void addFlags(LuaTable names, Set<ScriptFlag> to) {
         for (int i = 1; i <= names.length(); i++) {
-            ScriptFlag flag = names.get(i) instanceof LuaString name ? ScriptFlag.of(name.toString()) : null;
+            ScriptFlag flag = names.get(i) instanceof LuaString name
+                    ? ScriptFlag.of(name.toString().toLowerCase(Locale.ROOT))
+                    : null;
             if (flag == null) {
                 throw CommandError.of("ERR unknown flag given");
             }

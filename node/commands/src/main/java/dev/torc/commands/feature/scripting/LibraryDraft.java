@@ -28,54 +28,54 @@ final class LibraryDraft {
         String apply(LibraryDraft draft);
     }
 
-    private final Map<String, LibraryOutline> byName = new LinkedHashMap<>();
+    private final Map<String, Library> byName = new LinkedHashMap<>();
 
     /** The name of each function's library. */
     private final Map<String, String> owners = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    private final Map<String, LibraryOutline> added = new HashMap<>();
+    private final Map<String, Library> added = new HashMap<>();
     private final Set<String> deleted = new HashSet<>();
     private final boolean inCluster;
     private final Predicate<String> wasDeletedElsewhere;
     private long bytes;
 
     /** @param wasDeletedElsewhere tells by its name whether another node has deleted a library lately */
-    LibraryDraft(Collection<LibraryOutline> libraries, boolean inCluster, Predicate<String> wasDeletedElsewhere) {
+    LibraryDraft(Collection<Library> libraries, boolean inCluster, Predicate<String> wasDeletedElsewhere) {
         this.inCluster = inCluster;
         this.wasDeletedElsewhere = wasDeletedElsewhere;
         libraries.forEach(this::add);
     }
 
-    private static int size(LibraryOutline library) {
+    private static int size(Library library) {
         return Notes.FUNCTION.length() + library.source().length();
     }
 
-    private void add(LibraryOutline library) {
+    private void add(Library library) {
         byName.put(library.name(), library);
-        library.functions().forEach(function -> owners.put(function, library.name()));
+        library.functions().keySet().forEach(function -> owners.put(function, library.name()));
         bytes += size(library);
     }
 
     private boolean remove(String name) {
-        LibraryOutline old = byName.remove(name);
+        Library old = byName.remove(name);
         if (old != null) {
-            old.functions().forEach(function -> owners.remove(function, name));
+            old.functions().keySet().forEach(function -> owners.remove(function, name));
             bytes -= size(old);
         }
         return old != null;
     }
 
     /** Returns whether a library can be added only with REPLACE. */
-    boolean isInTheWay(LibraryOutline library) {
-        LibraryOutline old = byName.get(library.name());
+    boolean isInTheWay(Library library) {
+        Library old = byName.get(library.name());
         return old != null && !(inCluster && old.source().equals(library.source()));
     }
 
     /** Adds a library, or replaces the one of its name. Throws a {@link ScriptException} if it cannot. */
-    void put(LibraryOutline library) {
+    void put(Library library) {
         remove(library.name());
-        for (String function : library.functions()) {
-            if (owners.containsKey(function)) {
+        for (String function : library.functions().keySet()) {
+            if (owners.putIfAbsent(function, library.name()) != null) {
                 throw new ScriptException("ERR Function " + function + " already exists");
             }
         }
@@ -105,7 +105,7 @@ final class LibraryDraft {
     }
 
     /** Returns the libraries that were added or replaced, by name. */
-    Map<String, LibraryOutline> added() {
+    Map<String, Library> added() {
         return added;
     }
 

@@ -7,6 +7,7 @@ import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.Values;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** The library {@code redis} with everything except calls of commands. */
@@ -40,9 +41,10 @@ final class RedisLibrary {
         redis.set("set_repl", LuaFunction.of(RedisLibrary::setReplication));
         redis.set("sha1hex", LuaFunction.of(args -> {
             if (args.count() != 1) {
-                throw CommandWords.error("ERR wrong number of arguments");
+                throw CommandError.of("ERR wrong number of arguments");
             }
-            return LuaString.of(Sha1.of(args.string(1)));
+            boolean isText = args.get(1) instanceof LuaString || args.get(1) instanceof Double;
+            return LuaString.of(Sha1.of(isText ? args.string(1) : LuaString.EMPTY));
         }));
         redis.set("error_reply", reply("err", RedisLibrary::errorText));
         redis.set("status_reply", reply("ok", text -> text));
@@ -79,15 +81,25 @@ final class RedisLibrary {
         return text.indexOf(' ') < 0 ? "ERR " + text : text;
     }
 
+    /** Returns the first argument as a whole number, or 0 if it is not a number. */
+    static int numberOrZero(Arguments args) {
+        return number(args.get(1)) == null ? 0 : args.smallInteger(1);
+    }
+
+    private static @Nullable Double number(@Nullable Object value) {
+        return value instanceof LuaString text ? Values.parse(text) : value instanceof Double number ? number : null;
+    }
+
     private static Object log(Arguments args, Logger log) {
         if (args.count() < 2) {
-            throw CommandWords.error("ERR redis.log() requires two arguments or more.");
+            throw CommandError.of("ERR redis.log() requires two arguments or more.");
         }
-        if (!(args.get(1) instanceof Double level)) {
-            throw CommandWords.error("ERR First argument must be a number (log level).");
+        Double level = number(args.get(1));
+        if (level == null) {
+            throw CommandError.of("ERR First argument must be a number (log level).");
         }
         if (level < 0 || level > LOG_LEVEL_MAX) {
-            throw CommandWords.error("ERR Invalid debug level.");
+            throw CommandError.of("ERR Invalid log level.");
         }
         StringBuilder text = new StringBuilder();
         for (int i = 2; i <= args.count() && text.length() < LOG_BYTES_MAX; i++) {
@@ -114,11 +126,10 @@ final class RedisLibrary {
      */
     private static Object setReplication(Arguments args) {
         if (args.count() != 1) {
-            throw CommandWords.error("ERR redis.set_repl() requires two arguments.");
+            throw CommandError.of("ERR redis.set_repl() requires one argument.");
         }
-        if (args.integer(1) < 0 || args.integer(1) > 3) {
-            throw CommandWords.error(
-                    "ERR Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
+        if ((numberOrZero(args) & ~3) != 0) {
+            throw CommandError.of("ERR Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
         }
         return LuaFunction.NONE;
     }

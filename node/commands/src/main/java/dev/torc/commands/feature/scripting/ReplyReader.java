@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplyReader {
     static final LuaString ERROR = LuaString.of("err");
+    /** Marks the error of a command, which the statistics have counted already. */
+    static final LuaString COUNTED = LuaString.of("ignore_error_stats_update");
+
     static final LuaString OK = LuaString.of("ok");
 
     private final LuaState lua;
@@ -49,7 +52,11 @@ final class ReplyReader {
         int type = octet();
         return switch (type) {
             case '+' -> field(OK, LuaString.wrap(line()));
-            case '-' -> field(ERROR, LuaString.wrap(line()));
+            case '-' -> {
+                LuaTable error = field(ERROR, LuaString.wrap(line()));
+                error.set(COUNTED, true);
+                yield error;
+            }
             case ':' -> LuaNumber.of((double) number());
             case '$' -> {
                 int length = (int) number();

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.Call;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
@@ -26,6 +27,7 @@ final class ReplyWriter {
     private static final LuaString BIG_NUMBER = LuaString.of("big_number");
     private static final LuaString VERBATIM_STRING = LuaString.of("verbatim_string");
 
+    private final Call call;
     private final Reply reply;
     private final LuaState lua;
     private int tables;
@@ -33,9 +35,10 @@ final class ReplyWriter {
     /** Whether the script chose RESP3, which has a type for false. */
     private final boolean resp3;
 
-    ReplyWriter(Reply reply, boolean resp3, LuaState lua) {
+    ReplyWriter(Call call, boolean resp3, LuaState lua) {
         this.lua = lua;
-        this.reply = reply;
+        this.call = call;
+        this.reply = call.reply();
         this.resp3 = resp3;
     }
 
@@ -79,9 +82,13 @@ final class ReplyWriter {
     /** Writes a table whose only field names another type. Returns false if the table is a list. */
     private boolean writeNamed(LuaTable table, int depth) {
         if (table.get(ReplyReader.ERROR) instanceof LuaString error) {
-            reply.error(error.toString());
+            if (Values.isTrue(table.get(ReplyReader.COUNTED))) {
+                call.inner().passOn(upToNul(error.toString()));
+            } else {
+                reply.error(upToNul(error.toString()));
+            }
         } else if (table.get(ReplyReader.OK) instanceof LuaString status) {
-            reply.simple(withoutLineBreaks(status));
+            reply.simple(upToNul(withoutLineBreaks(status)));
         } else if (table.get(DOUBLE) instanceof Double number) {
             reply.doubleValue(number);
         } else if (table.get(MAP) instanceof LuaTable map) {
@@ -98,6 +105,12 @@ final class ReplyWriter {
             return false;
         }
         return true;
+    }
+
+    /** Returns a text as far as Redis shows it in an error or a status. */
+    static String upToNul(String text) {
+        int end = text.indexOf('\0');
+        return end < 0 ? text : text.substring(0, end);
     }
 
     private static String withoutLineBreaks(LuaString text) {

@@ -28,7 +28,7 @@ record Script(
         boolean declares = Shebang.isIn(source);
         LuaString body = source;
         if (declares) {
-            Shebang shebang = Shebang.of(source, "ERR Invalid script shebang");
+            Shebang shebang = Shebang.of(source, "ERR Invalid script shebang", "ERR Invalid engine in script shebang");
             if (!shebang.engine().equals("#!lua")) {
                 throw new ScriptException("ERR Unexpected engine in script shebang: " + shebang.engine());
             }
@@ -49,13 +49,13 @@ record Script(
         if (!option.startsWith("flags=")) {
             throw new ScriptException("ERR Unknown lua shebang option: " + option);
         }
-        for (String name : option.substring("flags=".length()).split(",", -1)) {
+        String names = option.substring("flags=".length());
+        for (String name : names.isEmpty() ? new String[0] : names.split(",", -1)) {
             ScriptFlag flag = ScriptFlag.of(name);
-            if (flag != null) {
-                to.add(flag);
-            } else if (!name.isEmpty()) {
+            if (flag == null) {
                 throw new ScriptException("ERR Unexpected flag in script shebang: " + name);
             }
+            to.add(flag);
         }
     }
 

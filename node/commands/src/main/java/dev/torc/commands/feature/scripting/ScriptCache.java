@@ -3,16 +3,19 @@ package dev.torc.commands.feature.scripting;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.script.value.LuaString;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scripts that clients have sent, until a restart or SCRIPT FLUSH. They have a heap budget. If it is exceeded, the
- * scripts go whose last use is the longest time ago. Clients then get NOSCRIPT and send the text again, as after a
- * restart.
+ * The scripts that clients have sent, until a restart or SCRIPT FLUSH. Of those that only EVAL has sent, the last 500
+ * are kept, as in Redis. All together have a heap budget. The scripts go first whose last use is the longest time ago.
+ * Clients then get NOSCRIPT and send the text again, as after a restart.
  */
 final class ScriptCache {
     static final StateKey<ServerState, ScriptCache> KEY = new StateKey<>(ScriptCache::new);
@@ -23,21 +26,16 @@ final class ScriptCache {
      */
     private static final long HEAP_BYTES_MAX = 24L << 20;
 
-    /**
-     * Minimum time between two notes of a script's use. All event loops share the note, so writing it often would be
-     * slow.
-     */
-    private static final long USE_NOTED_EVERY_MS = 1_000;
+    private static final int EVALUATED_MAX = 500;
 
-    /** A script with the time of its last use. */
-    static final class Entry {
+    /** A script with the age of its last use. */
+    final class Entry {
         private final Script script;
-        private volatile long usedMs;
+        private volatile long used = clock;
         private volatile boolean cached = true;
 
-        private Entry(Script script, long usedMs) {
+        private Entry(Script script) {
             this.script = script;
-            this.usedMs = usedMs;
         }
 
         boolean isCached() {
@@ -45,9 +43,10 @@ final class ScriptCache {
         }
 
         /** Returns the script, and notes that it is in use. */
-        Script use(long nowMs) {
-            if (nowMs - usedMs > USE_NOTED_EVERY_MS) {
-                usedMs = nowMs;
+        Script use() {
+            long now = clock;
+            if (used != now) { // all event loops share the note, so writing it each time would be slow
+                used = now;
             }
             return script;
         }
@@ -57,6 +56,13 @@ final class ScriptCache {
     private final KeyUse keys;
     private final Map<LuaString, Entry> bySource = new ConcurrentHashMap<>();
     private final Map<String, Entry> bySha1 = new ConcurrentHashMap<>();
+
+    /** The scripts that SCRIPT LOAD has not sent, in the order in which they came. */
+    private final Set<Entry> evaluated = new LinkedHashSet<>();
+
+    /** Counts the scripts that were added. It orders uses as finely as an eviction needs. */
+    private volatile long clock;
+
     private long heapBytes;
 
     /** Bytes of the scripts that were removed since the cache last had garbage collected. */
@@ -75,13 +81,24 @@ final class ScriptCache {
     }
 
     /**
-     * Returns the script with this text. Compiles it if it is new.
+     * Returns the script with this text, for EVAL. Compiles it if it is new.
      *
      * @throws ScriptException if the script is invalid
      */
-    Entry compiled(LuaString source, long nowMs) {
+    Entry evaluate(LuaString source) {
         Entry known = bySource.get(source);
-        return known != null ? known : add(Script.compile(source, keys), nowMs);
+        return known != null ? known : add(Script.compile(source, keys), false);
+    }
+
+    /**
+     * Returns the script with this text, for SCRIPT LOAD. From now on only the heap budget can evict it.
+     *
+     * @throws ScriptException if the script is invalid
+     */
+    Script load(LuaString source) {
+        Entry known = bySource.get(source);
+        return add(known != null ? known.script : Script.compile(source, keys), true)
+                .use();
     }
 
     /** Returns the script with this digest in upper or lower case, or null. */
@@ -89,16 +106,26 @@ final class ScriptCache {
         return bySha1.get(sha1.toLowerCase(Locale.ROOT));
     }
 
-    private synchronized Entry add(Script script, long nowMs) {
+    private synchronized Entry add(Script script, boolean isLoaded) {
         Entry known = bySource.get(script.source());
         if (known != null) {
+            if (isLoaded) {
+                evaluated.remove(known);
+            }
             return known;
+        }
+        if (!isLoaded && evaluated.size() == EVALUATED_MAX) {
+            remove(Collections.min(evaluated, Comparator.comparingLong(entry -> entry.used)));
         }
         while (heapBytes + script.heapBytes() > HEAP_BYTES_MAX && !bySha1.isEmpty()) {
             removeOldestTenth();
         }
         collectGarbage();
-        Entry entry = new Entry(script, nowMs);
+        Entry entry = new Entry(script);
+        clock = entry.used + 1;
+        if (!isLoaded) {
+            evaluated.add(entry);
+        }
         bySource.put(script.source(), entry);
         bySha1.put(script.sha1(), entry);
         heapBytes += script.heapBytes();
@@ -118,16 +145,17 @@ final class ScriptCache {
 
     /** Removes many scripts at once, so that a client who sends a new text each time seldom pays for the search. */
     private void removeOldestTenth() {
-        record Use(Entry entry, long atMs) {}
+        record Use(Entry entry, long at) {}
         bySha1.values().stream()
-                .map(entry -> new Use(entry, entry.usedMs))
-                .sorted(Comparator.comparingLong(Use::atMs))
+                .map(entry -> new Use(entry, entry.used))
+                .sorted(Comparator.comparingLong(Use::at))
                 .limit(1 + bySha1.size() / 10)
                 .toList()
                 .forEach(use -> remove(use.entry()));
     }
 
     private void remove(Entry entry) {
+        evaluated.remove(entry);
         entry.cached = false;
         bySource.remove(entry.script.source());
         bySha1.remove(entry.script.sha1());

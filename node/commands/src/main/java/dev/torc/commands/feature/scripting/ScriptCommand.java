@@ -9,9 +9,7 @@ final class ScriptCommand {
 
     static void load(Call call) {
         try {
-            Script script = ScriptCache.of(call.server())
-                    .compiled(LuaString.wrap(call.bytes(2)), call.nowMs())
-                    .use(call.nowMs());
+            Script script = ScriptCache.of(call.server()).load(LuaString.wrap(call.bytes(2)));
             call.reply().bulk(script.sha1());
         } catch (ScriptException e) {
             call.reply().error(e.reply());
@@ -32,6 +30,7 @@ final class ScriptCommand {
             return;
         }
         ScriptCache.of(call.server()).clear();
+        SharedLuaState.of(call.server()).json(ScriptKind.SCRIPT).reset();
         call.reply().ok();
     }
 

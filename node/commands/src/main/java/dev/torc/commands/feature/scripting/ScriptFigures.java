@@ -36,7 +36,7 @@ public final class ScriptFigures {
     }
 
     public LibraryFigures libraries() {
-        Collection<LibraryOutline> all = Libraries.of(server).outlines();
+        Collection<Library> all = Libraries.of(server).loaded().all();
         return new LibraryFigures(
                 all.size(),
                 all.stream().mapToInt(library -> library.functions().size()).sum(),

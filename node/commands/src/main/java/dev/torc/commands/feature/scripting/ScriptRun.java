@@ -64,7 +64,7 @@ final class ScriptRun implements Budget {
     void begin(ScriptKind kind, String what) {
         name = what;
         startNs = call.server().nanoTime();
-        allocated = 0;
+        allocated = kind == ScriptKind.FUNCTION ? UNWATCHED_BYTES : 0; // a function may keep what earlier calls took
         wrote = false;
         if (killed) { // reading a volatile field costs far less than writing it
             killed = false;
@@ -113,7 +113,7 @@ final class ScriptRun implements Budget {
      */
     @Nullable String kill(ScriptKind wanted) {
         ScriptKind kind = running;
-        // Each event loop loads the libraries that the server has accepted. A kill must not hit that by chance.
+        // A kill that is meant for a function must not hit a library that loads quickly.
         if (kind == null || loading != null && slow == null) {
             return RunningScripts.NOT_BUSY;
         }

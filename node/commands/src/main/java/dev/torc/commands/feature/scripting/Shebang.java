@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.protocol.text.QuotedWords;
 import dev.torc.script.value.LuaString;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -15,8 +15,8 @@ record Shebang(String engine, List<String> options, LuaString body) {
         return source.length() >= 2 && source.at(0) == '#' && source.at(1) == '!';
     }
 
-    /** @throws ScriptException if the line does not end */
-    static Shebang of(LuaString source, String ifEndless) {
+    /** @throws ScriptException if the line does not end, or if its quotes are unbalanced */
+    static Shebang of(LuaString source, String ifEndless, String ifUnbalanced) {
         int end = 0;
         while (end < source.length() && source.at(end) != '\n') {
             end++;
@@ -24,9 +24,10 @@ record Shebang(String engine, List<String> options, LuaString body) {
         if (end == source.length()) {
             throw new ScriptException(ifEndless);
         }
-        List<String> words = Arrays.stream(source.slice(0, end).toString().split("[ \t\r]+"))
-                .filter(word -> !word.isEmpty())
-                .toList();
+        List<String> words = QuotedWords.split(source.slice(0, end).toString());
+        if (words == null) {
+            throw new ScriptException(ifUnbalanced);
+        }
         return new Shebang(words.getFirst(), words.subList(1, words.size()), source.slice(end, source.length()));
     }
 }

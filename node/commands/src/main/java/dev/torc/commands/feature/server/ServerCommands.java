@@ -2,6 +2,7 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.ScriptClock;
 import dev.torc.commands.feature.server.info.InfoCommand;
 import dev.torc.commands.feature.stats.SlowLog;
 
@@ -47,7 +48,7 @@ public final class ServerCommands {
     }
 
     private static void time(Call call) {
-        long micros = call.server().wallMicros();
+        long micros = ScriptClock.of(call).wallMicros();
         call.reply().array(2);
         call.reply().bulkInteger(micros / MICROS_A_SECOND);
         call.reply().bulkInteger(micros % MICROS_A_SECOND);

@@ -27,19 +27,37 @@ class RedisCallTest {
     @ParameterizedTest
     @CsvSource({
         "0, 0",
-        "-tonumber('0'), -0",
+        "-tonumber('0'), 0",
         "-42, -42",
         "1700000000123456, 1700000000123456",
         "1e17 - 16, 99999999999999984",
-        "1e17, 1e+17",
-        "2^63, 9.2233720368547758e+18",
-        "0.1, 0.10000000000000001",
-        "-1.2345678901234567e-300, -1.2345678901234568e-300",
+        "0.5, 0.5",
         "1/0, inf"
     })
-    void numbersBecomeWordsOfSeventeenDigits(String number, String word) {
+    void numbersBecomeWords(String number, String word) {
         assertThat(commands.run("eval", "return redis.call('echo', " + number + ")", "0"))
                 .isEqualTo("$" + word.length() + "\r\n" + word + "\r\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            redis.call('incr', 'text')                               | 1 | 1
+            redis.call('incr')                                       | 1 | 1
+            return redis.pcall('incr', 'text')                       | 1 | 1
+            error(redis.pcall('incr', 'text'))                       | 1 | 1
+            redis.pcall('incr', 'text') redis.pcall('incr') return 1 | 2 | 0
+            local _, e = pcall(redis.call, 'incr', 'text') error(e)  | 2 | 1
+            redis.call()                                             | 1 | 1
+            return redis.error_reply('ERR own')                      | 1 | 1
+            """)
+    void eachErrorCountsOnce(String script, int errors, int failedScripts) {
+        commands.run("set", "text", "a");
+
+        commands.run("eval", script, "0");
+
+        assertThat(commands.run("info", "errorstats")).contains("errorstat_ERR:count=" + errors + "\r\n");
+        assertThat(commands.run("info", "commandstats"))
+                .containsPattern("cmdstat_eval:.*failed_calls=" + failedScripts);
     }
 
     @Test

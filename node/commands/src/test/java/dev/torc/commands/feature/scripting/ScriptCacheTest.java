@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
+import dev.torc.script.value.LuaString;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,7 +60,7 @@ class ScriptCacheTest {
         long before = liveBytes();
 
         for (int i = 0; i < 80_000; i++) {
-            commands.run("eval", "return " + i, "0");
+            commands.run("script", "load", "return " + i);
         }
 
         assertThat(liveBytes() - before).isLessThan(24 << 20).isLessThan(cache.heapBytes() + NOISE_BYTES);
@@ -66,6 +68,26 @@ class ScriptCacheTest {
         assertThat(process.collections())
                 .as("one for each 24 MB that were removed")
                 .isBetween(1, 3);
+    }
+
+    @Test
+    void ofTheScriptsOfEvalThoseStayThatWereUsedLast() {
+        commands.run("script", "load", "return 0");
+        for (int i = 1; i <= 500; i++) {
+            commands.run("eval", "return " + i, "0");
+        }
+        commands.run("eval", "return 1", "0");
+        commands.run("evalsha", digest(2), "0");
+
+        commands.run("eval", "return 501", "0");
+        commands.run("eval", "return 502", "0");
+
+        assertThat(IntStream.rangeClosed(0, 502).filter(i -> cache.find(digest(i)) == null))
+                .containsExactly(3, 4);
+    }
+
+    private static String digest(int number) {
+        return Sha1.of(LuaString.of("return " + number));
     }
 
     @Test
