@@ -151,8 +151,8 @@ class ScriptsTest extends PersistenceFixture {
         try (RunningServer server = new RunningServer("busy-reply-threshold 50");
                 TestClient runner = server.connect();
                 TestClient other = server.connect()) {
-            runner.send("eval \"redis.call('set','a',1) local t=redis.call('time')[1]"
-                    + " while redis.call('time')[1]-t<4 do end return 'done'\" 0\r\n");
+            runner.send("eval \"redis.call('set','a',1) local t=os.clock()"
+                    + " while os.clock()-t<4 do end return 'done'\" 0\r\n");
             awaitBusy(other);
             assertThat(other.ask("script kill")).startsWith("-UNKILLABLE");
             assertThat(runner.reply()).isEqualTo("done");
