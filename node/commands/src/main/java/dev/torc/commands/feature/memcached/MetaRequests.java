@@ -52,7 +52,8 @@ final class MetaRequests {
         x.count(x.record == 0 ? Counter.GET_MISSES : Counter.GET_HITS);
         boolean made = x.record == 0 && flags.has('N');
         if (made) {
-            x.store(x.call().scratch(), 0, 0, flags.vivify(), Extension.VACANT);
+            // A miss is no change, so other regions keep their value.
+            x.partition().load(() -> x.store(x.call().scratch(), 0, 0, flags.vivify(), Extension.VACANT));
             x.record = x.call().find(x.key(), Access.PEEK);
             numberAsAsked(x, flags);
         }

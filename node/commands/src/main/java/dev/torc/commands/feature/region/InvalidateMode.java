@@ -1,8 +1,10 @@
 package dev.torc.commands.feature.region;
 
+import dev.torc.store.Extension;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
 import dev.torc.store.types.ValueDigest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -22,10 +24,10 @@ final class InvalidateMode {
 
     private final ValueDigest digests = new ValueDigest();
 
-    /** Returns the event of a key, whose partition is locked. */
+    /** Returns the event of a key, whose partition is locked. A stale value is not the current one. */
     byte[] event(Partition partition, Key key, long nowMs) {
         long record = partition.find(RegionCommands.DB, key, nowMs, Access.OBSERVE);
-        if (record == 0) {
+        if (record == 0 || Extension.freshUntil(Record.extension(record, Record.layout(record))) < nowMs) {
             return new byte[] {NO_VALUE};
         }
         byte[] event = new byte[VALUE_BYTES];

@@ -20,7 +20,6 @@ public final class LocalRegion {
     final OwnWrites writes = new OwnWrites(this);
 
     private volatile RegionConfig config = RegionConfig.OFF;
-    private volatile boolean needsWrites;
 
     /** Gives the writes of this server their stamps. */
     final RegionClock clock = new RegionClock();
@@ -54,13 +53,12 @@ public final class LocalRegion {
 
     private void use(RegionConfig next) {
         config = next;
-        needsWrites = !next.replicated().isEmpty() || !next.homes().isEmpty();
         keyspace.follower(next.replicated().isEmpty() ? null : writes);
     }
 
     /** Whether {@link WriteStamps} runs the commands that write. */
     public boolean needsWrites() {
-        return needsWrites;
+        return config.isOn();
     }
 
     /** Returns what is wrong with the settings that the server starts with, or null. */

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import dev.torc.store.Change;
 import dev.torc.store.ChangeSink;
+import dev.torc.store.Extension;
 import dev.torc.store.types.ValueType;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
@@ -20,8 +21,22 @@ final class OwnWrites implements ChangeSink {
         private Map<String, UnstampedWrite> writes = new LinkedHashMap<>();
 
         private UnstampedWrite of(Change change) {
-            byte[] key = change.keyToArray();
+            return of(change.keyToArray());
+        }
+
+        UnstampedWrite of(byte[] key) {
             return writes.computeIfAbsent(NativeText.latin1(key), _ -> new UnstampedWrite(key));
+        }
+
+        /** Makes changes that get no stamps. */
+        void ignoring(Runnable changes) {
+            boolean wasOpen = isOpen;
+            isOpen = false;
+            try {
+                changes.run();
+            } finally {
+                isOpen = wasOpen;
+            }
         }
 
         /** Removes the writes and returns them, in the order in which their keys were first written. */
@@ -59,10 +74,16 @@ final class OwnWrites implements ChangeSink {
         switch (change.effect()) {
             case SET, SET_RANGE, DELETE -> thread.of(change).isWhole = true;
             case EXPIRE_AT -> thread.of(change).isExpiry = true;
-            case EXTEND -> thread.of(change).isExtension = true;
+            case EXTEND -> extended(thread.of(change), change.extension());
             case EDIT -> edited(thread.of(change), change);
             case FLUSH, SWAP, INVALIDATE, NOTE -> {}
         }
+    }
+
+    /** The stale mark of memcached's {@code md} takes the value's number away, and counts as a new value. */
+    private static void extended(UnstampedWrite write, long extension) {
+        write.isExtension = true;
+        write.isWhole |= Extension.freshUntil(extension) != Extension.ALWAYS && Extension.uniqueOf(extension) == 0;
     }
 
     private static void edited(UnstampedWrite write, Change change) {

@@ -18,6 +18,9 @@
  * <p><b>Events</b> describe the key's present state, not a change. So a relay may drop all but the last event of a key,
  * send it twice, or late. It asks for events when it sends them.
  *
+ * <p><b>What is told.</b> Relays find the keys in the journal. A write without an effect gets there by
+ * {@link dev.torc.commands.feature.region.DeclaredChanges}.
+ *
  * <p><b>Invalidate mode</b> is the default. An event says that the key has a value with this digest, or none. Another
  * region forgets its own value unless that has the same digest. It does so like an eviction, and tells nobody.
  *
