@@ -53,7 +53,8 @@ final class OwnNames {
             return;
         }
         switch (change.effect()) {
-            case FLUSH, SWAP -> emptied = true;
+            case FLUSH -> emptied |= change.db() == 0;
+            case SWAP -> emptied |= (change.db() == 0) != (change.offset() == 0);
             case INVALIDATE -> {
                 ByteBuffer hashes = ByteBuffer.wrap(change.valueToArray()).order(ByteOrder.LITTLE_ENDIAN);
                 while (hashes.hasRemaining()) {

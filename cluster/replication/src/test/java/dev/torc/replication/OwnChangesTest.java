@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** TORC CHANGES tells a relay the changes of a shard. */
 @Timeout(120)
@@ -102,6 +104,63 @@ class OwnChangesTest {
         assertThat(tags.tags).isEqualTo(2);
         assertThat(tags.emptied).isFalse();
         assertThat(since(node, tags.position, MANY).emptied).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "5, flushdb, false, ''",
+        "5, swapdb 5 6, false, ''",
+        "0, swapdb 0 0, false, ''",
+        "0, flushdb, true, ''",
+        "5, flushall, true, ''",
+        "5, invalidate all, true, ''",
+        "5, swapdb 5 0, true, ''",
+        "5, swapdb 0 6, true, ''",
+        "5, rename five other, false, ''",
+        "5, copy five other db 6, false, ''",
+        "5, invalidate match *, false, ''",
+        "5, move five 0, false, five",
+        "5, copy five other db 0, false, other",
+        "0, copy zero other db 5, false, ''",
+        "0, move zero 5, false, zero",
+        "0, rename zero other, false, zero other"
+    })
+    void onlyDatabaseZeroCounts(int db, String command, boolean emptied, String keys) throws IOException {
+        Node node = node("regions eu=1 us=2", "region eu");
+        for (String each : List.of("set zero 1", "select 5", "set five 1", "select " + db)) {
+            node.ask(each);
+        }
+        String start = node.ask("client position");
+
+        assertThat(node.ask(command)).doesNotStartWith("-");
+
+        Own own = since(node, start, MANY);
+        assertThat(own.emptied).isEqualTo(emptied);
+        assertThat(own.keys).containsExactlyInAnyOrder(keys.isEmpty() ? new String[0] : keys.split(" "));
+    }
+
+    @Test
+    void aDeclaredChangeOutlivesARestartAndAFailover() throws IOException {
+        Node old = node("regions eu=1 us=2", "region eu", "appendonly yes");
+        Node next = node(); // in no region: it needs to know nothing of them
+        old.ask("sadd there a");
+        next.follow(old);
+        awaitTrue(next::isLinked);
+        String start = old.ask("client position");
+        old.ask("del missing");
+        old.ask("srem there b");
+        assertThat(old.ask("wait 1 60000")).isEqualTo(":1");
+
+        old.stop();
+        next.ask("replicaof no one");
+        awaitTrue(() -> next.ask("del other").equals(":0"));
+        assertThat(since(next, start, MANY).keys).containsExactly("missing", "there");
+        assertThat(next.ask("scard there")).isEqualTo(":1");
+
+        next.stop();
+        old.start();
+        awaitTrue(() -> old.ask("scard there").equals(":1"));
+        assertThat(since(old, start, MANY).keys).containsExactly("missing", "there");
     }
 
     @Test

@@ -49,7 +49,7 @@ public interface ChangesSince {
      * @param asOfMs all writes that were acknowledged before this Unix time are complete; 0 if there is more to read
      * @param keys the changed keys of database 0, each once; null if the journal does not have them any more
      * @param tags hashes of the tags that were invalidated
-     * @param emptied whether a database was emptied or swapped
+     * @param emptied whether database 0 was emptied or swapped
      */
     record Own(String position, long asOfMs, @Nullable List<byte[]> keys, List<Integer> tags, boolean emptied) {}
 
