@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -445,6 +446,72 @@ class ReceiverTest {
 
         assertThat(us.ask("get k")).isEqualTo(MISSING);
         assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void valuesOfOneLengthOnTheSsdDiffer() throws IOException {
+        Path files = Files.createDirectories(directory.resolve("files"));
+        try (Region small = region(
+                        "us",
+                        "ssd",
+                        "maxmemory 8mb",
+                        "maxmemory-policy allkeys-lru",
+                        "ssd-dir " + files,
+                        "ssd-size 256mb");
+                ConnectedNodes nodes = new ConnectedNodes(small.home(), 0)) {
+            List<Object> merge = new ArrayList<>(List.of("REGION", "MERGE"));
+            List<Object> changed = new ArrayList<>(List.of("REGION", "CHANGED"));
+            for (int i = 0; i < 400; i++) {
+                small.ask("setrange k" + i + " 50000 a");
+                eu.ask("setrange k" + i + " 50000 " + (i % 2 == 0 ? "a" : "b"));
+                changed.add("k" + i);
+            }
+            await().until(() -> small.ask("info everything").matches("(?s).*ssd_keys:[1-9].*"));
+            RespValue theirs =
+                    ofEu.callAll(changed.toArray()).values().iterator().next();
+            RespValue own = nodes.callAll(changed.toArray()).values().iterator().next();
+            for (int i = 0; i < 400; i++) {
+                merge.addAll(List.of("k" + i, theirs.item(i).bytes()));
+                assertThat(Arrays.equals(own.item(i).bytes(), theirs.item(i).bytes()))
+                        .isEqualTo(i % 2 == 0);
+            }
+            nodes.callAll(merge.toArray());
+
+            for (int i = 0; i < 400; i++) {
+                assertThat(small.ask("exists k" + i)).as("k" + i).isEqualTo(i % 2 == 0 ? ":1" : ":0");
+            }
+        }
+    }
+
+    @Test
+    void forgottenSlotsVoidTheLeasesOfMissingKeys() throws IOException {
+        String token = ofUs.callAll("FETCH", HIGH)
+                .values()
+                .iterator()
+                .next()
+                .items()
+                .getLast()
+                .text();
+        log.append(1, Topics.slots(1, 2));
+        run();
+
+        assertThat(us.ask("set " + HIGH + " old lease " + token)).isEqualTo(MISSING);
+    }
+
+    @Test
+    void aSourceThatIsNoRegionHasTheSameFigure() throws IOException {
+        assertThat(us.ask("region fresh 3600000 db:shop")).startsWith("-STALE changes of db:shop");
+        Node node = ofUs.slots().primary(0);
+        String token = ofUs.callAt(node, "REGION", "MARKS", "db:shop").item(0).text();
+        ofUs.callAt(node, "REGION", "MARKS", "db:shop", "RAISE", token, "wal 1 0:7:" + System.currentTimeMillis());
+        us.ask("config set region \"\"");
+
+        assertThat(us.ask("region fresh 3600000")).isEqualTo("+OK");
+        assertThat(us.ask("info regions")).contains("source_db_shop:behind_ms=");
+        ofUs.callAt(node, "REGION", "MARKS", "db:shop", "LOWER", "wal 1 0:1:1");
+        assertThat(us.ask("region fresh 3600000")).startsWith("-STALE changes of db:shop");
+        ofUs.callAt(node, "REGION", "MARKS", "db:shop", "DROP");
+        assertThat(us.ask("region fresh 3600000")).isEqualTo("+OK");
     }
 
     @Test

@@ -8,12 +8,15 @@ import dev.torc.copy.Losses;
 import dev.torc.copy.Watch;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.RefusedException;
 import dev.torc.objects.ObjectStore;
 import dev.torc.protocol.text.Glob;
 import dev.torc.snapshot.HeldValue;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.store.Change;
+import dev.torc.store.MarkNotes;
+import dev.torc.store.Marks;
 import dev.torc.store.Notes;
 import dev.torc.store.SlotSet;
 import dev.torc.terminal.ProgressLine;
@@ -94,6 +97,7 @@ public final class Restore {
                     return copy(file, notes.get(manifest.files().indexOf(file.entry())), copier, passed);
                 }
             });
+            lowerMarks(notes, client, remarks);
             Map<String, String> users = ShardNotes.users(notes);
             if (options.leavesUsers) {
                 remark(remarks, "Users left out", users.keySet());
@@ -110,6 +114,27 @@ public final class Restore {
                 failures.remove(Loss.EVICTED); // a cache in use evicts all the time
             }
             return new Result(written.stream().reduce(0L, Long::sum), expired.get(), remarks, failures.isEmpty());
+        }
+    }
+
+    /** Has the target hear again what other regions have changed since the backup. */
+    private void lowerMarks(List<ShardNotes> notes, ClusterClient client, List<String> remarks) throws IOException {
+        List<Map<String, Marks>> ofFiles = new ArrayList<>();
+        for (int i = 0; i < notes.size(); i++) {
+            SlotSet slots = manifest.files().get(i).slots();
+            if (!slots.isEmpty()) {
+                ofFiles.add(notes.get(i).marks(slots));
+            }
+        }
+        for (Map.Entry<String, Marks> source : MarkNotes.lowest(ofFiles).entrySet()) {
+            try {
+                client.atAll(node -> node.ask("REGION", "MARKS", source.getKey(), "LOWER", source.getValue()));
+            } catch (RefusedException e) {
+                if (!e.error().startsWith("ERR unknown")) { // Redis and older releases keep no marks
+                    remarks.add(VisibleText.of("Values that region " + source.getKey()
+                            + " has changed since the backup stay old: " + e.getMessage()));
+                }
+            }
         }
     }
 

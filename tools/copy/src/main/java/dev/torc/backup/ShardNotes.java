@@ -4,7 +4,10 @@ import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.Change;
+import dev.torc.store.MarkNotes;
+import dev.torc.store.Marks;
 import dev.torc.store.Notes;
+import dev.torc.store.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,6 +65,11 @@ final class ShardNotes implements RdbWalk.Visitor {
                 .filter(note -> note.text().startsWith(word))
                 .map(note -> new Notes.Note(note.db(), note.text().substring(word.length()), note.number()))
                 .toList();
+    }
+
+    /** Returns how far the data of some of the shard's slots had heard other regions, by source. */
+    Map<String, Marks> marks(SlotSet slots) {
+        return MarkNotes.read(notes.stream().map(Notes.Note::text).toList()).of(slots);
     }
 
     /** Returns the libraries' texts in Latin-1, by name. Each shard's file repeats them. */

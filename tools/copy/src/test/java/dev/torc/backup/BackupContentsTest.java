@@ -226,6 +226,26 @@ class BackupContentsTest {
         assertThat(ask(other, "GET", "k")).isEqualTo("good");
     }
 
+    @Test
+    void aRestoreHasTheTargetHearAgainWhatChangedSinceTheBackup() throws IOException {
+        source = servers.start("regions eu=1 us=2", "region us");
+        target = source;
+        try (NodeClient node = ACCESS.connect(source)) {
+            run(source, "SET k old");
+            raiseMarks(node, "log 1 0:10:1000");
+            backUp();
+            raiseMarks(node, "log 1 0:20:2000");
+
+            assertThat(restore("--replace").exitCode()).isZero();
+            assertThat(node.call("REGION", "MARKS", "eu").item(2).text()).isEqualTo("log 1 0:10:1000");
+        }
+    }
+
+    private static void raiseMarks(NodeClient node, String marks) throws IOException {
+        String token = node.call("REGION", "MARKS", "eu").item(0).text();
+        node.call("REGION", "MARKS", "eu", "RAISE", token, marks);
+    }
+
     private void tell(Node region) throws IOException {
         try (NodeClient from = ACCESS.connect(source);
                 NodeClient to = ACCESS.connect(region)) {

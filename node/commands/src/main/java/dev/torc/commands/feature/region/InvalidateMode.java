@@ -14,7 +14,7 @@ import java.nio.ByteOrder;
  *
  * <pre>
  * 0  1  1 the key has a value, 2 it has none
- * 1  8  the value's {@link ValueDigest}, if it has one
+ * 1  8  the value's {@link ValueDigest} with its tags and memcached's flags, if it has one
  * </pre>
  */
 final class InvalidateMode {
@@ -23,6 +23,7 @@ final class InvalidateMode {
     private static final int VALUE_BYTES = 9;
 
     private final ValueDigest digests = new ValueDigest();
+    private final Extension extension = new Extension();
 
     /** Returns the event of a key, whose partition is locked. A stale value is not the current one. */
     byte[] event(Partition partition, Key key, long nowMs) {
@@ -32,12 +33,23 @@ final class InvalidateMode {
         }
         byte[] event = new byte[VALUE_BYTES];
         event[0] = VALUE;
-        long digest = digests.of(partition, record);
+        long digest = digest(partition, record);
         for (int i = 1; i < VALUE_BYTES; i++) {
             event[i] = (byte) digest;
             digest >>>= Byte.SIZE;
         }
         return event;
+    }
+
+    /** Tags count, because a value that stayed with other tags would outlive their invalidation. */
+    private long digest(Partition partition, long record) {
+        extension.read(Record.extension(record, Record.layout(record)));
+        long attributes = Integer.toUnsignedLong(extension.flags());
+        for (int i = 0; i < extension.tagCount(); i++) {
+            attributes += ValueDigest.mix(1L << 40, extension.tag(i));
+        }
+        long digest = digests.of(partition, record);
+        return attributes == 0 ? digest : ValueDigest.mix(digest, attributes);
     }
 
     static boolean isEvent(byte[] event) {
@@ -49,12 +61,12 @@ final class InvalidateMode {
     /** Forgets a value that is not the current one. Returns whether there was one. The key's partition is locked. */
     boolean merge(Partition partition, Key key, byte[] event, long nowMs) {
         long record = partition.find(RegionCommands.DB, key, nowMs, Access.OBSERVE);
+        partition.outdate(RegionCommands.DB, key); // a client may be loading the old value, also to refresh the key
         if (record == 0) {
-            partition.outdate(RegionCommands.DB, key); // a client may be loading the old value
             return false;
         }
         if (event[0] == VALUE
-                && ByteBuffer.wrap(event).order(ByteOrder.LITTLE_ENDIAN).getLong(1) == digests.of(partition, record)) {
+                && ByteBuffer.wrap(event).order(ByteOrder.LITTLE_ENDIAN).getLong(1) == digest(partition, record)) {
             return false;
         }
         return partition.forget(RegionCommands.DB, key);

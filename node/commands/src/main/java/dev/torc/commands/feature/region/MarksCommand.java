@@ -48,7 +48,8 @@ final class MarksCommand {
                 return false;
             }
         } else if (call.is(3, "lower") && call.count() == 5) {
-            after = before.lowest(Marks.parse(call.text(4)));
+            Marks older = Marks.parse(call.text(4));
+            after = before.equals(Marks.NONE) ? before : before.lowest(older); // it makes no source known
         } else if (call.is(3, "drop") && call.count() == 4) {
             after = Marks.NONE;
         } else {

@@ -92,6 +92,15 @@ class InvalidateModeTest {
     }
 
     @Test
+    void theSameValueWithOtherTagsIsForgotten() {
+        eu.run("set k v tags 2 a b");
+        us.run("set k v tags 2 b a");
+        assertThat(eu.tell(us, "k")).isEqualTo("0");
+        us.run("set k v tags 1 a");
+        assertThat(eu.tell(us, "k")).isEqualTo("1");
+    }
+
+    @Test
     void invalidatedTagsReachOtherRegions() {
         us.run("set k v tags 1 t");
         us.run("set other v");
