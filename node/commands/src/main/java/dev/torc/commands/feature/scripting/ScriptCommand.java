@@ -24,6 +24,15 @@ final class ScriptCommand {
         }
     }
 
+    static void show(Call call) {
+        ScriptCache.Entry entry = ScriptCache.of(call.server()).find(call.text(2));
+        if (entry == null) {
+            call.reply().error("NOSCRIPT No matching script.");
+        } else {
+            call.reply().bulk(entry.use().source().bytes());
+        }
+    }
+
     static void flush(Call call) {
         if (call.count() > 3 || call.count() == 3 && !call.is(2, "sync") && !call.is(2, "async")) {
             call.reply().error("ERR SCRIPT FLUSH only support SYNC|ASYNC option");

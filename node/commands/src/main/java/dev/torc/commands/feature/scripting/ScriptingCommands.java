@@ -31,6 +31,7 @@ public final class ScriptingCommands {
                 .on("function|kill", call -> ScriptCommand.kill(call, ScriptKind.FUNCTION))
                 .on("script|load", ScriptCommand::load)
                 .on("script|exists", ScriptCommand::exists)
+                .on("script|show", ScriptCommand::show)
                 .on("script|flush", ScriptCommand::flush)
                 .on("script|kill", call -> ScriptCommand.kill(call, ScriptKind.SCRIPT))
                 .on("script|debug", ScriptCommand::debug);
