@@ -2,6 +2,7 @@ package dev.torc.nearcache;
 
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
+import dev.torc.store.InvalidatedTags;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -22,7 +23,7 @@ final class ChangedNames {
     private final LinkedHashMap<ByteBuffer, Long> last = new LinkedHashMap<>();
     private long bytes;
 
-    /** Position of the last invalidation of tags, or -1 if there was none. */
+    /** Position of the last invalidation of tags that keys may have had, or -1 if there was none. */
     private long tagsAt = -1;
 
     /** The position from which on all changes are known. */
@@ -41,7 +42,7 @@ final class ChangedNames {
             Change change = effects.next();
             switch (change.effect()) {
                 case FLUSH, SWAP -> forgetBefore(nextPosition);
-                case INVALIDATE -> tagsAt = position;
+                case INVALIDATE -> tagsAt = InvalidatedTags.reach(change) == 0 ? tagsAt : position;
                 case NOTE -> {}
                 default -> add(change, position);
             }

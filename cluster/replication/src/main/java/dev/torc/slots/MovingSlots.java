@@ -5,10 +5,12 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.events.KeyWatch;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.links.Connector;
 import dev.torc.replication.ClusterRole;
 import dev.torc.server.TorcServer;
+import dev.torc.store.FormatLevel;
 import dev.torc.store.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,8 +50,8 @@ public final class MovingSlots implements AutoCloseable {
     public record Fetch(String move, SlotSet slots, String host, int port, long sourceEpoch, long maxRate) {}
 
     /**
-     * Pattern invalidations of this age and younger are passed on after slots have left. A move always ends sooner
-     * after its slots were frozen.
+     * Pattern invalidations of this age and younger are passed on to earlier versions after slots have left. A move
+     * always ends sooner after its slots were frozen.
      */
     private static final long PATTERNS_MS = 30_000;
 
@@ -117,8 +119,13 @@ public final class MovingSlots implements AutoCloseable {
         return leaving;
     }
 
-    /** Sends recent pattern invalidations to all shards: a key may have left before its pattern came here. */
+    /**
+     * Sends recent patterns to all shards if the slots' next owner may be too old to take {@link SourcePatterns} over.
+     */
     private void passPatternsOn() {
+        if (OlderServers.of(server).limit().level() >= FormatLevel.ANNOUNCED) {
+            return;
+        }
         for (byte[] pattern : PatternInvalidations.of(server).since(server.keyspace(), server.wallMs() - PATTERNS_MS)) {
             server.replication()
                     .allShards()

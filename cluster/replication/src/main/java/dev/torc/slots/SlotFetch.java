@@ -98,6 +98,8 @@ final class SlotFetch implements Runnable {
     /** The source's notes about how far it has heard other regions. */
     private final Set<String> marks = new HashSet<>();
 
+    private final SourcePatterns patterns = new SourcePatterns();
+
     private volatile boolean stopped;
     private volatile @Nullable Socket socket;
     private String problem = "";
@@ -273,6 +275,7 @@ final class SlotFetch implements Runnable {
         }
         flushes = keyspace.flushes();
         marks.clear();
+        patterns.clear();
         noteMarks(); // a replica that lags may have only a part of the copy when the slots become this shard's
         long deleted = to.delete(what.slots());
         server.log()
@@ -294,14 +297,14 @@ final class SlotFetch implements Runnable {
             case FLUSH -> to.delete(what.slots()); // other data on this server does not come from the source
             case SWAP -> throw new IllegalStateException("databases change places in no cluster");
             case NOTE -> note(change);
-            case INVALIDATE ->
-                ChangeReplay.apply(keyspace, change, new Key(), nowMs); // applying this again does no harm
+            case INVALIDATE -> ChangeReplay.apply(keyspace, change, new Key(), nowMs);
             default -> to.make(change, nowMs);
         }
     }
 
     private void note(Change change) {
         if (!MarkNotes.isOne(change)) {
+            patterns.follow(change);
             SharedNotes.take(server, change);
         } else if (change.number() == 0) {
             marks.remove(MarkNotes.text(change));
@@ -317,6 +320,16 @@ final class SlotFetch implements Runnable {
         SourceMarks own = SourceMarks.of(server);
         Objects.requireNonNull(writer)
                 .note(slots, () -> own.arrive(slots, MarkNotes.read(marks).of(slots), kept));
+    }
+
+    private void takeOverPatterns() throws IOException {
+        boolean[] haveRoom = {true};
+        if (!patterns.isEmpty()) {
+            Objects.requireNonNull(writer).note(what.slots(), () -> haveRoom[0] = patterns.takeOver(server));
+        }
+        if (!haveRoom[0]) {
+            throw new IOException("too many patterns of INVALIDATE MATCH wait on this server");
+        }
     }
 
     private void makeRoom(long bytes) throws IOException {
@@ -355,6 +368,7 @@ final class SlotFetch implements Runnable {
             throw new LinkException("a hold (expected: changes first, and one hold)");
         }
         noteMarks();
+        takeOverPatterns();
         held = true;
         home.hold(this);
         home.reached("target-held");

@@ -95,7 +95,7 @@ class MissedChangesTest {
     void changesOfAllKeysAreUnknown() throws IOException {
         Node node = node();
         for (String command : List.of("flushall", "flushdb", "swapdb 0 1", "invalidate tag x")) {
-            node.ask("set a 1");
+            node.ask("set a 1 tags 1 x");
             String start = position(node);
             assertThat(node.ask(command)).isEqualTo("+OK");
             String behind = position(node);
@@ -103,6 +103,15 @@ class MissedChangesTest {
             assertThat(missed(node, start)).as(command).isEqualTo(UNKNOWN);
             assertThat(missed(node, behind)).as("behind " + command).isEqualTo("b");
         }
+    }
+
+    @Test
+    void aTagThatNoKeyHasIsNoChange() throws IOException {
+        Node node = node();
+        String start = position(node);
+        node.ask("invalidate tag x");
+        node.ask("set b 1");
+        assertThat(missed(node, start)).isEqualTo("b");
     }
 
     @Test

@@ -3,15 +3,15 @@ package dev.torc.slots;
 import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TestClient;
 import dev.torc.server.TorcServer;
+import dev.torc.store.Change;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
-import dev.torc.store.Xxh3;
+import dev.torc.store.TagHash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,13 +80,11 @@ class DeadKeysMoveTest {
 
     /** Invalidates the tag t on one server only. */
     private static void invalidate(TorcServer server) {
-        Keyspace keyspace = server.state().keyspace();
-        keyspace.lockAll();
-        try (NativeBuffer tag = NativeBuffer.copyOf("t   ")) {
-            Memory.putInt(tag.address(), (int) Xxh3.hash(tag.address(), 1));
-            keyspace.invalidate(tag.address(), 1, keyspace.invalidations().next(System.currentTimeMillis()));
-        } finally {
-            keyspace.unlockAll();
+        try (NativeBuffer tag = NativeBuffer.copyOf("t")) {
+            server.state()
+                    .keyspace()
+                    .invalidations()
+                    .invalidate(_ -> TagHash.of(tag.address(), 1), 1, Change.Cause.COMMAND, System.currentTimeMillis());
         }
     }
 }

@@ -27,7 +27,7 @@ import dev.torc.values.Operations;
  * 12   4  value length
  * 16   8  SET, EXPIRE_AT: Unix milliseconds, -1 never; SET_RANGE: offset; SWAP: the other database;
  *        INVALIDATE, NOTE: number; else 0. The upper 4 bytes of EDIT and SET_RANGE: the size before + 2
- * 24   k  key
+ * 24   k  key; INVALIDATE: {@link Change#details}
  *      v  value
  *      x  extension
  *      h  {@link History}
@@ -77,7 +77,7 @@ public final class Effects {
                         + historyLength(change);
             case SET_RANGE, EDIT -> HEADER + (long) change.keyLength() + change.valueLength();
             case EXTEND -> HEADER + (long) change.keyLength() + Extension.length(change.extension());
-            case INVALIDATE, NOTE -> HEADER + (long) change.valueLength();
+            case INVALIDATE, NOTE -> HEADER + (long) change.detailsLength() + change.valueLength();
             case DELETE, EXPIRE_AT -> HEADER + (long) change.keyLength();
             case FLUSH, SWAP -> HEADER;
         };
@@ -91,6 +91,7 @@ public final class Effects {
     public static void write(Change change, long to) {
         int kind;
         int detail = change.cause().ordinal();
+        long key = change.key();
         int keyLength = change.keyLength();
         int valueLength = 0;
         long extension = 0;
@@ -111,7 +112,8 @@ public final class Effects {
             }
             case INVALIDATE, NOTE -> {
                 kind = change.effect() == Change.Effect.NOTE ? NOTE : INVALIDATE;
-                keyLength = 0;
+                key = change.details();
+                keyLength = change.detailsLength();
                 valueLength = change.valueLength();
                 argument = change.number();
             }
@@ -141,7 +143,7 @@ public final class Effects {
         Memory.putLong(to, kind | detail << 8 | (long) change.db() << 16 | slot << 32 | extensionLength << 48);
         Memory.putLong(to + 8, keyLength | (long) valueLength << 32);
         Memory.putLong(to + 16, argument);
-        Memory.copy(change.key(), to + HEADER, keyLength);
+        Memory.copy(key, to + HEADER, keyLength);
         Memory.copy(change.value(), to + HEADER + keyLength, valueLength);
         Memory.copy(extension, to + HEADER + keyLength + valueLength, extensionLength);
         if (historyLength(change) != 0) {
@@ -244,7 +246,8 @@ public final class Effects {
         switch (effect) {
             case SET, EXPIRE_AT -> change.expireAtMs(argument);
             case SET_RANGE, SWAP -> change.offset((int) argument);
-            case INVALIDATE, NOTE -> change.number(argument);
+            case INVALIDATE -> change.number(argument).key(0, 0).details(at + HEADER, keyLength);
+            case NOTE -> change.number(argument);
             case DELETE, FLUSH, EDIT, EXTEND -> {}
         }
         if (effect == Change.Effect.EDIT || effect == Change.Effect.SET_RANGE) {

@@ -30,8 +30,8 @@ public final class Change {
         /** The key's {@link Extension} is now {@link Change#extension}, or none if that is 0. */
         EXTEND,
         /**
-         * The tags whose hashes are at {@link Change#value} were invalidated. {@link Change#number} is the
-         * invalidation's number. Without any tag it ends all tagged entries. Reported once, with all partitions locked.
+         * The {@link InvalidatedTags} were invalidated. {@link Change#number} is the invalidation's number. Reported
+         * once, with the partitions locked that may have such a tag.
          */
         INVALIDATE,
         /**
@@ -81,6 +81,8 @@ public final class Change {
     int offset;
     long extension;
     long number;
+    private long details;
+    private int detailsLength;
     int sizeBefore = UNKNOWN;
     int history;
     boolean isLoad;
@@ -94,6 +96,7 @@ public final class Change {
         this.cause = cause;
         this.db = db;
         isLoad = false;
+        detailsLength = 0;
         history = History.NONE;
         sizeBefore = UNKNOWN;
         hash = (long) slot << (64 - Slots.BITS);
@@ -110,6 +113,21 @@ public final class Change {
     public Change number(long number) {
         this.number = number;
         return this;
+    }
+
+    public Change details(long address, int length) {
+        details = address;
+        detailsLength = length;
+        return this;
+    }
+
+    /** Returns the address of what an {@code INVALIDATE} has beside its value, see {@link InvalidatedTags}. */
+    public long details() {
+        return details;
+    }
+
+    public int detailsLength() {
+        return detailsLength;
     }
 
     public Change history(int history) {

@@ -28,7 +28,9 @@ public final class ChangeReplay {
      * @throws MisfitException if the change does not fit the key's value
      */
     public static void apply(Keyspace keyspace, Change change, Key key, long nowMs) {
-        if (concernsAllKeys(change)) {
+        if (change.effect() == Change.Effect.INVALIDATE && !InvalidatedTags.isOfAll(change)) {
+            keyspace.invalidations().repeat(change, false, nowMs);
+        } else if (concernsAllKeys(change)) {
             keyspace.lockAll();
             try {
                 applyLocked(keyspace, change, key, nowMs);
@@ -65,7 +67,7 @@ public final class ChangeReplay {
     public static void applyLocked(Keyspace keyspace, Change change, Key key, long nowMs) {
         switch (change.effect()) {
             case FLUSH -> keyspace.flush(keyspace.inner(change.db()));
-            case INVALIDATE -> keyspace.repeatInvalidation(change.value(), change.valueLength() / 4, change.number());
+            case INVALIDATE -> keyspace.invalidations().repeat(change, true, nowMs);
             case SWAP -> keyspace.swap(change.db(), change.offset());
             case NOTE ->
                 keyspace.note(change.db(), Memory.toLatin1(change.value(), change.valueLength()), change.number());
@@ -92,8 +94,7 @@ public final class ChangeReplay {
 
     private static void repeat(Partition partition, Key key, Change change, long nowMs) {
         long extension = change.extension();
-        long covering =
-                extension == 0 ? 0 : partition.keyspace().invalidations().covering(extension);
+        long covering = partition.tags().ending(extension);
         if (covering == 0) {
             applyToKey(partition, key, change, extension, nowMs);
             return;
@@ -107,6 +108,15 @@ public final class ChangeReplay {
     }
 
     private static void applyToKey(Partition partition, Key key, Change change, long extension, long nowMs) {
+        partition.extensions().isRepeating(true);
+        try {
+            make(partition, key, change, extension, nowMs);
+        } finally {
+            partition.extensions().isRepeating(false);
+        }
+    }
+
+    private static void make(Partition partition, Key key, Change change, long extension, long nowMs) {
         int db = partition.inner(change.db());
         switch (change.effect()) {
             case SET -> {

@@ -44,6 +44,10 @@ final class ChangeReporter {
         isLoad = to;
     }
 
+    boolean isByRegion() {
+        return by == Cause.REGION;
+    }
+
     private Cause actual(Cause cause) {
         return cause == Cause.COMMAND ? by : cause;
     }

@@ -71,7 +71,6 @@ public final class Cut {
 
     private final Keyspace keyspace;
     private final PartitionCut[] partitions;
-    private final Invalidations invalidations;
     private final AtomicLong held = new AtomicLong();
     private final AtomicLong heldMax = new AtomicLong();
     private volatile boolean saving = true;
@@ -84,7 +83,6 @@ public final class Cut {
      */
     public Cut(Keyspace keyspace) {
         this.keyspace = keyspace;
-        this.invalidations = keyspace.invalidations().frozen();
         this.partitions = new PartitionCut[keyspace.partitions()];
         for (int p = 0; p < partitions.length; p++) {
             if (keyspace.partition(p).cut() != null) {
@@ -140,13 +138,6 @@ public final class Cut {
                 }
             }
         }
-    }
-
-    /**
-     * Returns whether a record's entry was dead at the cut. One that died later is saved: the journal may change it.
-     */
-    boolean wasDead(long record) {
-        return invalidations.coversRecord(record);
     }
 
     boolean isSaving() {

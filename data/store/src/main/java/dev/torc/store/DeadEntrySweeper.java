@@ -3,22 +3,23 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 
 /**
- * Frees a partition's entries whose tags were invalidated, in slices. The journal does not record this: its readers
- * know of the invalidation and free their own entries. Only tools need more ({@link Keyspace#reportDeadKeys}).
+ * Frees a partition's entries whose tags were invalidated, in slices, and reports the tags of the others again. The
+ * journal does not record this: its readers know of the invalidation and free their own entries. Only tools need more
+ * ({@link Keyspace#reportDeadKeys}).
  *
  * <p>Guarded by the partition's lock.
  */
 final class DeadEntrySweeper {
     private final Partition partition;
-    private final Invalidations invalidations;
+    private final TagSweeps sweeps;
     private int joined;
     private int finished;
     private int db;
     private long hash;
 
-    DeadEntrySweeper(Partition partition, Invalidations invalidations) {
+    DeadEntrySweeper(Partition partition, TagSweeps sweeps) {
         this.partition = partition;
-        this.invalidations = invalidations;
+        this.sweeps = sweeps;
     }
 
     /** Starts the round again after databases were swapped, because a swap mixes visited and unvisited ones. */
@@ -32,12 +33,13 @@ final class DeadEntrySweeper {
      * @return whether more are to be visited
      */
     boolean run(int segments) {
-        int round = invalidations.round();
+        int round = sweeps.round();
         if (finished == round) {
             return false;
         }
         if (joined != round) {
             joined = round;
+            partition.tags().dead().beginSweep();
             db = 0;
             hash = partition.firstHash();
         }
@@ -55,7 +57,8 @@ final class DeadEntrySweeper {
                 hash = partition.firstHash();
                 if (db == partition.databases().count()) {
                     finished = round;
-                    invalidations.swept(partition.keyspace().partitions());
+                    partition.tags().dead().endSweep();
+                    sweeps.swept();
                     return false;
                 }
             }
@@ -68,9 +71,12 @@ final class DeadEntrySweeper {
         long slotsEnd = Segment.bucket(segment, Segment.buckets(segment));
         for (long slot = Segment.bucket(segment, 0); slot < slotsEnd; ) {
             long value = Memory.getLong(slot);
-            if (value != 0 && invalidations.coversRecord(Index.record(value))) {
+            if (value != 0 && partition.isInvalidated(Index.record(value))) {
                 partition.crawler().removeDead(db, index, slot); // another entry may have moved here
             } else {
+                if (value != 0) {
+                    partition.tags().renew(Index.record(value));
+                }
                 slot += 8;
             }
         }

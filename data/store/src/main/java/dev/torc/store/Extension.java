@@ -15,8 +15,12 @@ import java.util.Arrays;
  *            0, 4  memcached's flags
  *            0, 8  memcached's unique number ("cas")
  *            0, 8  number of the last invalidation when the entry got its tags, see {@link Invalidations}
- *            4 n   hashes of the tags
+ *            4 n   hashes of the tags, in at most 50 words
  * </pre>
+ *
+ * <p>The words are the lower halves of some {@link TagHash}es, the first word again, their upper halves, and then
+ * narrow hashes. Earlier versions never repeat a word, and read each as a narrow hash, so they end the entry when they
+ * must. Up to 24 tags fit whole. Of n tags beyond that, 49 - n do, and the others become narrow.
  *
  * <p>An object of this class reads and writes such bytes and can be reused. The static methods read bytes in place.
  */
@@ -49,7 +53,7 @@ public final class Extension {
     private long unique;
     private long tagged;
     private int tagCount;
-    private final int[] tags = new int[TAGS_MAX];
+    private final long[] tags = new long[TAGS_MAX];
 
     // ---- the flyweight
 
@@ -79,10 +83,7 @@ public final class Extension {
         }
         if ((has & TAGS) != 0) {
             tagged = tagged(from);
-            tagCount = tagCount(from);
-            for (int i = 0; i < tagCount; i++) {
-                tags[i] = tag(from, i);
-            }
+            tagCount = readTags(from, tags);
         }
         return this;
     }
@@ -134,11 +135,27 @@ public final class Extension {
         return this;
     }
 
-    /** Adds the hash of a tag. There must be fewer than {@link #TAGS_MAX}. */
-    public Extension addTag(int hash) {
+    /** Adds a tag of which only the lower half of the hash is known. There must be fewer than {@link #TAGS_MAX}. */
+    public Extension addTag(int lowerHalf) {
+        addTagHash(TagHash.narrow(lowerHalf));
+        return this;
+    }
+
+    /** Adds a {@link TagHash} unless it is there. Returns false if there is no room for it. */
+    public boolean addTagHash(long hash) {
+        for (int i = 0; i < tagCount; i++) {
+            if ((int) tags[i] == (int) hash) {
+                // A lower half is there only once. A narrow hash stands for both tags that share it.
+                tags[i] = TagHash.meet(tags[i], TagHash.unmarked(hash)) ? tags[i] : TagHash.narrow((int) hash);
+                return true;
+            }
+        }
+        if (tagCount == TAGS_MAX) {
+            return false;
+        }
         tags[tagCount++] = hash;
         has |= TAGS;
-        return this;
+        return true;
     }
 
     /** Updates the tags of a live entry as if they were set now. */
@@ -146,9 +163,10 @@ public final class Extension {
         tagged = lastInvalidation;
     }
 
-    public boolean hasTag(int hash) {
+    /** Returns whether an invalidation of a {@link TagHash} concerns these tags. */
+    public boolean hasTag(long hash) {
         for (int i = 0; i < tagCount; i++) {
-            if (tags[i] == hash) {
+            if (TagHash.meet(tags[i], hash)) {
                 return true;
             }
         }
@@ -159,7 +177,12 @@ public final class Extension {
         return tagCount;
     }
 
+    /** Returns the lower half of a tag's hash. */
     public int tag(int i) {
+        return (int) tags[i];
+    }
+
+    long tagHash(int i) {
         return tags[i];
     }
 
@@ -186,15 +209,35 @@ public final class Extension {
         }
         if ((has & TAGS) != 0) {
             Memory.putLong(at, tagged);
-            at += 8;
-            for (int i = 0; i < tagCount; i++) {
-                Memory.putInt(at, tags[i]);
-                at += 4;
-            }
+            at = writeTags(at + 8);
         }
         Memory.putByte(to, (int) (at - to));
         Memory.putByte(to + 1, has);
         return to;
+    }
+
+    /** Writes the words of the tags, and returns their end. */
+    private long writeTags(long to) {
+        int whole = 0;
+        for (int i = 0; i < tagCount; i++) {
+            whole += TagHash.isNarrow(tags[i]) ? 0 : 1;
+        }
+        whole = Math.clamp(TAGS_MAX - 1 - tagCount, 0, whole);
+        long end = whole == 0 ? to : to + 8L * whole + 4;
+        int written = 0;
+        for (int i = 0; i < tagCount; i++) {
+            if (written < whole && !TagHash.isNarrow(tags[i])) {
+                Memory.putInt(to + 4L * written, (int) tags[i]);
+                Memory.putInt(to + 4L * (whole + 1 + written++), (int) (tags[i] >>> 32));
+            } else {
+                Memory.putInt(end, (int) tags[i]);
+                end += 4;
+            }
+        }
+        if (whole > 0) {
+            Memory.putInt(to + 4L * whole, Memory.getInt(to));
+        }
+        return end;
     }
 
     @Override
@@ -261,12 +304,31 @@ public final class Extension {
         return Memory.getLong(extension + beforeTags(extension));
     }
 
-    static int tagCount(long extension) {
-        return (Memory.getByte(extension + 1) & TAGS) == 0 ? 0 : (length(extension) - beforeTags(extension) - 8) / 4;
+    static boolean hasTags(long extension) {
+        return extension != 0 && (Memory.getByte(extension + 1) & TAGS) != 0;
     }
 
-    static int tag(long extension, int i) {
-        return Memory.getInt(extension + beforeTags(extension) + 8 + 4L * i);
+    /** Reads the {@link TagHash}es into an array of {@link #TAGS_MAX}. Returns their number. */
+    static int readTags(long extension, long[] into) {
+        if (!hasTags(extension)) {
+            return 0;
+        }
+        long first = extension + beforeTags(extension) + 8;
+        int words = (int) (extension + length(extension) - first) / 4;
+        int whole = 1;
+        while (2 * whole < words && Memory.getInt(first + 4L * whole) != Memory.getInt(first)) {
+            whole++;
+        }
+        whole = 2 * whole < words ? whole : 0;
+        for (int i = 0; i < whole; i++) {
+            into[i] = TagHash.narrow(Memory.getInt(first + 4L * i))
+                    | (long) Memory.getInt(first + 4L * (whole + 1 + i)) << 32;
+        }
+        int count = whole;
+        for (int i = whole == 0 ? 0 : 2 * whole + 1; i < words; i++) {
+            into[count++] = TagHash.narrow(Memory.getInt(first + 4L * i));
+        }
+        return count;
     }
 
     private static int beforeTags(long extension) {

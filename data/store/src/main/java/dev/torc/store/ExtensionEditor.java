@@ -14,6 +14,7 @@ public final class ExtensionEditor {
     private final Databases databases;
     private final Heap heap;
     private final ChangeReporter reporter;
+    private boolean isRepeating;
 
     ExtensionEditor(Keyspace keyspace, Partition partition, Databases databases, Heap heap, ChangeReporter reporter) {
         this.keyspace = keyspace;
@@ -55,6 +56,7 @@ public final class ExtensionEditor {
     }
 
     private long extend(int db, Key key, long record, long extension) {
+        partition.tags().add(key, extension);
         int length = Extension.length(extension);
         long layout = Record.layout(record);
         long target = record;
@@ -69,6 +71,11 @@ public final class ExtensionEditor {
         return target;
     }
 
+    /** Says whether changes come from another server's journal, which has all invalidations in their order. */
+    void isRepeating(boolean to) {
+        isRepeating = to;
+    }
+
     /**
      * Deletes a key whose new extension has an invalidated tag. This can happen if the extension comes from elsewhere,
      * and the sweeps would not find it. Also learns the extension's numbers, so that this server's later ones are
@@ -78,9 +85,13 @@ public final class ExtensionEditor {
         if (extension != 0) {
             keyspace.uniqueNumbers().saw(Extension.uniqueOf(extension));
         }
-        if (extension != 0 && Extension.tagCount(extension) > 0) {
+        if (Extension.hasTags(extension)) {
             keyspace.invalidations().saw(Extension.tagged(extension));
-            if (keyspace.invalidations().covers(extension)) {
+            if (isRepeating) {
+                keyspace.invalidations().heard().entryCopied();
+            }
+            PartitionTags tags = partition.tags();
+            if (tags.ending(extension) != 0 || !isRepeating && tags.isOvertaken(extension, reporter.isByRegion())) {
                 partition.delete(db, key);
             }
         }

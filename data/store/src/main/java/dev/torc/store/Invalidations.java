@@ -1,71 +1,119 @@
 package dev.torc.store;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import dev.torc.store.Change.Cause;
+import dev.torc.store.KeyspaceMemory.KeyFilter;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntToLongFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which tags were invalidated. All entries with such a tag miss at once, however many there are. Each tagged
- * entry stores the number of the last invalidation at the time when it got its tags ({@link Extension}). This class
- * stores for each tag the number of its own last invalidation. An entry with a lower number is <em>dead</em>: no
- * look-up finds it.
+ * Invalidates tags. All entries with such a tag miss at once, however many there are. Each tagged entry stores the
+ * number of the last invalidation at the time when it got its tags ({@link Extension}). If one of its tags is
+ * invalidated with a higher number, the entry is <em>dead</em>: no look-up finds it, and a sweep frees it later.
  *
  * <p><b>Numbers</b> always grow, even after a restart and between servers. Their upper bits are Unix milliseconds, and
- * {@link #saw} learns the numbers of entries from elsewhere. So invalidations need not be saved or copied: dead entries
- * are left out of every copy, and live ones get higher numbers than all invalidations before. A snapshot asks
- * {@link #frozen} invalidations, because it must have the entries that die after its moment.
+ * {@link #saw} learns numbers from elsewhere. So invalidations need not be saved or copied: dead entries are left out
+ * of every copy, and live ones get higher numbers than all invalidations before.
  *
- * <p><b>Bounds.</b> {@link DeadEntrySweeper}s free dead entries. There are two tables of tags. After the older one was
- * closed, all partitions are swept. Then no entry needs it any more: it is dropped, and the younger one is closed. If a
- * table is full nevertheless, every tagged entry is dead ({@link #floor}), because a miss is better for a cache than a
- * stale value. The journal records that. A server that only repeats invalidations sweeps instead.
+ * <p><b>Three tables</b> lie outside the Java heap and count as data. None has a ceiling at which entries end.
  *
- * <p>Change it with all partitions locked. Read it with any of them locked.
+ * <pre>
+ * {@link UsedTags}     tags that entries have               bounded by the entries
+ * {@link DeadTags}     invalidated ones, until the sweep    bounded by the entries
+ * {@link RecentTags}   for leases and other regions         bounded by a share of the memory
+ * </pre>
+ *
+ * <p>Most invalidated tags have no entry. They cost one look into the first table. The {@link Invalidator} says which
+ * partitions are locked, and {@link TagSweeps} when rows are freed. Any thread may call this class.
  */
 public final class Invalidations {
-    /**
-     * Minimum time for which a tag is remembered. A client that loads a value meanwhile learns that the value is stale.
-     */
+    /** How long a tag that had entries is remembered, so that RESTORE does not bring one of them back. */
     static final long KEPT_MS = 60_000;
 
     /** Number of low bits in an invalidation's number, after its milliseconds. */
     private static final int COUNT_BITS = 16;
 
+    /** About how many rows one call of {@link #tidy} visits. */
+    private static final int ROWS_AT_ONCE = 4_096;
+
+    /** Which keys regions replicate, and for how many milliseconds their values may be on their way. */
+    public record Replicated(KeyFilter keys, LongSupplier lateMs) {}
+
+    private final Keyspace keyspace;
+    private final TagMemory memory;
+    private final UsedTags used;
+    private final RecentTags recent;
+    private final TagSweeps sweeps;
+    private final Invalidator invalidator;
+    private final HeardTags heard;
     private final AtomicLong last = new AtomicLong();
-    private TagTable young = new TagTable();
-    private TagTable old = new TagTable();
+    private final AtomicLong voidedLeases = new AtomicLong();
+    private final AtomicLong refusedValues = new AtomicLong();
+    private volatile @Nullable Replicated replicated;
 
-    /** Number of an invalidation. All tagged entries with lower numbers are dead, whatever their tags. */
-    private long floor;
+    /** The {@link #last} number when all data was replaced. */
+    private volatile long clearedAt;
 
-    private final AtomicInteger swept = new AtomicInteger();
+    Invalidations(Keyspace keyspace) {
+        this.keyspace = keyspace;
+        this.memory = new TagMemory(keyspace.pages(), keyspace.memory());
+        this.used = new UsedTags(memory);
+        this.recent = new RecentTags(memory, keyspace.memory());
+        this.sweeps = new TagSweeps(keyspace, used);
+        this.invalidator = new Invalidator(keyspace, this);
+        this.heard = new HeardTags(this, invalidator);
+    }
 
-    /** Highest number of an invalidation that was dropped. */
-    private long forgotten;
+    TagMemory memory() {
+        return memory;
+    }
 
-    private final AtomicInteger round = new AtomicInteger();
+    UsedTags used() {
+        return used;
+    }
 
-    /** Counts invalidations, so that a sweep can tell which it covers. It begins at 1, so that 0 names no sweep. */
-    private final AtomicLong count = new AtomicLong(1);
+    RecentTags recent() {
+        return recent;
+    }
 
-    /** The {@link #count} that somebody waits to be swept. */
-    private final AtomicLong wanted = new AtomicLong();
+    HeardTags heard() {
+        return heard;
+    }
 
-    /** The {@link #count} when the current sweep began. */
-    private volatile long sweeping;
+    public TagSweeps sweeps() {
+        return sweeps;
+    }
 
-    /** The {@link #count} when the last complete sweep began. */
-    private volatile long sweptUpTo;
+    public TagFigures figures() {
+        return new TagFigures(
+                invalidator.invalidated(),
+                invalidator.hits(),
+                used.size(),
+                recent.size(),
+                recent.dropped(),
+                voidedLeases.get(),
+                refusedValues.get(),
+                keyspace.memory().tagBytes());
+    }
 
-    /** Returns the number of the last invalidation. Without a lock, it does not tell the order of two events. */
+    // ---- numbers
+
+    /** Returns the number of the last invalidation. */
     public long last() {
         return last.get();
     }
 
-    /** Learns the number of an entry from elsewhere. The next invalidation gets a higher one. */
-    void saw(long number) {
-        if (number > last.getPlain()) {
+    /** Learns a number from elsewhere. Entries that get tags from now on outlive invalidations with that number. */
+    public void saw(long number) {
+        if (number > last.get()) {
             last.accumulateAndGet(number, Math::max);
         }
+    }
+
+    /** Returns whether a number from elsewhere leaves room for later ones. */
+    public static boolean isNumber(long number) {
+        return number >= 0 && number < 1L << 60;
     }
 
     /** Returns the number for an invalidation at this time. */
@@ -73,155 +121,141 @@ public final class Invalidations {
         return Math.max(last.get() + 1, nowMs << COUNT_BITS);
     }
 
-    /** Invalidates a tag. Returns false if there is no room for it. The caller holds the locks of all partitions. */
-    boolean add(int tag, long number) {
-        saw(number);
-        count.incrementAndGet();
-        return young.put(tag, number) || number <= floor;
+    // ---- invalidating
+
+    /**
+     * Invalidates tags: all entries with one of them count as absent, in all databases. Takes the locks that it needs,
+     * so the caller holds none, or {@linkplain Partition#keep keeps} all.
+     *
+     * @param tags returns the {@link TagHash} for each index below {@code count}
+     */
+    public void invalidate(IntToLongFunction tags, int count, Cause cause, long nowMs) {
+        underFirstLock(() -> invalidator.run(tags, count, 0, TagReach.ALL, 0, cause, nowMs));
     }
 
-    /** Invalidates all tags. The caller holds the locks of all partitions. */
-    void addAll(long number) {
-        saw(number);
-        count.incrementAndGet();
-        floor = Math.max(floor, number);
+    /**
+     * Applies another region's invalidations, see {@link HeardTags}. Locks like {@link #invalidate}.
+     *
+     * @param origin hash of the region's name
+     * @param numbers for each tag, the number of its invalidation there; 0 if that is unknown
+     */
+    public void follow(long origin, long[] tags, long[] numbers, long nowMs) {
+        underFirstLock(() -> heard.apply(origin, tags, numbers, replicated != null, nowMs));
+    }
+
+    /** Invalidates tags with a given number. The caller holds the locks of all partitions. */
+    void invalidateLocked(IntToLongFunction tags, int count, long number, Cause cause) {
+        invalidator.run(tags, count, number, TagReach.ALL, TagReach.ALL, cause, number >>> COUNT_BITS);
+    }
+
+    /**
+     * Repeats another server's {@code INVALIDATE} effect, and ends no other entries than that server did.
+     *
+     * @param isLocked whether the caller holds the locks of the first partition and of the effect's areas
+     */
+    void repeat(Change effect, boolean isLocked, long nowMs) {
+        if (InvalidatedTags.isOfAll(effect)) {
+            invalidator.endAll(effect);
+            return;
+        }
+        Runnable run = () -> invalidator.run(
+                i -> InvalidatedTags.tag(effect, i),
+                InvalidatedTags.count(effect),
+                Math.max(1, effect.number()),
+                InvalidatedTags.reach(effect),
+                isLocked ? TagReach.ALL : 0,
+                effect.cause(),
+                nowMs);
+        if (isLocked) {
+            run.run();
+        } else {
+            underFirstLock(run);
+        }
+    }
+
+    private void underFirstLock(Runnable work) {
+        keyspace.partition(0).lock();
+        try {
+            work.run();
+        } finally {
+            keyspace.partition(0).unlock();
+        }
     }
 
     /** Forgets all invalidations, because no entry is left. The caller holds the locks of all partitions. */
     void clear() {
-        forgotten = last.get();
-        floor = 0;
-        young = new TagTable();
-        old = new TagTable();
+        clearedAt = last.get();
+        recent.clear();
+        for (int i = 0; i < keyspace.partitions(); i++) {
+            DeadTags dead = keyspace.partition(i).tags().dead();
+            dead.beginSweep();
+            dead.endSweep();
+        }
     }
 
     /**
-     * Returns invalidations that always cover the entries that are dead now, and no others. The caller holds the locks
-     * of all partitions.
+     * Frees a slice of the rows that nobody needs, and begins a sweep if one is due. Does nothing while another thread
+     * has the first partition.
+     *
+     * @return whether there is more to do now
      */
-    Invalidations frozen() {
-        Invalidations frozen = new Invalidations();
-        frozen.young = young.frozen();
-        frozen.old = old;
-        frozen.floor = floor;
-        return frozen;
-    }
-
-    /** Returns the highest number of an invalidation that ends an entry with this extension, or 0 if it lives. */
-    long covering(long extension) {
-        if (!covers(extension)) {
-            return 0;
-        }
-        long highest = floor;
-        for (int i = 0; i < Extension.tagCount(extension); i++) {
-            int tag = Extension.tag(extension, i);
-            highest = Math.max(highest, Math.max(young.get(tag), old.get(tag)));
-        }
-        return highest;
-    }
-
-    /** Returns whether a record's entry is dead. */
-    boolean coversRecord(long record) {
-        return Record.isExtended(record) && covers(Record.extension(record, Record.layout(record)));
-    }
-
-    /** Returns whether an entry with this extension is dead. */
-    boolean covers(long extension) {
-        boolean any = young.size() + old.size() > 0 || floor != 0;
-        int tags = any ? Extension.tagCount(extension) : 0;
-        if (tags == 0) {
+    public boolean tidy(long nowMs) {
+        Partition first = keyspace.partition(0);
+        if (!first.tryLock()) {
             return false;
         }
-        long tagged = Extension.tagged(extension);
-        boolean covered = tagged < floor;
-        for (int i = 0; i < tags && !covered; i++) {
-            covered = covers(Extension.tag(extension, i), tagged);
-        }
-        return covered;
-    }
-
-    private boolean covers(int tag, long tagged) {
-        return young.get(tag) > tagged || old.get(tag) > tagged;
-    }
-
-    /**
-     * Returns whether one of an entry's tags may have been invalidated since a number.
-     *
-     * @param number result of {@link #last} when the loading of the value began
-     */
-    public boolean isStale(Extension loaded, long number) {
-        boolean stale = loaded.tagCount() > 0 && (number < floor || number < forgotten);
-        for (int i = 0; i < loaded.tagCount() && !stale; i++) {
-            stale = covers(loaded.tag(i), number);
-        }
-        return stale;
-    }
-
-    // ---- sweeps
-
-    /**
-     * Returns the number of the current sweep, in which all partitions take part, or 0 before the first one. Needs no
-     * lock.
-     */
-    int round() {
-        return round.get();
-    }
-
-    /** Counts a partition that has finished the current sweep. */
-    void swept(int partitions) {
-        long covered = sweeping;
-        if (swept.incrementAndGet() == partitions) {
-            sweptUpTo = covered;
+        try {
+            if (recent.size() > 0) {
+                noteNeeds(nowMs);
+                recent.tidy(ROWS_AT_ONCE);
+            }
+            return sweeps.run(ROWS_AT_ONCE, nowMs);
+        } finally {
+            first.unlock();
         }
     }
 
-    /** Asks that the entries that are dead now are freed soon. Returns a number for {@link #isSwept}. Needs no lock. */
-    public long sweepSoon() {
-        return wanted.accumulateAndGet(count.get(), Math::max);
+    // ---- values on their way
+
+    /** Says which keys regions replicate; null if there are none. */
+    public void replicated(@Nullable Replicated to) {
+        replicated = to;
     }
 
-    /** Returns whether all entries are freed that were dead when {@link #sweepSoon} returned this number. */
-    public boolean isSwept(long sweep) {
-        return sweptUpTo >= sweep;
+    /** Returns the hash that an entry keeps of a tag. */
+    public long hashFor(Key key, long tag) {
+        Replicated now = replicated;
+        return now != null && now.keys.has(key.address(), key.length()) ? TagHash.marked(tag) : tag;
     }
 
-    private boolean isBetweenSweeps(int partitions) {
-        return round.get() == 0 || swept.get() == partitions;
-    }
-
-    /** Returns whether {@link #sweepSoon} needs another sweep, and it can begin. Needs no lock. */
-    boolean isSweepWanted(int partitions) {
-        return sweeping < wanted.get() && isBetweenSweeps(partitions);
-    }
-
-    /** Starts the next sweep. The caller holds the locks of all partitions. */
-    void beginSweep() {
-        sweeping = count.get();
-        swept.set(0);
-        round.incrementAndGet();
-    }
-
-    /** Returns whether {@link #turn} may have something to do. Needs no lock. */
-    boolean isDue(int partitions, long nowMs) {
-        boolean isKept = old.size() > 0 && old.newest() >>> COUNT_BITS > nowMs - KEPT_MS;
-        return isBetweenSweeps(partitions) && !isKept && young.size() + old.size() > 0;
-    }
-
-    /**
-     * Drops the older table after all partitions were swept, and starts the next sweep if tags are left. The caller
-     * holds the locks of all partitions.
-     */
-    void turn() {
-        forgotten = Math.max(forgotten, old.newest());
-        old = young;
-        young = new TagTable();
-        if (old.size() > 0) {
-            beginSweep();
+    /** Tells the {@link RecentTags} which invalidations are needed now. The first partition is locked. */
+    void noteNeeds(long nowMs) {
+        Replicated now = replicated;
+        long all = now == null ? Long.MAX_VALUE : nowMs - now.lateMs.getAsLong() << COUNT_BITS;
+        for (int i = 0; i < keyspace.partitions(); i++) {
+            all = Math.min(all, keyspace.partition(i).tags().loadsSince());
         }
+        recent.keepAbove(all, nowMs - KEPT_MS << COUNT_BITS);
     }
 
-    /** Returns the number of invalidated tags that are remembered. Needs no lock, so it may be slightly out of date. */
-    public int tags() {
-        return young.size() + old.size();
+    /** Returns whether a tag may have been invalidated since an open lease was granted. */
+    boolean voidsLoad(long tag, long since) {
+        if (since < clearedAt || recent.hasAfter(tag, since)) {
+            return true;
+        }
+        return isUnknown(tag, since, voidedLeases);
+    }
+
+    /** Returns whether another region's value must be dropped, because later invalidations were forgotten early. */
+    boolean refusesLateValue(long tag, long number) {
+        return isUnknown(tag, number, refusedValues);
+    }
+
+    private boolean isUnknown(long tag, long number, AtomicLong counter) {
+        boolean isUnknown = recent.mayHaveLost(tag, number);
+        if (isUnknown) {
+            counter.incrementAndGet();
+        }
+        return isUnknown;
     }
 }

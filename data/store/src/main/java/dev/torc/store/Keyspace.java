@@ -31,7 +31,7 @@ public final class Keyspace {
     private final KeyspaceMemory memory;
     private final KeyspaceWalks walks;
     private final CurveSampler curve;
-    private final Invalidations invalidations = new Invalidations();
+    private final Invalidations invalidations;
     private final UniqueNumbers uniqueNumbers = new UniqueNumbers();
     private final Notes notes = new Notes();
     private volatile LongWait longWait = LongWait.NOBODY;
@@ -67,6 +67,7 @@ public final class Keyspace {
         this.hasher = new Hasher(random.getAsLong());
         this.partitions = new Partition[partitions];
         this.memory = new KeyspaceMemory(this, this.partitions);
+        this.invalidations = new Invalidations(this);
         this.walks = new KeyspaceWalks(this);
         this.curve = new CurveSampler(new StoreFigures(this), pages, nowMs);
         for (int i = 0; i < partitions; i++) {
@@ -135,23 +136,24 @@ public final class Keyspace {
         return uniqueNumbers;
     }
 
-    /** Returns the invalidated tags. */
+    /** Returns the object that invalidates tags. */
     public Invalidations invalidations() {
         return invalidations;
     }
 
     /**
      * Returns whether a record counts as absent because it has expired, one of its tags was invalidated, or its value
-     * was lost.
+     * was lost. Its partition is locked.
      */
     boolean isGone(long record, long nowMs) {
-        return Record.isExpired(record, nowMs) || Record.hasMore(record) && isDead(record);
+        return Record.isExpired(record, nowMs)
+                || Record.hasMore(record) && isDead(partitionOf(hasher.hashOf(record)), record);
     }
 
     /** Returns whether one of a record's tags was invalidated or its value was lost. */
-    boolean isDead(long record) {
+    boolean isDead(Partition partition, long record) {
         SsdTier tier = ssd;
-        return invalidations.coversRecord(record) || tier != null && tier.isLost(record);
+        return partition.isInvalidated(record) || tier != null && tier.isLost(record);
     }
 
     /** Returns the SSD to which values leave, or null. */
@@ -315,61 +317,14 @@ public final class Keyspace {
     }
 
     /**
-     * Invalidates tags: all entries with one of them count as absent, in all databases. The caller holds the locks of
+     * Invalidates tags of which only {@linkplain TagHash#narrow narrow} hashes are known. The caller holds the locks of
      * all partitions.
      *
-     * @param tags address of the tags' hashes, four bytes each
-     * @param number result of {@link Invalidations#next}, or the number that another server gave this invalidation
+     * @param tags address of the hashes, four bytes each
+     * @param number result of {@link Invalidations#next}
      */
-    public void invalidate(long tags, int count, long number) {
-        invalidate(tags, count, number, Change.Cause.COMMAND);
-    }
-
-    /** Invalidates tags, like {@link #invalidate(long, int, long)}, for this cause. */
     public void invalidate(long tags, int count, long number, Change.Cause cause) {
-        for (int i = 0; i < count; i++) {
-            if (!invalidations.add(Memory.getInt(tags + 4L * i), number)) {
-                invalidations.addAll(number);
-                reportInvalidation(tags, 0, number, cause);
-            }
-        }
-        reportInvalidation(tags, count, number, cause);
-    }
-
-    /**
-     * Repeats another server's invalidation, and ends no other entries than that server did. The caller holds the locks
-     * of all partitions.
-     *
-     * @param count number of tags; 0 ends all tagged entries
-     */
-    void repeatInvalidation(long tags, int count, long number) {
-        if (count == 0) {
-            invalidations.addAll(number);
-        }
-        for (int i = 0; i < count; i++) {
-            while (!invalidations.add(Memory.getInt(tags + 4L * i), number)) {
-                for (Partition partition : partitions) {
-                    partition.sweepDead(Integer.MAX_VALUE);
-                }
-                invalidations.turn();
-            }
-        }
-        reportInvalidation(tags, count, number, Change.Cause.COMMAND);
-    }
-
-    private void reportInvalidation(long tags, int count, long number, Change.Cause cause) {
-        for (Partition partition : partitions) {
-            partition.reporter().invalidated(tags, count);
-        }
-        for (int i = 0; i < count; i++) {
-            curve.invalidated(Memory.getInt(tags + 4L * i));
-        }
-        partitions[0].stats().addChanges(1);
-        ChangeSink to = sink;
-        if (to != null) {
-            Change change = new Change().begin(Change.Effect.INVALIDATE, cause, 0, 0);
-            to.changed(change.value(0, 0, tags, 4 * count).number(number));
-        }
+        invalidations.invalidateLocked(i -> TagHash.narrow(Memory.getInt(tags + 4L * i)), count, number, cause);
     }
 
     /** Returns small texts that replicas, snapshots and restarts keep in addition to the data. */
@@ -395,28 +350,6 @@ public final class Keyspace {
             }
         }
         return true;
-    }
-
-    /**
-     * Drops invalidated tags that no entry has any more, and starts a sweep for the others. Takes the locks of all
-     * partitions if there is something to do.
-     */
-    public void tidyInvalidations(long nowMs) {
-        if (!invalidations.isDue(partitions.length, nowMs) && !invalidations.isSweepWanted(partitions.length)) {
-            return;
-        }
-        lockAll();
-        try {
-            // Another thread may have turned the tables since the first look.
-            if (invalidations.isDue(partitions.length, nowMs)) {
-                invalidations.turn();
-            }
-            if (invalidations.isSweepWanted(partitions.length)) {
-                invalidations.beginSweep();
-            }
-        } finally {
-            unlockAll();
-        }
     }
 
     /**

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * What the data of all partitions takes, and eviction.
  *
  * <p>{@code maxmemory} bounds what counts as data: chunks of records and index and the eviction policy's own
- * structures, summed over the partitions. Partitions add their changes to the total in steps so small that all of them
- * together stay under 0.25 % of the limit. Room is made before a command runs ({@link #makeRoom}), for what it is about
- * to bring.
+ * structures, summed over the partitions, and the tables of tags. Partitions add their changes to the total in steps so
+ * small that all of them together stay under 0.25 % of the limit. Room is made before a command runs
+ * ({@link #makeRoom}), for what it is about to bring.
  *
  * <p>Any thread may ask; what evicts or changes a setting locks partitions as it goes.
  */
@@ -40,6 +40,8 @@ public final class KeyspaceMemory {
     private final Partition[] partitions;
     private final AtomicLong used = new AtomicLong();
     private final AtomicLong reserved = new AtomicLong();
+    private volatile long tagBytes;
+    private volatile long tagBytesHeld;
     private volatile long maxmemory;
     private volatile @Nullable KeyFilter spared;
     private volatile EvictionPolicy evictionPolicy = EvictionPolicy.NOEVICTION;
@@ -73,6 +75,10 @@ public final class KeyspaceMemory {
      * limits.
      */
     public long usedBytesNow() {
+        return bytesOfPartitions() + tagBytes;
+    }
+
+    private long bytesOfPartitions() {
         long bytes = 0;
         for (Partition partition : partitions) {
             bytes += partition.memory().usedBytes();
@@ -82,7 +88,7 @@ public final class KeyspaceMemory {
 
     /** Bytes of the pages that data lies in. */
     public long heldBytes() {
-        long held = 0;
+        long held = tagBytesHeld;
         for (Partition partition : partitions) {
             held += partition.memory().heldBytes();
         }
@@ -105,6 +111,17 @@ public final class KeyspaceMemory {
 
     void addUsed(long bytes) {
         used.addAndGet(bytes);
+    }
+
+    long tagBytes() {
+        return tagBytes;
+    }
+
+    /** Sets what the tables of tags use and hold. One thread at a time calls this. */
+    void tagBytes(long bytes, long held) {
+        used.addAndGet(bytes - tagBytes);
+        tagBytes = bytes;
+        tagBytesHeld = held;
     }
 
     // ---- settings
@@ -322,7 +339,7 @@ public final class KeyspaceMemory {
         if (barren > 0) {
             return partitions[barren % partitions.length];
         }
-        long total = usedBytesNow();
+        long total = bytesOfPartitions();
         long at = total <= 0 ? 0 : Long.remainderUnsigned(random, total);
         for (Partition partition : partitions) {
             at -= partition.memory().usedBytes();

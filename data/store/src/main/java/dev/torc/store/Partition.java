@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ExpiryCrawler}           frees expired keys that no command asks for
  * {@link FieldExpiry}             frees fields of hashes that have expired
  * {@link VictimSearch}            evicts the entries that {@link Evictor} chooses; {@link AgeSweeper} updates their state
- * {@link DeadEntrySweeper}        frees entries whose tags were invalidated
+ * {@link PartitionTags}           knows entries whose tags were invalidated; {@link DeadEntrySweeper} frees them
  * {@link PartitionMemory}         figures and compaction
  * {@link ChangeReporter}          reports to the sink and the {@link KeyListener}; {@link PartitionStats} has counters
  * {@link SampledKeys}             reports a sample of the keys, for the curve of hits by memory
@@ -82,6 +82,7 @@ public final class Partition extends PartitionLock {
     private final ExpiryCrawler crawler;
     private final VictimSearch victims;
     private final AgeSweeper sweeper;
+    private final PartitionTags tags;
     private final DeadEntrySweeper deadEntries;
     private final FieldExpiry fields;
     private @Nullable CollectionEditor replayed;
@@ -107,7 +108,8 @@ public final class Partition extends PartitionLock {
         this.crawler = new ExpiryCrawler(keyspace, this, reporter);
         this.victims = new VictimSearch(keyspace, this, databases, heap);
         this.sweeper = new AgeSweeper(this);
-        this.deadEntries = new DeadEntrySweeper(this, keyspace.invalidations());
+        this.tags = new PartitionTags(keyspace.invalidations(), firstHash);
+        this.deadEntries = new DeadEntrySweeper(this, keyspace.invalidations().sweeps());
         this.fields = new FieldExpiry(this);
     }
 
@@ -180,6 +182,10 @@ public final class Partition extends PartitionLock {
     /** Returns the object that changes the {@link Extension} of records. */
     public ExtensionEditor extensions() {
         return extensions;
+    }
+
+    public PartitionTags tags() {
+        return tags;
     }
 
     /** Returns the listener for certain keys, or null. */
@@ -272,7 +278,7 @@ public final class Partition extends PartitionLock {
     public long findDeadOrAlive(int db, Key key) {
         long slot = observe(db, key);
         long record = slot == 0 ? 0 : Index.record(Memory.getLong(slot));
-        return record == 0 || keyspace.invalidations().coversRecord(record) ? 0 : record;
+        return record == 0 || isInvalidated(record) ? 0 : record;
     }
 
     /**
@@ -294,7 +300,7 @@ public final class Partition extends PartitionLock {
         }
         long value = Memory.getLong(slot);
         long record = Index.record(value);
-        if (keyspace.isGone(record, nowMs)) {
+        if (Record.isExpired(record, nowMs) || Record.hasMore(record) && keyspace.isDead(this, record)) {
             if (access != Access.OBSERVE) {
                 expire(db, key, record, slot);
             }
@@ -488,6 +494,7 @@ public final class Partition extends PartitionLock {
 
     /** Creates the key's new record like the other method of this name, with an {@link Extension}. */
     long place(int db, Key key, int type, int encoding, int valueLength, long expireAtMs, long extension, long nowMs) {
+        tags.add(key, extension);
         Index index = databases.indexForWriting(db);
         long slot = locate(db, key);
         long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
@@ -793,7 +800,7 @@ public final class Partition extends PartitionLock {
 
     /** Returns whether a record counts as absent because one of its tags was invalidated. */
     boolean isInvalidated(long record) {
-        return keyspace.invalidations().coversRecord(record);
+        return tags.isDead(record);
     }
 
     /** Returns the part of a snapshot's cut that is not saved yet, or null. */
@@ -806,6 +813,10 @@ public final class Partition extends PartitionLock {
         if (before != null) {
             collections.nodes().closeView(before.view());
             before.holdNodes(0);
+            tags.dead().endCut();
+        }
+        if (to != null) {
+            tags.dead().beginCut();
         }
         cut = to;
     }

@@ -55,8 +55,11 @@ final class PartitionCut {
         return inHand != null && inHand.record() == record;
     }
 
+    /**
+     * Returns whether a record's entry was dead at the cut. One that died later is saved: the journal may change it.
+     */
     boolean wasDead(long record) {
-        return cut.wasDead(record);
+        return partition.tags().wasDeadAtCut(record);
     }
 
     boolean isSaving() {

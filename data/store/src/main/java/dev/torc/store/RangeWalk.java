@@ -110,7 +110,7 @@ public final class RangeWalk {
                 // A slice may begin and end in the middle of this index's bucket.
                 if (Long.compareUnsigned(hash, from) >= 0
                         && Long.compareUnsigned(hash, last) <= 0
-                        && !keyspace.invalidations().coversRecord(record)) {
+                        && !keyspace.partitionOf(hash).isInvalidated(record)) {
                     visitor.visit(keyspace.outer(db), hash, record);
                 }
             });

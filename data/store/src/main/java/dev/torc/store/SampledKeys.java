@@ -16,6 +16,7 @@ final class SampledKeys {
 
     private final Keyspace keyspace;
     private final Partition partition;
+    private final long[] tags = new long[Extension.TAGS_MAX];
     private final CurveSampler sampler;
     private long lastHash;
     private long lastMs;
@@ -105,11 +106,8 @@ final class SampledKeys {
         return expireAtMs == Record.NEVER ? CurveSampler.NEVER : expireAtMs;
     }
 
-    private static long tags(long record) {
-        long extension = Record.extension(record, Record.layout(record));
-        int count = extension == 0 ? 0 : Extension.tagCount(extension);
-        return count == 0
-                ? 0
-                : (long) Extension.tag(extension, 0) << 32 | Extension.tag(extension, count > 1 ? 1 : 0) & 0xFFFF_FFFFL;
+    private long tags(long record) {
+        int count = Extension.readTags(Record.extension(record, Record.layout(record)), tags);
+        return count == 0 ? 0 : tags[0] << 32 | tags[count > 1 ? 1 : 0] & 0xFFFF_FFFFL;
     }
 }

@@ -1,106 +1,162 @@
 package dev.torc.store;
 
-import java.util.Arrays;
+import dev.torc.memory.Memory;
+import java.util.function.LongUnaryOperator;
 
 /**
- * Maps the hashes of a limited number of tags to numbers. The table consists of several parts, because enlarging a
- * whole table would take long.
+ * Maps {@link TagHash}es to values that are not 0. A row is 8 bytes of hash and 8 of value. Rows are placed by the
+ * lower half of their hash and probed linearly, so one run of rows has all hashes that meet. Rows leave only by
+ * {@link #rebuild}, which visits the whole table. So users spread their tags over many small tables.
+ *
+ * <p>Not thread-safe.
  */
 final class TagTable {
-    private static final int PARTS = 256;
-    private static final int FIRST_SLOTS = 8;
-    private static final int PART_MAX = 2048;
+    static final int ROW_BYTES = 16;
+    private static final int CAPACITY_MIN = 8;
 
-    /**
-     * Tags in the slots of each part. {@link #numbers} has their numbers, and 0 there marks a free slot. At most half
-     * of the slots are used.
-     */
-    private final int[][] tags = new int[PARTS][];
-
-    private final long[][] numbers = new long[PARTS][];
-    private final int[] sizes = new int[PARTS];
-
-    /** Which parts a {@link #frozen} table shares, so that they are copied before a change. */
-    private final boolean[] isShared = new boolean[PARTS];
-
+    private final TagMemory memory;
+    private long rows;
+    private int capacity;
     private int size;
-    private long newest;
+
+    TagTable(TagMemory memory) {
+        this.memory = memory;
+    }
+
+    /** Returns so many empty tables, a power of two. They take no memory outside the Java heap yet. */
+    static TagTable[] parts(int count, TagMemory memory) {
+        TagTable[] parts = new TagTable[count];
+        for (int i = 0; i < count; i++) {
+            parts[i] = new TagTable(memory);
+        }
+        return parts;
+    }
+
+    /** Returns which of so many {@link #parts} has a tag. */
+    static int partOf(long tag, int count) {
+        return (int) tag & count - 1;
+    }
 
     int size() {
         return size;
     }
 
-    /** Returns the highest number in the table. */
-    long newest() {
-        return newest;
+    /** Returns whether the next new row makes the table grow. */
+    boolean isFull() {
+        return 5L * (size + 1) > 4L * capacity;
     }
 
-    /** Returns a table for reading that keeps the current content. It takes no time in proportion to the tags. */
-    TagTable frozen() {
-        TagTable frozen = new TagTable();
-        System.arraycopy(tags, 0, frozen.tags, 0, PARTS);
-        System.arraycopy(numbers, 0, frozen.numbers, 0, PARTS);
-        System.arraycopy(sizes, 0, frozen.sizes, 0, PARTS);
-        frozen.size = size;
-        Arrays.fill(isShared, true);
-        return frozen;
-    }
-
-    /** Returns a tag's number, or 0 if it has none. */
-    long get(int tag) {
-        int part = tag >>> 24;
-        return sizes[part] == 0 ? 0 : numbers[part][slot(tags[part], numbers[part], tag)];
-    }
-
-    /** Sets a tag's number, which must be above 0. Returns false if there is no room for another tag. */
-    boolean put(int tag, long number) {
-        newest = Math.max(newest, number);
-        int part = tag >>> 24;
-        if (numbers[part] == null) {
-            tags[part] = new int[FIRST_SLOTS];
-            numbers[part] = new long[FIRST_SLOTS];
-        } else if (isShared[part]) {
-            tags[part] = tags[part].clone();
-            numbers[part] = numbers[part].clone();
+    /** Returns the highest value among the rows that meet a tag, or 0. */
+    long highest(long tag) {
+        long highest = 0;
+        for (long row = home(tag); row != 0 && value(row) != 0; row = after(row)) {
+            highest = TagHash.meet(Memory.getLong(row), tag) ? Math.max(highest, value(row)) : highest;
         }
-        isShared[part] = false;
-        int slot = slot(tags[part], numbers[part], tag);
-        if (numbers[part][slot] == 0) {
-            if (sizes[part] == PART_MAX) {
-                return false;
+        return highest;
+    }
+
+    /** Returns the union of the values' bits among the rows that meet a tag. */
+    long union(long tag) {
+        long union = 0;
+        for (long row = home(tag); row != 0 && value(row) != 0; row = after(row)) {
+            union |= TagHash.meet(Memory.getLong(row), tag) ? value(row) : 0;
+        }
+        return union;
+    }
+
+    /** Returns the value of the row with exactly this hash, or 0. */
+    long get(long tag) {
+        return rows == 0 ? 0 : value(find(tag));
+    }
+
+    /** Sets the value of the row with exactly this hash. Returns whether the row is new. */
+    boolean put(long tag, long value) {
+        long row = rows == 0 ? 0 : find(tag);
+        boolean isNew = row == 0 || value(row) == 0;
+        if (isNew && isFull()) {
+            move(size + 1, LongUnaryOperator.identity());
+            row = find(tag);
+        }
+        size += isNew ? 1 : 0;
+        Memory.putLong(row, tag);
+        Memory.putLong(row + 8, value);
+        return isNew;
+    }
+
+    /** Returns how many rows {@link #rebuild} would keep. */
+    int count(LongUnaryOperator change) {
+        int kept = 0;
+        for (long row = rows; row < end(); row += ROW_BYTES) {
+            kept += value(row) != 0 && change.applyAsLong(value(row)) != 0 ? 1 : 0;
+        }
+        return kept;
+    }
+
+    /** Changes all values, drops the rows whose value becomes 0, and fits the table's size to the rest. */
+    void rebuild(LongUnaryOperator change) {
+        int kept = count(change);
+        if (kept == 0) {
+            clear();
+        } else {
+            move(kept, change);
+        }
+    }
+
+    /** Drops all rows and frees their memory. */
+    void clear() {
+        if (rows != 0) {
+            memory.free(rows);
+        }
+        rows = 0;
+        capacity = 0;
+        size = 0;
+    }
+
+    /** Moves the rows to new memory, which so many of them fill by a little more than half. */
+    private void move(int expected, LongUnaryOperator change) {
+        long from = rows;
+        long fromEnd = end();
+        int next = (int) Math.max(CAPACITY_MIN, 9L * expected / 5);
+        rows = memory.allocate((long) next * ROW_BYTES);
+        capacity = next;
+        size = 0;
+        for (long old = from; old < fromEnd; old += ROW_BYTES) {
+            long value = value(old) == 0 ? 0 : change.applyAsLong(value(old));
+            if (value != 0) {
+                long row = find(Memory.getLong(old));
+                Memory.putLong(row, Memory.getLong(old));
+                Memory.putLong(row + 8, value);
+                size++;
             }
-            size++;
-            if (2 * ++sizes[part] > numbers[part].length) {
-                grow(part);
-                slot = slot(tags[part], numbers[part], tag);
-            }
-            tags[part][slot] = tag;
         }
-        numbers[part][slot] = Math.max(number, numbers[part][slot]);
-        return true;
-    }
-
-    private void grow(int part) {
-        int[] oldTags = tags[part];
-        long[] oldNumbers = numbers[part];
-        tags[part] = new int[2 * oldTags.length];
-        numbers[part] = new long[2 * oldTags.length];
-        for (int i = 0; i < oldTags.length; i++) {
-            if (oldNumbers[i] != 0) {
-                int slot = slot(tags[part], numbers[part], oldTags[i]);
-                tags[part][slot] = oldTags[i];
-                numbers[part][slot] = oldNumbers[i];
-            }
+        if (from != 0) {
+            memory.free(from);
         }
     }
 
-    /** Returns the tag's slot in a part, or the free slot where it would be. */
-    private static int slot(int[] tags, long[] numbers, int tag) {
-        int mask = tags.length - 1;
-        int slot = tag & mask;
-        while (numbers[slot] != 0 && tags[slot] != tag) {
-            slot = slot + 1 & mask;
+    /** Returns the row with exactly this hash, or the free row where it would be. */
+    private long find(long tag) {
+        long row = home(tag);
+        while (value(row) != 0 && Memory.getLong(row) != tag) {
+            row = after(row);
         }
-        return slot;
+        return row;
+    }
+
+    /** Returns the first row of a tag's run, or 0 if the table has no memory. */
+    private long home(long tag) {
+        return rows + (Integer.toUnsignedLong((int) tag * 0x9E3779B9) * capacity >>> 32) * ROW_BYTES;
+    }
+
+    private long after(long row) {
+        return row + ROW_BYTES == end() ? rows : row + ROW_BYTES;
+    }
+
+    private long end() {
+        return rows + (long) capacity * ROW_BYTES;
+    }
+
+    private static long value(long row) {
+        return Memory.getLong(row + 8);
     }
 }

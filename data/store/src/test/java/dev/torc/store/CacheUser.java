@@ -79,10 +79,7 @@ final class CacheUser implements AutoCloseable {
     }
 
     void invalidate(int tag) {
-        Memory.putInt(name.address(), tag);
-        keyspace.lockAll();
-        keyspace.invalidate(name.address(), 1, keyspace.invalidations().next(nowMs));
-        keyspace.unlockAll();
+        keyspace.invalidations().invalidate(_ -> TagHash.narrow(tag), 1, Change.Cause.COMMAND, nowMs);
     }
 
     /** Repeats another store's change. */

@@ -3,10 +3,8 @@ package dev.torc.backup;
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
+import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Xxh3;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.IntBuffer;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
@@ -59,12 +57,9 @@ final class LaterChanges {
                 databases = Math.max(databases, effect.offset() + 1);
             }
             case INVALIDATE -> {
-                IntBuffer tags = ByteBuffer.wrap(effect.valueToArray())
-                        .order(ByteOrder.LITTLE_ENDIAN)
-                        .asIntBuffer();
-                areAllTagsInvalidated |= !tags.hasRemaining();
-                while (tags.hasRemaining()) {
-                    marks.set(tags.get() & mask);
+                areAllTagsInvalidated |= InvalidatedTags.isOfAll(effect);
+                for (int i = 0; InvalidatedTags.reach(effect) != 0 && i < InvalidatedTags.count(effect); i++) {
+                    marks.set((int) InvalidatedTags.tag(effect, i) & mask);
                 }
             }
             case NOTE -> {}

@@ -1,7 +1,7 @@
 package dev.torc.feed.tool;
 
 import dev.torc.journal.Journal;
-import dev.torc.store.Invalidations;
+import dev.torc.store.TagSweeps;
 
 /**
  * Knows whether a feed has passed the deletes of all keys that its invalidations have ended. While a tool wants them,
@@ -17,7 +17,7 @@ final class OwedDeletes {
 
     private static final long PAUSE_MAX_NS = 10_000_000_000L;
 
-    private final Invalidations invalidations;
+    private final TagSweeps sweeps;
     private final Journal journal;
 
     /** The position of the first invalidation that waits for a sweep. */
@@ -35,8 +35,8 @@ final class OwedDeletes {
     /** The position before which the deletes of the last sweep lie. */
     private long end;
 
-    OwedDeletes(Invalidations invalidations, Journal journal) {
-        this.invalidations = invalidations;
+    OwedDeletes(TagSweeps sweeps, Journal journal) {
+        this.sweeps = sweeps;
         this.journal = journal;
     }
 
@@ -52,7 +52,7 @@ final class OwedDeletes {
      */
     long firstAt(long position) {
         long nowNs = System.nanoTime();
-        if (sweep != 0 && invalidations.isSwept(sweep)) {
+        if (sweep != 0 && sweeps.isSwept(sweep)) {
             sweep = 0;
             end = journal.endPosition();
             pauseEndsNs = nowNs + Math.min(PAUSE_FACTOR * (nowNs - sweepBeganNs), PAUSE_MAX_NS);
@@ -63,7 +63,7 @@ final class OwedDeletes {
         if (waiting != NONE && covered == NONE && nowNs - pauseEndsNs >= 0) {
             covered = waiting;
             waiting = NONE;
-            sweep = invalidations.sweepSoon();
+            sweep = sweeps.sweepSoon();
             sweepBeganNs = nowNs;
         }
         return Math.min(covered, waiting);

@@ -62,7 +62,7 @@ final class ToolSender implements AutoCloseable {
         this.journal = journal;
         this.epochs = journal.epochs();
         this.definitions = new FedDefinitions(server, scope.hasUsers());
-        this.owed = new OwedDeletes(keyspace.invalidations(), journal);
+        this.owed = new OwedDeletes(keyspace.invalidations().sweeps(), journal);
         this.slotsChecksum = ToolPosition.checksum(scope.slots());
         ToolPosition from = request.from();
         long start =

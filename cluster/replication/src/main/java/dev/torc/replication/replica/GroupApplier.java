@@ -4,6 +4,7 @@ import dev.torc.commands.feature.interest.LockSet;
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
+import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 
@@ -55,10 +56,13 @@ final class GroupApplier {
         effects.of(frame);
         while (effects.hasNext()) {
             Change change = effects.next();
-            if (ChangeReplay.concernsAllKeys(change)) {
+            if (change.effect() == Change.Effect.INVALIDATE && InvalidatedTags.reach(change) == 0) {
+                locks.add(0); // the first partition orders invalidations
+            } else if (ChangeReplay.concernsAllKeys(change)) {
                 return true;
+            } else {
+                locks.add(keyspace.hasher().hash(change.key(), change.keyLength()));
             }
-            locks.add(keyspace.hasher().hash(change.key(), change.keyLength()));
         }
         return false;
     }

@@ -231,9 +231,9 @@ public final class CurveSampler {
 
     // ---- many keys
 
-    public synchronized void invalidated(int tag) {
-        if (sample != null) {
-            sample.invalidated(tag);
+    public synchronized void invalidated(long[] tags, int count) {
+        for (int i = 0; sample != null && i < count; i++) {
+            sample.invalidated((int) tags[i]);
         }
     }
 

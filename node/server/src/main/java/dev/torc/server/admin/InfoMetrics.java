@@ -165,7 +165,15 @@ final class InfoMetrics {
             counter("ssd_refused_busy", "ssd_refused_busy_total", "Values refused by a slow, full or failing SSD"),
             counter("ssd_refused_budget", "ssd_refused_budget_total", "Values refused for ssd-daily-writes"),
             counter("ssd_damaged_values", "ssd_damaged_values_total", "Values that failed their checksum"),
-            counter("ssd_errors", "ssd_errors_total", "Reads and writes that the drive refused"));
+            counter("ssd_errors", "ssd_errors_total", "Reads and writes that the drive refused"),
+            counter("tag_invalidations", "tag_invalidations_total", "Tags invalidated"),
+            counter("tag_invalidation_hits", "tag_invalidation_hits_total", "Invalidated tags that entries had"),
+            gauge("tags_in_use", "tags_in_use", "Tags that entries may have"),
+            gauge("tags_remembered", "tags_remembered", "Invalidated tags kept for values on their way"),
+            counter("tags_dropped_early", "tags_dropped_early_total", "Invalidated tags forgotten for lack of memory"),
+            counter("tag_voided_leases", "tag_voided_leases_total", "Leases void because tags were forgotten"),
+            counter("tag_refused_values", "tag_refused_values_total", "Regions' values dropped for forgotten tags"),
+            gauge("tag_memory", "tag_memory_bytes", "Bytes of the tables of tags"));
 
     private InfoMetrics() {}
 

@@ -1,6 +1,7 @@
 package dev.torc.server.session;
 
 import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.caching.TagLosses;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.StampTidying;
@@ -30,7 +31,7 @@ final class Housekeeping implements LoopTask {
 
     private static final long SECOND_NS = 1_000_000_000;
     private static final int FREED_SEGMENTS = 2;
-    private static final int SWEPT_SEGMENTS = 4;
+    private static final int SWEPT_SEGMENTS = 2;
     private static final int AGED_SEGMENTS = 4;
 
     private final SliceSize expiries = expiries();
@@ -42,6 +43,7 @@ final class Housekeeping implements LoopTask {
     private final Keyspace keyspace;
     private final Leases leases;
     private final PatternInvalidations patterns;
+    private final TagLosses tagLosses;
     private final StampTidying stamps;
     private final Activity activity;
     private final LatencyMonitor latencies;
@@ -59,6 +61,7 @@ final class Housekeeping implements LoopTask {
         this.keyspace = context.server.keyspace();
         this.leases = Leases.of(context.server);
         this.patterns = PatternInvalidations.of(context.server);
+        this.tagLosses = new TagLosses(context.server);
         this.stamps = LocalRegion.of(context.server).tidying();
         this.activity = Activity.of(context.server);
         this.latencies = LatencyMonitor.of(context.server);
@@ -105,6 +108,7 @@ final class Housekeeping implements LoopTask {
         }
         boolean more = evict(nowMs);
         more |= first == 0 && patterns.run(keyspace, nowMs);
+        more |= first == 0 && keyspace.invalidations().tidy(nowMs);
         more |= first == 0 && stamps.run(nowMs);
         long end = nowNs + SLICE_NS;
         int partitions = keyspace.partitions();
@@ -124,7 +128,7 @@ final class Housekeeping implements LoopTask {
             if (first == 0) {
                 loops.everySecond();
                 keyspace.curve().everySecond(nowMs);
-                keyspace.tidyInvalidations(nowMs);
+                tagLosses.log(nowMs);
             }
         }
         return more ? 2 * (context.server.nanoTime() - nowNs) : TICK_NS;

@@ -2,7 +2,6 @@ package dev.torc.acceptance.matrix;
 
 import static dev.torc.acceptance.matrix.Exemption.Outcome.LEFT_BEHIND;
 import static dev.torc.acceptance.matrix.Exemption.Outcome.MAY_BE_DROPPED;
-import static dev.torc.acceptance.matrix.Exemption.Outcome.MAY_END_AGAIN;
 import static dev.torc.acceptance.matrix.Exemption.Outcome.STAYS;
 import static dev.torc.acceptance.matrix.Exemption.Outcome.WITHOUT_CAS;
 
@@ -24,9 +23,7 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
         /** The row is there whole, but has no number for memcached's cas. */
         WITHOUT_CAS,
         /** The row is there whole, or it looks as on an empty server. */
-        MAY_BE_DROPPED,
-        /** The row looks as on the server without a path. A key that is written after the path may be deleted. */
-        MAY_END_AGAIN;
+        MAY_BE_DROPPED;
 
         Replies expected(Replies withoutPath) {
             return this != WITHOUT_CAS
@@ -57,7 +54,6 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
                     "slot move|regions",
                     MAY_BE_DROPPED,
                     "the other side hears of the invalidation by itself, and cannot tell whether the key is older"),
-            new Exemption("matched meanwhile", "slot move", MAY_END_AGAIN, "each move repeats the recent patterns"),
             new Exemption("database", "regions", LEFT_BEHIND, "only database 0 is kept in step"));
 
     static Outcome of(Attribute attribute, DataPath path) {

@@ -193,9 +193,6 @@ final class Play {
                 row,
                 "after the path",
                 look.differenceFrom(outcome(row).expected(story.states(row).get(writes.getOrDefault(row, 0))))));
-        looks.keySet().stream()
-                .filter(row -> outcome(row) == Outcome.MAY_END_AGAIN)
-                .forEach(done::add);
         return story.meanwhile.stream()
                 .filter(turn -> writes.merge(turn.row(), -1, Integer::sum) < 0)
                 .toList();

@@ -12,7 +12,7 @@ public final class CachingCommands {
                 .on("fetch", Fetch::fetch)
                 .on("mfetch", MultiFetch::run)
                 .on("release", Fetch::release)
-                .onAllShards("invalidate|tag", Locking.ALL, Invalidate::tag)
+                .onAllShards("invalidate|tag", Locking.NONE, Invalidate::tag)
                 .onAllShards("invalidate|match", Locking.ALL, Invalidate::match)
                 .onAllShards("invalidate|all", Locking.ALL, Invalidate::all)
                 .on("invalidate|status", Invalidate::status);

@@ -2,18 +2,15 @@ package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.stats.RegionWait;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.store.Invalidations;
+import dev.torc.store.Change.Cause;
 import java.util.List;
 
 /** INVALIDATE: makes keys miss by a tag or by a pattern of their names. */
 final class Invalidate {
-    private static final int TAGS_AT_ONCE = Call.SCRATCH_BYTES / Integer.BYTES;
-
     private Invalidate() {}
 
-    /** INVALIDATE TAG. Takes effect at once, however many keys have the tag. All partitions are locked. */
+    /** INVALIDATE TAG. Takes effect at once, however many keys have the tag. Locks as it goes. */
     static void tag(Call call) {
         if (!RegionWait.isUnderWay(call.client())) {
             invalidate(call);
@@ -31,16 +28,9 @@ final class Invalidate {
     }
 
     private static void invalidate(Call call) {
-        Invalidations invalidations = call.keyspace().invalidations();
-        long number = invalidations.next(call.nowMs());
-        int count = 0;
-        for (int i = 2; i < call.count(); i++) {
-            Memory.putInt(call.scratch() + (long) count * Integer.BYTES, Tags.hash(call, i));
-            if (++count == TAGS_AT_ONCE || i == call.count() - 1) {
-                call.keyspace().invalidate(call.scratch(), count, number);
-                count = 0;
-            }
-        }
+        call.keyspace()
+                .invalidations()
+                .invalidate(i -> Tags.hash(call, 2 + i), call.count() - 2, Cause.COMMAND, call.nowMs());
     }
 
     /** INVALIDATE MATCH. Deletes keys in the background. All partitions are locked. */
@@ -70,7 +60,7 @@ final class Invalidate {
         Reply reply = call.reply();
         reply.map(2);
         reply.bulk("tags");
-        reply.integer(call.keyspace().invalidations().tags());
+        reply.integer(call.keyspace().invalidations().figures().remembered());
         reply.bulk("patterns");
         reply.array(patterns.size());
         for (PatternInvalidations.Progress each : patterns) {

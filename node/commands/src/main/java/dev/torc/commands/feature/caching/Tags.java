@@ -5,18 +5,15 @@ import dev.torc.store.Extension;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
-import dev.torc.store.Xxh3;
+import dev.torc.store.TagHash;
 
-/**
- * Tags as arguments; TAG. Entries keep 32 bits of each tag's hash. Two tags with the same bits are invalidated
- * together, which costs a miss.
- */
+/** Tags as arguments; TAG. Entries keep a {@link TagHash} of each tag, not its name. */
 public final class Tags {
     private Tags() {}
 
-    /** Returns the hash that entries keep of the tag in argument {@code i}. */
-    static int hash(Call call, int i) {
-        return (int) Xxh3.hash(call.address(i), call.length(i));
+    /** Returns the hash of the tag in argument {@code i}. */
+    static long hash(Call call, int i) {
+        return TagHash.of(call.address(i), call.length(i));
     }
 
     /** Whether argument {@code i} is a number of tags that follow it; otherwise replies with an error. */
@@ -44,15 +41,7 @@ public final class Tags {
     }
 
     private static boolean add(Call call, int i, Extension to) {
-        int hash = hash(call, i);
-        if (to.hasTag(hash)) {
-            return true;
-        }
-        if (to.tagCount() == Extension.TAGS_MAX) {
-            return false;
-        }
-        to.addTag(hash);
-        return true;
+        return to.addTagHash(call.keyspace().invalidations().hashFor(call.key(), hash(call, i)));
     }
 
     /** TAG key tag [tag …]: adds tags to a key of any type. */

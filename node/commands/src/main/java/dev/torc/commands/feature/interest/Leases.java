@@ -11,6 +11,7 @@ import dev.torc.store.Hasher;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
+import dev.torc.store.PartitionTags;
 import dev.torc.store.SlotSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -113,6 +114,7 @@ public final class Leases {
             Lease lease = new Lease(interest, call.client().id(), token, call.nowMs() + ms, invalidation);
             interest.add(Leases.class, lease);
             leasesOf(interest.partition).add(lease);
+            noteOldest(interest.partition);
             count.incrementAndGet();
         }
         return token;
@@ -131,11 +133,12 @@ public final class Leases {
      * @param tags the tags that the value will have
      */
     public boolean redeem(Call call, Key key, int argument, Extension tags) {
-        Lease lease = take(call, key, argument);
+        Lease lease = own(call, key, argument);
         if (lease == null) {
             return false;
         }
-        boolean stale = call.keyspace().invalidations().isStale(tags, lease.invalidation);
+        boolean stale = !call.partition(key).tags().admits(key, tags, lease.invalidation);
+        end(lease);
         if (stale) {
             letNextLoad(lease.key);
         }
@@ -147,14 +150,16 @@ public final class Leases {
      * does not have the lease.
      */
     public boolean release(Call call, Key key, int argument) {
-        Lease lease = take(call, key, argument);
+        Lease lease = own(call, key, argument);
         if (lease != null) {
+            end(lease);
             letNextLoad(lease.key);
         }
         return lease != null;
     }
 
-    private @Nullable Lease take(Call call, Key key, int argument) {
+    /** Returns the key's lease if it is open and an argument is its token. */
+    private static @Nullable Lease own(Call call, Key key, int argument) {
         Lease lease = of(call, key);
         if (lease == null
                 || lease.endMs < call.nowMs()
@@ -162,7 +167,6 @@ public final class Leases {
                 || call.integer(argument) != lease.token) {
             return null;
         }
-        end(lease);
         return lease;
     }
 
@@ -176,9 +180,21 @@ public final class Leases {
         return byPartition.get(partition.number());
     }
 
+    /** Has the store remember all tags that are invalidated while a partition's oldest lease is open. */
+    private void noteOldest(Partition partition) {
+        Set<Lease> leases = leasesOf(partition);
+        partition
+                .tags()
+                .loadsSince(
+                        leases.isEmpty()
+                                ? PartitionTags.NO_LOADS
+                                : leases.iterator().next().invalidation);
+    }
+
     private void end(Lease lease) {
         lease.key.remove(Leases.class);
         leasesOf(lease.key.partition).remove(lease);
+        noteOldest(lease.key.partition);
         count.decrementAndGet();
         share.give(HeapShare.bytesOf(lease.key.name.length));
         KeyInterests.tidy(lease.key);

@@ -5,6 +5,7 @@ import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.settings.RegionSettings;
 import dev.torc.settings.Setting;
+import dev.torc.store.Invalidations;
 import dev.torc.store.Keyspace;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,11 @@ public final class LocalRegion {
 
     private void use(RegionConfig next) {
         config = next;
+        keyspace.invalidations()
+                .replicated(
+                        next.replicated().isEmpty()
+                                ? null
+                                : new Invalidations.Replicated(next::isReplicated, this::keptMs));
         keyspace.follower(next.replicated().isEmpty() ? null : writes);
     }
 

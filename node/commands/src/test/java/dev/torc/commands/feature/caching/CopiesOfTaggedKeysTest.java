@@ -14,6 +14,7 @@ import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
 import dev.torc.store.MisfitException;
 import dev.torc.store.Record;
+import dev.torc.store.Xxh3;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -22,9 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** A copy that repeats changes has its origin's keys, although the two remember different invalidations. */
 class CopiesOfTaggedKeysTest {
-    /** More tags than a server remembers. */
-    private static final int TOO_MANY = 600_000;
-
     private final CommandFixture origin = new CommandFixture();
     private final CommandFixture copy = new CommandFixture();
     private final Key key = new Key();
@@ -39,31 +37,10 @@ class CopiesOfTaggedKeysTest {
         origin.keyspace().sink(change -> ChangeReplay.apply(copy.keyspace(), change, key, 0));
     }
 
-    private static void invalidateRandomTags(CommandFixture server, int count, long seed) {
-        Random random = new Random(seed);
-        Keyspace keyspace = server.keyspace();
-        keyspace.lockAll();
-        try (NativeBuffer tags = NativeBuffer.confined(4L * count)) {
-            for (int i = 0; i < count; i++) {
-                Memory.putInt(tags.address() + 4L * i, random.nextInt());
-            }
-            keyspace.invalidate(tags.address(), count, keyspace.invalidations().next(server.nowMs()));
-        } finally {
-            keyspace.unlockAll();
-        }
-    }
-
     /** Lets the origin sweep, and forget its invalidations. */
     private void forget() {
-        Keyspace keyspace = origin.keyspace();
-        while (keyspace.invalidations().tags() > 0) {
-            keyspace.tidyInvalidations(origin.nowMs() + 3_600_000);
-            keyspace.lockAll();
-            for (int i = 0; i < keyspace.partitions(); i++) {
-                keyspace.partition(i).sweepDead(Integer.MAX_VALUE);
-            }
-            keyspace.unlockAll();
-        }
+        origin.advance(3_600_000);
+        Upkeep.sweep(origin);
     }
 
     @Test
@@ -83,31 +60,51 @@ class CopiesOfTaggedKeysTest {
     }
 
     @Test
-    void aCopyThatGetsManyTagsInAShortTimeEndsOnlyTheirKeys() {
+    void aKeyThatIsRestoredSoonAfterItsInvalidationEndsOnBoth() {
         follow();
-        origin.run("set", "dead", "v", "tags", "1", "u");
-        origin.run("set", "living", "v", "tags", "1", "t");
-        origin.run("invalidate", "tag", "u");
-        for (int round = 0; round < 4; round++) {
-            invalidateRandomTags(origin, TOO_MANY / 2, round);
-            forget();
-        }
+        origin.run("set", "k", "v", "tags", "1", "t");
+        String dump = origin.run("dump", "k");
+        origin.run("invalidate", "tag", "t");
+        Upkeep.sweep(origin);
+        origin.run("restore", "k", "0", dump.substring(dump.indexOf('\n') + 1, dump.length() - 2));
 
-        assertThat(origin.run("exists", "living")).isEqualTo(":1\r\n");
-        assertThat(copy.run("exists", "living")).isEqualTo(":1\r\n");
-        assertThat(copy.run("exists", "dead")).isEqualTo(":0\r\n");
+        assertThat(copy.run("exists", "k")).isEqualTo(":0\r\n");
+        assertThat(origin.run("exists", "k")).isEqualTo(":0\r\n");
+    }
+
+    /** The journal can have the two in this order, because the invalidation does not lock the key's partition. */
+    @Test
+    void aKeyThatGetsATagDuringItsInvalidationLivesOnBoth() {
+        origin.keyspace().sink(change -> {
+            if (change.effect() == Change.Effect.INVALIDATE) {
+                copy.run("set", "k", "v", "tags", "1", "t");
+            }
+            ChangeReplay.apply(copy.keyspace(), change, key, 0);
+        });
+        origin.run("invalidate", "tag", "t");
+
+        assertThat(copy.run("exists", "k")).isEqualTo(":1\r\n");
     }
 
     @Test
-    void aCopyHearsThatItsOriginHasEndedAllTaggedKeys() {
-        invalidateRandomTags(origin, TOO_MANY / 2, 1);
-        follow();
-        origin.run("set", "k", "v", "tags", "1", "t");
-        invalidateRandomTags(origin, TOO_MANY / 2, 2);
+    void effectsOfEarlierVersionsEndKeysByHalfAHashOrAllTaggedKeys() {
+        copy.run("set", "a", "v", "tags", "1", "t");
+        copy.run("set", "b", "v", "tags", "1", "u");
+        copy.run("set", "plain", "v");
+        try (NativeBuffer tag = NativeBuffer.copyOf("t   ")) {
+            tag.putInt(0, (int) Xxh3.hash(tag.address(), 1));
+            Change effect = new Change().begin(Change.Effect.INVALIDATE, Change.Cause.COMMAND, 0, 0);
+            ChangeReplay.apply(
+                    copy.keyspace(), effect.value(0, 0, tag.address(), 4).number(5), key, 0);
+            assertThat(copy.run("exists", "a")).isEqualTo(":0\r\n");
+            assertThat(copy.run("exists", "b")).isEqualTo(":1\r\n");
 
-        // The copy comes first, because a look at the origin's dead key would send it a DELETE.
-        assertThat(copy.run("exists", "k")).isEqualTo(":0\r\n");
-        assertThat(origin.run("exists", "k")).isEqualTo(":0\r\n");
+            ChangeReplay.apply(copy.keyspace(), effect.value(0, 0, 0, 0).number(6), key, 0);
+        }
+        copy.run("set", "later", "v", "tags", "1", "u");
+        Upkeep.sweep(copy);
+        assertThat(copy.run("dbsize")).isEqualTo(":2\r\n");
+        assertThat(copy.run("exists", "plain", "later")).isEqualTo(":2\r\n");
     }
 
     @Test

@@ -154,20 +154,15 @@ class TagsTest {
         assertThat(run("dbsize")).isEqualTo(":2000\r\n");
         sweep();
         assertThat(run("dbsize")).isEqualTo(":1000\r\n");
-        assertThat(commands.keyspace().invalidations().tags()).isEqualTo(1);
+        assertThat(commands.keyspace().invalidations().figures().remembered()).isEqualTo(1);
         commands.advance(100_000);
         sweep();
-        assertThat(commands.keyspace().invalidations().tags()).isZero();
+        assertThat(commands.keyspace().invalidations().figures().remembered()).isZero();
         assertThat(run("exists k1 k2")).isEqualTo(":1\r\n");
     }
 
     private void sweep() {
-        commands.keyspace().tidyInvalidations(commands.nowMs());
-        for (int p = 0; p < commands.keyspace().partitions(); p++) {
-            commands.keyspace().partition(p).lock();
-            while (commands.keyspace().partition(p).sweepDead(1)) {}
-            commands.keyspace().partition(p).unlock();
-        }
+        Upkeep.sweep(commands);
     }
 
     @Test

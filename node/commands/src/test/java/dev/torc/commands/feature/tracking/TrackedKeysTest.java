@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Extension;
+import dev.torc.store.TagHash;
 import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -72,7 +73,7 @@ class TrackedKeysTest {
         for (int tag = 0; tag < 60; tag++) {
             int hash = tag;
             long expected = model.keySet().stream()
-                    .filter(key -> tags(key).hasTag(hash))
+                    .filter(key -> tags(key).hasTag(TagHash.narrow(hash)))
                     .count();
             assertThat(tracked.entriesOf(tag)).as("seed " + seed).hasSize((int) expected);
         }

@@ -1,0 +1,154 @@
+package dev.torc.store;
+
+/**
+ * One partition's part in {@link Invalidations}: it reports the tags that its entries get, and tells which entries are
+ * dead. Guarded by the partition's lock.
+ */
+public final class PartitionTags {
+    /** Value of {@link #loadsSince} while the partition has no lease. */
+    public static final long NO_LOADS = Long.MAX_VALUE;
+
+    /** How many reports are remembered, so that a tag which most entries have takes no shared lock. */
+    private static final int REMEMBERED = 32;
+
+    private final Invalidations invalidations;
+    private final long firstHash;
+    private final DeadTags dead;
+    private final long[] tags = new long[Extension.TAGS_MAX];
+    private final long[] reportedTags = new long[REMEMBERED];
+
+    /** The round and the reach of each of the {@link #reportedTags}. */
+    private final long[] reportedAs = new long[REMEMBERED];
+
+    private volatile long loadsSince = NO_LOADS;
+
+    PartitionTags(Invalidations invalidations, long firstHash) {
+        this.firstHash = firstHash;
+        this.invalidations = invalidations;
+        this.dead = new DeadTags(invalidations.memory());
+    }
+
+    DeadTags dead() {
+        return dead;
+    }
+
+    // ---- tags that entries get
+
+    /** Reports the tags of an extension that a key is about to get. Invalidations lock this partition from now on. */
+    void add(Key key, long extension) {
+        if (Extension.hasTags(extension)) {
+            add(extension, TagReach.of(key.hash(), key.address(), key.length()));
+        }
+    }
+
+    /** Reports the tags of a living record again, for the current round of sweeps. */
+    void renew(long record) {
+        long layout = Record.layout(record);
+        long extension = Record.extension(record, layout);
+        if (Extension.hasTags(extension)) {
+            add(extension, TagReach.of(firstHash, Record.keyAddress(record, layout), Record.keyLength(layout)));
+        }
+    }
+
+    private void add(long extension, int reach) {
+        int count = Extension.readTags(extension, tags);
+        for (int i = 0; i < count; i++) {
+            report(tags[i], reach);
+        }
+    }
+
+    private void report(long tag, int reach) {
+        int round = invalidations.sweeps().round();
+        long as = (long) round << 32 | Integer.toUnsignedLong(reach);
+        int place = (int) tag & REMEMBERED - 1;
+        if (reportedTags[place] != tag || reportedAs[place] != as) {
+            invalidations.used().add(tag, reach, round);
+            reportedTags[place] = tag;
+            reportedAs[place] = as;
+        }
+    }
+
+    // ---- dead entries
+
+    /** Returns whether a record's entry is dead. */
+    boolean isDead(long record) {
+        return dead.newest() != 0 && Record.isExtended(record) && ending(extensionOf(record)) != 0;
+    }
+
+    /** Returns the highest number of an invalidation that ends an entry with this extension, or 0 if it lives. */
+    long ending(long extension) {
+        if (!Extension.hasTags(extension) || Extension.tagged(extension) >= dead.newest()) {
+            return 0;
+        }
+        long highest = 0;
+        for (int i = Extension.readTags(extension, tags) - 1; i >= 0; i--) {
+            highest = Math.max(highest, dead.numberOf(tags[i]));
+        }
+        return highest > Extension.tagged(extension) ? highest : 0;
+    }
+
+    /** Returns whether a record's entry was dead at the cut of the snapshot that is under way. */
+    boolean wasDeadAtCut(long record) {
+        long extension = dead.hadRowsAtCut() ? extensionOf(record) : 0;
+        for (int i = Extension.readTags(extension, tags) - 1; i >= 0; i--) {
+            if (dead.numberAtCut(tags[i]) > Extension.tagged(extension)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static long extensionOf(long record) {
+        return Record.extension(record, Record.layout(record));
+    }
+
+    // ---- values that were on their way
+
+    /**
+     * Returns whether an invalidation has overtaken a value that was just stored with its number from elsewhere.
+     *
+     * @param isFromRegion whether the value must also end if that cannot be known any more
+     */
+    boolean isOvertaken(long extension, boolean isFromRegion) {
+        long number = Extension.tagged(extension);
+        int count = number < invalidations.last() ? Extension.readTags(extension, tags) : 0;
+        for (int i = 0; i < count; i++) {
+            if (invalidations.recent().hasAfter(tags[i], number)
+                    || isFromRegion && invalidations.refusesLateValue(tags[i], number)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Says since which {@link Invalidations#last} the partition's oldest lease is open, or {@link #NO_LOADS}. All
+     * invalidations since then are remembered.
+     */
+    public void loadsSince(long number) {
+        if (loadsSince != number) {
+            loadsSince = number;
+        }
+    }
+
+    long loadsSince() {
+        return loadsSince;
+    }
+
+    /**
+     * Returns whether a value that was loaded under a lease may be stored now: none of its tags was invalidated
+     * meanwhile. Call it before the lease ends.
+     *
+     * @param since result of {@link Invalidations#last} when the lease was granted
+     */
+    public boolean admits(Key key, Extension loaded, long since) {
+        int reach = TagReach.of(key.hash(), key.address(), key.length());
+        for (int i = 0; i < loaded.tagCount(); i++) {
+            report(loaded.tagHash(i), reach); // an invalidation that the check does not see waits for this partition
+            if (invalidations.voidsLoad(TagHash.unmarked(loaded.tagHash(i)), since)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

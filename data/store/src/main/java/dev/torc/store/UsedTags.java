@@ -1,0 +1,60 @@
+package dev.torc.store;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The tags that entries may have, each with its {@link TagReach}. A tag that is not here has no entry.
+ *
+ * <p>Nobody reports the end of an entry. Instead each round of {@link TagSweeps} adds the tags of all living entries
+ * again. A row has one reach for even rounds and one for odd rounds. After a round, the other one is dropped.
+ *
+ * <p>Thread-safe: each part is its own lock.
+ */
+final class UsedTags {
+    static final int PARTS = 1 << 10;
+
+    private final TagTable[] parts;
+    private final AtomicLong size = new AtomicLong();
+
+    UsedTags(TagMemory memory) {
+        this.parts = TagTable.parts(PARTS, memory);
+    }
+
+    long size() {
+        return size.get();
+    }
+
+    /** Notes that an entry within this reach has the tag during a round. */
+    void add(long tag, int reach, int round) {
+        TagTable part = parts[TagTable.partOf(tag, PARTS)];
+        synchronized (part) {
+            if (part.put(tag, part.get(tag) | bits(reach, round))) {
+                size.incrementAndGet();
+            }
+        }
+    }
+
+    /** Returns the reach of the entries that an invalidation of this tag may concern, or 0 if there are none. */
+    int reach(long tag) {
+        TagTable part = parts[TagTable.partOf(tag, PARTS)];
+        synchronized (part) {
+            long both = part.union(tag);
+            return (int) both | (int) (both >>> 32);
+        }
+    }
+
+    /** Drops from one part what a finished round has not seen. Returns how many rows it visited. */
+    int keepOnly(int round, int number) {
+        TagTable part = parts[number];
+        synchronized (part) {
+            int before = part.size();
+            part.rebuild(both -> both & bits(TagReach.ALL, round));
+            size.addAndGet(part.size() - before);
+            return before;
+        }
+    }
+
+    private static long bits(int reach, int round) {
+        return Integer.toUnsignedLong(reach) << 32 * (round & 1);
+    }
+}

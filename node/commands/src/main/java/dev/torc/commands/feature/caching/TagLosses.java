@@ -1,0 +1,36 @@
+package dev.torc.commands.feature.caching;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.store.TagFigures;
+
+/** Says in the log that values were refused because invalidated tags outgrew their memory. One thread. */
+public final class TagLosses {
+    private static final long PAUSE_MS = 60_000;
+
+    private final ServerState server;
+    private long voidedLeases;
+    private long refusedValues;
+    private long quietUntilMs;
+
+    public TagLosses(ServerState server) {
+        this.server = server;
+    }
+
+    /** Logs what was refused since the last line, at most once a minute. */
+    public void log(long nowMs) {
+        TagFigures now = server.keyspace().invalidations().figures();
+        if (nowMs < quietUntilMs || now.voidedLeases() == voidedLeases && now.refusedValues() == refusedValues) {
+            return;
+        }
+        server.log()
+                .warn(
+                        "More tags were invalidated than memory can remember: {} loaded values and {} values of other"
+                                + " regions were not stored. Stored entries are not affected. Shorter leases or a"
+                                + " higher maxmemory help",
+                        now.voidedLeases() - voidedLeases,
+                        now.refusedValues() - refusedValues);
+        voidedLeases = now.voidedLeases();
+        refusedValues = now.refusedValues();
+        quietUntilMs = nowMs + PAUSE_MS;
+    }
+}

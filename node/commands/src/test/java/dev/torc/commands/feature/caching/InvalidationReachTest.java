@@ -1,0 +1,85 @@
+package dev.torc.commands.feature.caching;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.FakeConnection;
+import dev.torc.commands.call.client.Client;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** An invalidation disturbs only the partitions and the near caches that may have its tags. */
+class InvalidationReachTest {
+    private static final String FORGET_ALL = ">2\r\n$10\r\ninvalidate\r\n_\r\n";
+
+    private final CommandFixture commands = new CommandFixture();
+    private final Map<Client, Integer> seen = new HashMap<>();
+
+    @AfterEach
+    void close() {
+        commands.server().clients().all().forEach(commands::disconnect);
+        commands.close();
+    }
+
+    private String run(String words) {
+        return commands.run(words.split(" "));
+    }
+
+    /** Runs a command, and returns the partitions that were locked when the journal got its effect. */
+    private List<Integer> lockedBy(String command) {
+        List<Integer> locked = new ArrayList<>();
+        commands.keyspace()
+                .sink(_ -> CompletableFuture.runAsync(() -> findLocked(locked)).join());
+        run(command);
+        commands.keyspace().sink(null);
+        return locked;
+    }
+
+    private void findLocked(List<Integer> locked) {
+        for (int i = 0; i < commands.keyspace().partitions(); i++) {
+            if (commands.keyspace().partition(i).tryLock()) {
+                commands.keyspace().partition(i).unlock();
+            } else {
+                locked.add(i);
+            }
+        }
+    }
+
+    @Test
+    void onlyTheFirstPartitionAndThoseWithTheTagAreLocked() {
+        run("set foo v tags 1 t"); // slot 12182 lies in the twelfth of 16 partitions
+
+        assertThat(lockedBy("invalidate tag unused")).containsExactly(0);
+        assertThat(lockedBy("invalidate tag t")).containsExactly(0, 11);
+    }
+
+    /** Returns what was pushed to a client since the last call. */
+    private String news(Client client) {
+        String all = ((FakeConnection) client.connection()).pushed();
+        return all.substring(Objects.requireNonNullElse(seen.put(client, all.length()), 0));
+    }
+
+    private Client listener(String prefix) {
+        Client client = commands.newClient();
+        commands.run(client, "hello", "3");
+        commands.run(client, "client", "tracking", "on", "bcast", "prefix", prefix);
+        return client;
+    }
+
+    @Test
+    void aTagThatNoKeyHasEmptiesNoNearCache() {
+        run("set user:1 v tags 1 team");
+        Client users = listener("user:");
+
+        run("invalidate tag unused");
+        assertThat(news(users)).isEmpty();
+        run("invalidate tag team");
+        assertThat(news(users)).isEqualTo(FORGET_ALL);
+    }
+}
