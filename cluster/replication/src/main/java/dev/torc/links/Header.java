@@ -8,7 +8,7 @@ import dev.torc.memory.Memory;
  *
  * <pre>
  *  0   1  type
- *  1   1  flags: bit 0, the replica is to acknowledge at once
+ *  1   1  flags: bit 0, the replica is to acknowledge at once; bit 1, it is to sync its journal and report its disk
  *  2   2  0
  *  4   4  CRC32C of the body
  *  8   8  length of the body
@@ -19,6 +19,7 @@ import dev.torc.memory.Memory;
 final class Header {
     static final int BYTES = 24;
     static final int ACKNOWLEDGE = 1;
+    static final int DISK = 2;
 
     /**
      * Maximum length of a body. A command's arguments are at most 1 GB unless a setting allows more, and its effects

@@ -19,7 +19,7 @@ public final class Inbox implements AutoCloseable {
     private int start;
     private int end;
     private MessageType type = MessageType.HEARTBEAT;
-    private boolean asksToAcknowledge;
+    private int flags;
     private long epoch;
     private final AtomicLong received = new AtomicLong();
 
@@ -43,9 +43,9 @@ public final class Inbox implements AutoCloseable {
         long length = body.getLong(8);
         epoch = body.getLong(16);
         MessageType found = MessageType.of(first & 0xFF);
-        if (found == null || (first & ~0xFF) >>> 9 != 0) {
+        if (found == null || (first & ~0xFF) >>> 10 != 0) {
             throw new LinkException("message begins with " + Integer.toHexString(first)
-                    + " (expected: a type from 1 to " + MessageType.values().length + " and flags 0 or 1)");
+                    + " (expected: a type from 1 to " + MessageType.values().length + " and flags from 0 to 3)");
         }
         if (length < 0 || length > Header.BODY_MAX) {
             throw new LinkException("message of " + length + " bytes (expected: at most " + Header.BODY_MAX + ")");
@@ -54,7 +54,7 @@ public final class Inbox implements AutoCloseable {
             throw new LinkException("epoch " + epoch + " (expected: at least 0)");
         }
         type = found;
-        asksToAcknowledge = (first >>> 8 & Header.ACKNOWLEDGE) != 0;
+        flags = first >>> 8;
         body.clear();
         read(length);
         int actual = Header.checksum(body.address(), length);
@@ -91,7 +91,11 @@ public final class Inbox implements AutoCloseable {
     }
 
     public boolean asksToAcknowledge() {
-        return asksToAcknowledge;
+        return (flags & Header.ACKNOWLEDGE) != 0;
+    }
+
+    public boolean asksForDisk() {
+        return (flags & Header.DISK) != 0;
     }
 
     /** Returns the number of the sender's epoch. */

@@ -100,16 +100,19 @@ public final class Outbox implements AutoCloseable {
      * @throws IOException if the replica reads nothing for too long, or has disconnected
      */
     public void send(MessageType type, boolean acknowledge, long epoch, long body, long length) throws IOException {
+        sendWithFlags(type, acknowledge ? Header.ACKNOWLEDGE : 0, epoch, body, length);
+    }
+
+    /** Sends a message like {@link #send}. The replica syncs its journal, and reports its disk from now on. */
+    public void sendAskingForDisk(MessageType type, long epoch, long body, long length) throws IOException {
+        sendWithFlags(type, Header.ACKNOWLEDGE | Header.DISK, epoch, body, length);
+    }
+
+    private void sendWithFlags(MessageType type, int flags, long epoch, long body, long length) throws IOException {
         if (CHUNK - filled < Header.BYTES) {
             flush();
         }
-        Header.write(
-                chunks + (long) current * CHUNK + filled,
-                type,
-                acknowledge ? Header.ACKNOWLEDGE : 0,
-                epoch,
-                body,
-                length);
+        Header.write(chunks + (long) current * CHUNK + filled, type, flags, epoch, body, length);
         filled += Header.BYTES;
         write(body, length);
     }

@@ -5,6 +5,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.ReplyGate;
+import dev.torc.commands.call.environment.WriteCopies;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.feed.tool.ToolFeeds;
@@ -139,6 +140,7 @@ public final class ReplicationNode implements ServerReplication {
             return null;
         });
         followSettings();
+        torc.persistence().onSynced(this::diskProgress);
         if (!role.isPrimary()) {
             thread.submit(() -> {
                 if (role.link() == null) { // a REPLICAOF that came just after the loading has made the link already
@@ -370,8 +372,8 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     @Override
-    public void acknowledged(Client client, long applied, long synced, long echoNs) {
-        followers.acknowledged(client, applied, synced, echoNs);
+    public void acknowledged(Client client, Acknowledgement positions) {
+        followers.acknowledged(client, positions);
     }
 
     private boolean wantAcknowledgements() {
@@ -387,6 +389,17 @@ public final class ReplicationNode implements ServerReplication {
                 && server.settings().persistence.appendFsync.choice().equals("always");
         if (gate.update(followers.all(), onDisk)) {
             torc.persistence().replyGateMoved();
+        }
+    }
+
+    /** Called when more of the journal is synced. The journal's thread must not wait, so it only hands over. */
+    private void diskProgress() {
+        PrimaryLink current = role.link();
+        if (current != null && current.hasNewsOfDisk()) {
+            thread.submit(current::acknowledge);
+        }
+        if (postponed.any() && log.durablePosition() >= 0) {
+            thread.submit(postponed::look);
         }
     }
 
@@ -434,19 +447,9 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     @Override
-    public long awaitReplicas(Client client, long wanted, long timeoutMs) {
-        Journal journal = log.journal();
-        if (journal != null && !postponed.has(client)) {
-            // As in Redis, earlier writes of other connections count, too. A proxy sends WAIT and writes on different
-            // connections.
-            client.hasSeen(journal.endPosition());
-        }
-        long position = client.lastWrite();
-        if (postponed.isOver(client, () -> followers.countAt(position, false) >= wanted, timeoutMs)) {
-            return followers.countAt(position, false);
-        }
-        followers.askToAcknowledge();
-        return -1;
+    public WriteCopies copies(Client client) {
+        // Earlier writes of other connections count, too. A proxy sends WAIT and writes on different connections.
+        return new JournalCopies(log, followers);
     }
 
     @Override

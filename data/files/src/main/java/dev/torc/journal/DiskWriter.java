@@ -143,8 +143,8 @@ final class DiskWriter implements FrameKeeper {
     }
 
     /** Requests a sync of everything before a position, whatever the policy. */
-    void wanted(long position) {
-        wanted = position;
+    synchronized void wanted(long position) {
+        wanted = Math.max(wanted, position);
     }
 
     /** Notes that a snapshot contains everything before a position. */

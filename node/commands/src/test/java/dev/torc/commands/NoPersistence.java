@@ -21,6 +21,11 @@ record NoPersistence(long startedMs) implements Persistence {
     }
 
     @Override
+    public Cancelled cancelSave() {
+        return Cancelled.NOTHING;
+    }
+
+    @Override
     public void flushed() {}
 
     @Override

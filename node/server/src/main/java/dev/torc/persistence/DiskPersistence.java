@@ -267,6 +267,11 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
     }
 
     @Override
+    public Cancelled cancelSave() {
+        return saves.cancel();
+    }
+
+    @Override
     public void flushed() {
         saves.flushed();
     }

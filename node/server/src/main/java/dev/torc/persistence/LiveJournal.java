@@ -248,6 +248,10 @@ final class LiveJournal {
         return directory;
     }
 
+    boolean syncsEachSecond() {
+        return fsync == FsyncPolicy.EVERYSEC;
+    }
+
     /** Whether replies to writes wait for the disk. */
     boolean isAlways() {
         return fsync == FsyncPolicy.ALWAYS && directory != null;

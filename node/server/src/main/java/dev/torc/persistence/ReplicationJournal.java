@@ -55,6 +55,25 @@ public final class ReplicationJournal {
         return live.journal();
     }
 
+    /**
+     * Returns the position up to which a start would load the data after a crash. It is -1 without files, and until
+     * they have their first base. Takes no lock, so any thread may ask.
+     */
+    public long durablePosition() {
+        JournalDirectory files = live.directory();
+        Journal current = live.journal();
+        long synced = files == null || current == null || base.bytes() == 0 ? -1 : current.syncedPosition();
+        return live.directory() == files ? synced : -1;
+    }
+
+    /** Has the journal synced up to a position before its second is over. {@code appendfsync no} still means never. */
+    public void syncEarly(long position) {
+        Journal current = live.journal();
+        if (current != null && live.syncsEachSecond()) {
+            current.syncSoon(position);
+        }
+    }
+
     // ---- as primary
 
     /**

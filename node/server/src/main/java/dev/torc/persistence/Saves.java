@@ -1,6 +1,7 @@
 package dev.torc.persistence;
 
 import dev.torc.commands.call.environment.Persistence.Answer;
+import dev.torc.commands.call.environment.Persistence.Cancelled;
 import dev.torc.commands.call.environment.Persistence.Job;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.PersistenceSettings;
@@ -143,6 +144,24 @@ final class Saves {
             }
             saveScheduled |= schedule;
             return schedule ? Answer.SCHEDULED : Answer.BUSY;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The snapshot after FLUSHALL is not cancelled: without it a restart would bring the old data back. */
+    Cancelled cancel() {
+        lock.lock();
+        try {
+            if (running == Kind.SNAPSHOT && inBackground && !givesWay) {
+                maker.cancel();
+                return Cancelled.RUNNING;
+            }
+            if (saveScheduled && !flushed) {
+                saveScheduled = false;
+                return Cancelled.SCHEDULED;
+            }
+            return Cancelled.NOTHING;
         } finally {
             lock.unlock();
         }

@@ -28,6 +28,24 @@ class SaveRecordTest {
     }
 
     @Test
+    void aCancelledSnapshotLeavesNoFileAndIsNoFailure() throws IOException {
+        try (RunningServer server = start("dbfilename cancelled.rdb", "rdb-key-save-delay 1000000");
+                TestClient client = server.connect()) {
+            client.ask("debug populate 2000 key 10000");
+            client.ask("bgsave");
+            assertThat(client.ask("bgsave cancel")).isEqualTo("+Background saving cancelled");
+            awaitInfo(client, "rdb_bgsave_in_progress", "0");
+            assertThat(client.info("rdb_last_bgsave_status")).isEqualTo("ok");
+            assertThat(directory.resolve("cancelled.rdb")).doesNotExist();
+
+            client.ask("bgrewriteaof");
+            client.ask("bgsave schedule");
+            assertThat(client.ask("bgsave cancel")).isEqualTo("+Scheduled background saving cancelled");
+            assertThat(client.ask("bgsave cancel")).startsWith("-ERR Background saving is currently not");
+        }
+    }
+
+    @Test
     void onlySavesInTheBackgroundHaveATimeAndAStatus() throws IOException {
         Files.createDirectories(directory.resolve("taken.rdb/full"));
         try (RunningServer server = start("dbfilename good.rdb", "save 3600 1000");

@@ -18,6 +18,10 @@ public final class Follower {
     volatile boolean copying = true;
     volatile long applied = -1;
     volatile long synced = -1;
+
+    /** The position up to which the replica would load its data after a crash, or -1. */
+    volatile long durable = -1;
+
     volatile long heardNs;
     volatile long echoNs;
     volatile long caughtUpNs;

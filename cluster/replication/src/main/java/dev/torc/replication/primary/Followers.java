@@ -2,6 +2,7 @@ package dev.torc.replication.primary;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.Replication.Acknowledgement;
 import dev.torc.feed.ObstacleSearch;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
@@ -190,12 +191,14 @@ public final class Followers {
     // ---- how far they are
 
     /** Notes the positions that a replica reports. */
-    public void acknowledged(Client client, long applied, long synced, long echoNs) {
+    public void acknowledged(Client client, Acknowledgement positions) {
         Follower follower = of(client);
         if (follower != null) {
             follower.heardNs = server.nanoTime();
-            follower.synced = synced;
-            follower.echoNs = Math.max(follower.echoNs, Math.min(echoNs, server.nanoTime()));
+            follower.synced = positions.synced();
+            follower.durable = positions.durable();
+            follower.echoNs = Math.max(follower.echoNs, Math.min(positions.echoNs(), server.nanoTime()));
+            long applied = positions.applied();
             if (applied >= 0) {
                 follower.caughtUpNs = Math.max(follower.caughtUpNs, ends.newestTimeUpTo(applied, follower.caughtUpNs));
                 follower.applied = applied;
@@ -210,6 +213,16 @@ public final class Followers {
             ReplicaSender sender = follower.sender;
             if (sender != null) {
                 sender.askToAcknowledge();
+            }
+        }
+    }
+
+    /** Asks all replicas to sync their journals up to a position, and to acknowledge then. */
+    public void askForDisks(long position) {
+        for (Follower follower : all) {
+            ReplicaSender sender = follower.sender;
+            if (sender != null) {
+                sender.askForDisk(position);
             }
         }
     }
@@ -253,7 +266,7 @@ public final class Followers {
     public int countAt(long position, boolean onDisk) {
         int count = 0;
         for (Follower follower : all) {
-            if ((onDisk ? follower.synced : follower.applied) >= position) {
+            if ((onDisk ? follower.durable : follower.applied) >= position) {
                 count++;
             }
         }

@@ -21,6 +21,7 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -38,6 +39,8 @@ final class ReplicaSender implements AutoCloseable {
     /** Time between two log lines about a copy. */
     private static final long PROGRESS_NS = 5_000_000_000L;
 
+    private static final long NOT_WANTED = -1;
+
     private final Follower follower;
     private final Followers followers;
     private final Keyspace keyspace;
@@ -48,6 +51,10 @@ final class ReplicaSender implements AutoCloseable {
     private final LoopShift shift;
     private final MessagePace pace = new MessagePace(System.nanoTime());
     private volatile boolean askToAcknowledge;
+
+    /** The position that the replica is asked to sync once it has got it. The first heartbeat asks too. */
+    private final AtomicLong diskWantedAt = new AtomicLong();
+
     private final Feed.Frames onFrame = (frame, length, _, _) -> frame(frame, length);
     private final Runnable wakeLoop;
     private final Journal journal;
@@ -84,6 +91,12 @@ final class ReplicaSender implements AutoCloseable {
     /** Asks the replica to report its position at once. Any thread may call this. */
     void askToAcknowledge() {
         askToAcknowledge = true;
+        shift.wake();
+    }
+
+    /** Asks the replica to report when its disk has everything before a position. Any thread may call this. */
+    void askForDisk(long position) {
+        diskWantedAt.accumulateAndGet(position, Math::max);
         shift.wake();
     }
 
@@ -269,19 +282,38 @@ final class ReplicaSender implements AutoCloseable {
     /** Sends the frames that were read, and a heartbeat if it is time for one. */
     private void sendWhatIsDue(Feed feed, boolean busy, long nowNs) throws IOException {
         sendFrames();
-        boolean asked = askToAcknowledge;
+        boolean forDisk = takeDiskWish(feed.position());
+        boolean asked = askToAcknowledge || forDisk;
         if (asked || nowNs - nextHeartbeatNs >= 0 || busy && nextHeartbeatNs - nowNs > BUSY_HEARTBEAT_NS) {
             askToAcknowledge = false;
-            heartbeat(feed.position(), asked, nowNs, busy);
+            heartbeat(feed.position(), asked, forDisk, nowNs, busy);
         }
         out.flush();
     }
 
-    private void heartbeat(long position, boolean asked, long nowNs, boolean busy) throws IOException {
+    /** Whether to ask for the replica's disk now. Replicas of the first two levels would refuse the question. */
+    private boolean takeDiskWish(long sent) {
+        long wanted = diskWantedAt.get();
+        if (wanted == NOT_WANTED || wanted > sent || follower.formatLevel() < FormatLevel.ANNOUNCED) {
+            return false;
+        }
+        diskWantedAt.compareAndSet(wanted, NOT_WANTED);
+        return true;
+    }
+
+    private void heartbeat(long position, boolean asked, boolean forDisk, long nowNs, boolean busy) throws IOException {
         long end = journal.endPosition();
         new Heartbeat(end, journal.bytesAt(end) - journal.bytesAt(position), followers.wallMs(), nowNs).write(body);
-        out.send(
-                MessageType.HEARTBEAT, asked || followers.wantAcknowledgements(), epoch, body.address(), body.length());
+        if (forDisk) {
+            out.sendAskingForDisk(MessageType.HEARTBEAT, epoch, body.address(), body.length());
+        } else {
+            out.send(
+                    MessageType.HEARTBEAT,
+                    asked || followers.wantAcknowledgements(),
+                    epoch,
+                    body.address(),
+                    body.length());
+        }
         body.clear();
         nextHeartbeatNs = nowNs + (busy ? BUSY_HEARTBEAT_NS : followers.pingPeriodNs());
     }

@@ -22,6 +22,7 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -71,6 +72,7 @@ public final class PrimaryLink {
     private final ReplicationSettings settings;
     private final Connector connector;
     private final Runnable onApplied;
+    private final ReplicationJournal log;
     private final ReplicaData data;
     private final Thread thread;
 
@@ -85,6 +87,14 @@ public final class PrimaryLink {
 
     /** Guarded by this object's monitor. */
     private @Nullable OutputStream out;
+
+    /** Whether the primary of this connection has asked for the disk. Older ones do not know its word. */
+    private volatile boolean reportsDisk;
+
+    /** The position that the primary wants on this server's disk, and the one that it was told last. */
+    private volatile long diskWanted = -1;
+
+    private volatile long diskReported = -1;
 
     private volatile long heardNs;
     private volatile long brokenNs = -1;
@@ -116,6 +126,7 @@ public final class PrimaryLink {
         this.settings = server.settings().replication;
         this.connector = connector;
         this.onApplied = onApplied;
+        this.log = log;
         this.data = new ReplicaData(server, log, isPartial);
         this.heardNs = server.nanoTime();
         this.thread =
@@ -347,7 +358,12 @@ public final class PrimaryLink {
         }
         heardNs = server.nanoTime();
         onApplied.run();
-        if (messages.asksToAcknowledge() && !messages.hasMore()) {
+        if (messages.asksForDisk()) {
+            reportsDisk = true;
+            diskWanted = applied();
+            log.syncEarly(diskWanted);
+        }
+        if (messages.asksForDisk() || messages.asksToAcknowledge() && !messages.hasMore()) {
             acknowledge();
         }
     }
@@ -372,6 +388,14 @@ public final class PrimaryLink {
 
     private synchronized void acknowledgeTo(@Nullable OutputStream to) {
         out = to;
+        reportsDisk = false;
+        diskWanted = -1;
+        diskReported = -1;
+    }
+
+    /** Whether the primary waits for this server's disk, and an acknowledgement would tell it more. Any thread. */
+    public boolean hasNewsOfDisk() {
+        return diskReported < diskWanted && data.durable() > diskReported;
     }
 
     /** Tells the primary which positions this server has applied and synced. Any thread may call this. */
@@ -381,15 +405,20 @@ public final class PrimaryLink {
             return;
         }
         long synced = data.synced();
+        List<String> words = new ArrayList<>(List.of(
+                "REPLCONF",
+                "ACK",
+                Long.toString(synced < 0 ? -1 : applied()),
+                "FACK",
+                Long.toString(synced),
+                "ECHO",
+                Long.toString(lag.echoNs())));
+        if (reportsDisk) {
+            diskReported = data.durable();
+            words.addAll(List.of("DISK", Long.toString(diskReported)));
+        }
         try {
-            to.write(Login.command(List.of(
-                    "REPLCONF",
-                    "ACK",
-                    Long.toString(synced < 0 ? -1 : applied()),
-                    "FACK",
-                    Long.toString(synced),
-                    "ECHO",
-                    Long.toString(lag.echoNs()))));
+            to.write(Login.command(words));
         } catch (IOException e) {
             Connector.close(socket); // the link's thread then logs the reason
         }

@@ -106,6 +106,11 @@ final class ReplicaData {
         return journal == null ? -1 : Math.min(applied, journal.syncedPosition());
     }
 
+    /** Returns the position up to which this server would load its primary's data after a crash, or -1. */
+    long durable() {
+        return state == State.JOURNALED ? Math.min(applied, log.durablePosition()) : -1;
+    }
+
     /** Returns the number of changes that only this server had. They were saved to files. */
     long divergedWrites() {
         return divergedWrites.get();

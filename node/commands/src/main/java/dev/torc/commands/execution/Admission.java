@@ -16,6 +16,7 @@ import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.Persistence;
+import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -340,7 +341,7 @@ final class Admission {
     private @Nullable String elsewhere(Client client, CommandSpec spec, long hash) {
         Cluster cluster = server.cluster();
         if (cluster == null) {
-            return null;
+            return client.followsRedirects() ? redirection(client, spec) : null;
         }
         while (true) {
             ClusterView view = cluster.view();
@@ -349,6 +350,22 @@ final class Admission {
                 return refusal;
             }
         }
+    }
+
+    /**
+     * Returns the error by which a replica sends a client to its primary, or null. During FAILOVER the client is
+     * postponed until the other server leads.
+     */
+    private @Nullable String redirection(Client client, CommandSpec spec) {
+        boolean needsPrimary = spec.isWrite() || spec.isReadonly() && !client.readOnly();
+        Replication.Primary primary = needsPrimary ? server.replication().primary() : null;
+        if (primary == null) {
+            return null;
+        }
+        boolean switching = !server.replication().failoverState().equals("no-failover");
+        return switching && server.pause().holds(client, spec, true, call.nowMs())
+                ? null
+                : "REDIRECT " + primary.host() + ":" + primary.port();
     }
 
     private void noteTopology() {

@@ -20,6 +20,7 @@ import dev.torc.commands.feature.memcached.MemcachedCommands;
 import dev.torc.commands.feature.pubsub.PubSubCommands;
 import dev.torc.commands.feature.region.RegionCommands;
 import dev.torc.commands.feature.scripting.ScriptingCommands;
+import dev.torc.commands.feature.server.ModuleCommands;
 import dev.torc.commands.feature.server.ServerCommands;
 import dev.torc.commands.feature.users.UserCommands;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class CommandFamilies {
             MemcachedCommands::register,
             ConnectionCommands::register,
             ServerCommands::register,
+            ModuleCommands::register,
             ClusterCommands::register,
             commands -> UserCommands.register(commands, (client, nowMs) -> ClientList.describe(client, nowMs, null)),
             FormatCheck::register,

@@ -91,6 +91,7 @@ final class Batch {
         running = null;
         long endNs = server.nanoTime();
         stats.endBatch(endNs - startNs);
+        stats.traffic().served(arrivedNs, startNs, endNs);
         if (stats.timesFlush()) {
             stats.flushBegins(endNs);
         }

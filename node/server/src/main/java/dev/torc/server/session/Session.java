@@ -4,6 +4,8 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.feature.interest.CopyWait;
+import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
@@ -175,6 +177,7 @@ class Session implements ConnectionHandler, ClientConnection {
             return;
         }
         context.traffic.received(bytes);
+        client.traffic().received(bytes);
         arrivedNs = context.loop.turnStartNs();
         client.active(context.nowMs());
         if (own == 0) {
@@ -187,7 +190,9 @@ class Session implements ConnectionHandler, ClientConnection {
             waiting += bytes;
             long unread = argumentBytes();
             if (unread > context.network.queryBufferLimit.longValue()) {
-                breakOff("its request buffer exceeds client-query-buffer-limit, " + unread + " bytes");
+                breakOffAtLimit(
+                        Activity.Event.QUERY_BUFFER_LIMIT,
+                        "its request buffer exceeds client-query-buffer-limit, " + unread + " bytes");
             } else if (waiting >= needed) {
                 runOwn();
             }
@@ -424,6 +429,7 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public void sent(int bytes) {
         context.traffic.sent(bytes);
+        client.traffic().sent(bytes);
         client.active(context.nowMs());
         output.sent(bytes);
     }
@@ -473,7 +479,9 @@ class Session implements ConnectionHandler, ClientConnection {
      */
     void checkOutputLimit() {
         if (output.overflowed()) {
-            breakOff("its replies exceed client-output-buffer-limit or network memory");
+            breakOffAtLimit(
+                    Activity.Event.OUTPUT_BUFFER_LIMIT,
+                    "its replies exceed client-output-buffer-limit or network memory");
             return;
         }
         long pending = output.pendingBytes();
@@ -484,14 +492,18 @@ class Session implements ConnectionHandler, ClientConnection {
         BufferLimitsSetting.Limit limit = outputLimits();
         long soft = limit.softBytes();
         if (pending > outputLimit()) {
-            breakOff("its replies exceed client-output-buffer-limit, " + pending + " bytes");
+            breakOffAtLimit(
+                    Activity.Event.OUTPUT_BUFFER_LIMIT,
+                    "its replies exceed client-output-buffer-limit, " + pending + " bytes");
         } else if (soft > 0 && pending > soft) {
             long now = context.nowMs();
             if (!overSoftLimit) {
                 overSoftLimit = true;
                 softLimitSinceMs = now;
             } else if (now - softLimitSinceMs > limit.softSeconds() * 1000L) {
-                breakOff("its replies have exceeded client-output-buffer-limit for too long, " + pending + " bytes");
+                breakOffAtLimit(
+                        Activity.Event.OUTPUT_BUFFER_LIMIT,
+                        "its replies have exceeded client-output-buffer-limit for too long, " + pending + " bytes");
             }
         } else {
             overSoftLimit = false;
@@ -513,11 +525,11 @@ class Session implements ConnectionHandler, ClientConnection {
 
     /**
      * Whether a reply is still due to a client that has hung up: yes while it waits for the disk, no if CLIENT PAUSE
-     * holds its command, as in Redis.
+     * holds its command or if it is in WAIT, as in Redis.
      */
     @Override
     public boolean owesReply(boolean ended) {
-        return held || client.postponed() && !context.server.pause().keeps(client);
+        return held || client.postponed() && !context.server.pause().keeps(client) && CopyWait.of(client) == null;
     }
 
     void closeIfIdle(long nowMs, long timeoutMs) {
@@ -528,6 +540,13 @@ class Session implements ConnectionHandler, ClientConnection {
                 && !client.isStopped()) {
             context.server.log().info("closing idle client id={} addr={}", client.id(), remoteAddress());
             connection.closeNow();
+        }
+    }
+
+    private void breakOffAtLimit(Activity.Event limit, String reason) {
+        if (!broken) {
+            Activity.of(context.server).count(limit);
+            breakOff(reason);
         }
     }
 
@@ -572,6 +591,11 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public String localAddress() {
         return connection.localAddress();
+    }
+
+    @Override
+    public int loopNumber() {
+        return context.loop.index();
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers which nodes have acknowledged writes of one client, and lets WAIT count their replicas.
+ * Remembers which nodes have acknowledged writes of one client, and lets WAIT and WAITAOF count their replicas.
  *
  * <p>WAIT goes to each of these nodes on a connection of its own, since it may block. There it counts the replicas that
  * have everything that the node had written by then. If a node was lost since, nobody knows whether another one has the
@@ -41,7 +41,7 @@ final class AcknowledgedWrites {
         }
     }
 
-    /** Runs WAIT. Returns false if the command must first wait for earlier replies. */
+    /** Runs WAIT or WAITAOF. Returns false if the command must first wait for earlier replies. */
     boolean await(CommandSpec spec, CommandWords words) {
         if (!client.queue().isEmpty()) {
             client.waitForAll();

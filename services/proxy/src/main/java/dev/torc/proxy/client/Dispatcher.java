@@ -115,7 +115,8 @@ final class Dispatcher {
     }
 
     private boolean isServedBeforeMemcached(CommandSpec spec) {
-        boolean needsNode = List.of("multi", "exec", "watch", "wait").contains(spec.name()) || NodesInfo.isAsked(words);
+        boolean needsNode =
+                List.of("multi", "exec", "watch", "wait", "waitaof").contains(spec.name()) || NodesInfo.isAsked(words);
         return routes[spec.index()] == Route.LOCAL && !needsNode;
     }
 

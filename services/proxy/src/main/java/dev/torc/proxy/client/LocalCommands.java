@@ -73,7 +73,9 @@ final class LocalCommands {
         });
         answersAlone("reset", (client, words) -> true, this::reset);
         handlers.put("select", new SelectCommand(loop)::run);
-        handlers.put("wait", (client, words) -> client.writes().await(spec("wait"), words));
+        for (String name : Set.of("wait", "waitaof")) {
+            handlers.put(name, (client, words) -> client.writes().await(spec(name), words));
+        }
         handlers.put("multi", (client, words) -> {
             client.transaction().begin();
             return true;

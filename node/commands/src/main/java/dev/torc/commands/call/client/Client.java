@@ -43,6 +43,7 @@ public final class Client {
     private boolean monitor;
     private volatile boolean subscribed;
     private boolean readOnly;
+    private boolean followsRedirects;
     private boolean forOneShard;
     private boolean snapshotOnly;
     private volatile boolean replica;
@@ -63,6 +64,7 @@ public final class Client {
     private boolean inExec;
     private volatile @Nullable PendingCommand blocked;
 
+    private final ClientTraffic traffic = new ClientTraffic();
     private final States<Client> states = new States<>(this);
 
     /** @param id unique and growing over the life of the process */
@@ -229,6 +231,19 @@ public final class Client {
         readOnly = to;
     }
 
+    /** Whether a replica outside a cluster may send it to the primary (CLIENT CAPA redirect). */
+    public boolean followsRedirects() {
+        return followsRedirects;
+    }
+
+    public void followsRedirects(boolean to) {
+        followsRedirects = to;
+    }
+
+    public ClientTraffic traffic() {
+        return traffic;
+    }
+
     /** Whether it receives all commands (MONITOR). */
     public boolean monitor() {
         return monitor;
@@ -264,11 +279,6 @@ public final class Client {
     /** Returns where in the journal its last write ended; 0 if it has written nothing, or if nobody needs to know. */
     public long lastWrite() {
         return lastWrite;
-    }
-
-    /** Counts all changes up to a position as the client's own. */
-    public void hasSeen(long position) {
-        lastWrite = Math.max(lastWrite, position);
     }
 
     public void lastWrite(long to) {
@@ -332,6 +342,9 @@ public final class Client {
     public void ran(long nowMs) {
         active(nowMs);
         commands++;
+        if (!postponed) {
+            traffic.countCommand();
+        }
     }
 
     /**

@@ -22,6 +22,11 @@ public interface ClientConnection {
     /** Returns the socket's file descriptor for CLIENT LIST, or -1. */
     int fd();
 
+    /** Returns the number of the event loop that serves the connection. */
+    default int loopNumber() {
+        return 0;
+    }
+
     /**
      * Returns the network memory for what the client leaves here, such as queued commands. Only for the connection's
      * own loop.

@@ -80,11 +80,11 @@ final class NoReplication implements Replication {
     }
 
     @Override
-    public void acknowledged(Client client, long applied, long synced, long echoNs) {}
+    public void acknowledged(Client client, Acknowledgement positions) {}
 
     @Override
-    public long awaitReplicas(Client client, long wanted, long timeoutMs) {
-        return 0;
+    public WriteCopies copies(Client client) {
+        return WriteCopies.NONE;
     }
 
     @Override

@@ -28,6 +28,13 @@ public interface Persistence {
         IMPOSSIBLE
     }
 
+    /** What BGSAVE CANCEL has found. */
+    enum Cancelled {
+        RUNNING,
+        SCHEDULED,
+        NOTHING
+    }
+
     /** Progress of a load. */
     record Loading(long startedMs, long bytesTotal, long bytesLoaded) {}
 
@@ -44,6 +51,9 @@ public interface Persistence {
 
     /** BGSAVE. */
     Answer saveInBackground(boolean schedule);
+
+    /** Gives up the snapshot that is taken in the background, or else the one that is scheduled. */
+    Cancelled cancelSave();
 
     /**
      * Called after FLUSHALL, perhaps with partitions locked. Cancels a snapshot in the background that still has the

@@ -75,6 +75,15 @@ public interface Replication {
      */
     record Counts(long fullCopies, long continued, long refused, long divergedWrites, long bytesIn, long bytesOut) {}
 
+    /**
+     * What a replica reports about its journal. Each position is -1 during a full copy.
+     *
+     * @param synced up to where its journal is synced, or applied if it has no files
+     * @param durable up to where it would load its data after a crash; -1 if it has no journal on disk or does not tell
+     * @param echoNs the primary's monotonic time in the last heartbeat that it got
+     */
+    record Acknowledgement(long applied, long synced, long durable, long echoNs) {}
+
     /** Returns this replica's primary; null on a primary. */
     @Nullable Primary primary();
 
@@ -138,15 +147,10 @@ public interface Replication {
      *
      * @param echoNs this server's monotonic time in the last heartbeat that the replica received
      */
-    void acknowledged(Client client, long applied, long synced, long echoNs);
+    void acknowledged(Client client, Acknowledgement positions);
 
-    /**
-     * WAIT: returns how many replicas have all writes of the client.
-     *
-     * @param timeoutMs 0 for no timeout
-     * @return -1 if the client is postponed; its command comes again when it can be answered
-     */
-    long awaitReplicas(Client client, long wanted, long timeoutMs);
+    /** Returns the copies of all writes so far, for a client's WAIT or WAITAOF. */
+    WriteCopies copies(Client client);
 
     /**
      * Returns the position behind the client's last write, for {@link #awaitPosition} on another server; {@code 0-0} if

@@ -10,6 +10,9 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Hasher;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 
 /** Attaches the commands about clusters, and runs the short ones. */
@@ -22,8 +25,8 @@ public final class ClusterCommands {
     private ClusterCommands() {}
 
     public static void register(CommandRegistry.Builder commands) {
-        commands.on("readonly", inCluster((call, view) -> readOnly(call, true)))
-                .on("readwrite", inCluster((call, view) -> readOnly(call, false)))
+        commands.on("readonly", call -> readOnly(call, true))
+                .on("readwrite", call -> readOnly(call, false))
                 // ASKING is never needed: slots change their node in one step.
                 .on("asking", inCluster((call, view) -> call.reply().ok()))
                 .on("cluster|info", inCluster(ClusterCommands::info))
@@ -31,6 +34,7 @@ public final class ClusterCommands {
                         "cluster|myid",
                         inCluster(
                                 (call, view) -> call.reply().bulk(view.myself().id())))
+                .on("cluster|myshardid", inCluster(ClusterCommands::shardId))
                 .on("cluster|slots", inCluster(ShardReplies::slots))
                 .on("cluster|shards", inCluster(ShardReplies::shards))
                 .on("cluster|nodes", inCluster(NodeLines::nodes))
@@ -77,7 +81,25 @@ public final class ClusterCommands {
         };
     }
 
+    /** Replies with 40 hexadecimal digits, as clients expect. A spare node counts as a shard of its own. */
+    private static void shardId(Call call, ClusterView view) {
+        ClusterView.Shard shard = view.myShard();
+        byte[] name = (shard == null ? view.myself().id() : shard.id()).getBytes(StandardCharsets.UTF_8);
+        try {
+            call.reply()
+                    .bulk(HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-1").digest(name)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-1", e);
+        }
+    }
+
+    /** Outside a cluster the mode matters only to clients that a replica would redirect. */
     private static void readOnly(Call call, boolean to) {
+        if (call.server().cluster() == null && !call.client().followsRedirects()) {
+            call.reply().error(Errors.NO_CLUSTER);
+            return;
+        }
         call.client().readOnly(to);
         call.reply().ok();
     }

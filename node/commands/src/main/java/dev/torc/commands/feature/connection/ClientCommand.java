@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.feature.interest.CopyWait;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ final class ClientCommand {
                 .on("client|getname", ClientCommand::getName)
                 .on("client|setname", ClientCommand::setName)
                 .on("client|setinfo", ClientCommand::setInfo)
+                .on("client|capa", ClientCommand::capabilities)
                 .on("client|reply", ClientCommand::reply)
                 .on("client|pause", Locking.NONE, ClientCommand::pause)
                 .on("client|unpause", ClientCommand::unpause)
@@ -66,6 +68,16 @@ final class ClientCommand {
             call.client().libraryName(call.text(3));
         } else {
             call.client().libraryVersion(call.text(3));
+        }
+        call.reply().ok();
+    }
+
+    /** CLIENT CAPA. Unknown names are ignored, as a client may be newer than the server. */
+    private static void capabilities(Call call) {
+        for (int i = 2; i < call.count(); i++) {
+            if (call.is(i, "redirect")) {
+                call.client().followsRedirects(true);
+            }
         }
         call.reply().ok();
     }
@@ -141,7 +153,8 @@ final class ClientCommand {
         }
         Client client = call.server().clients().get(call.integer(2));
         boolean withError = call.count() == 4 && call.is(3, "error");
-        call.reply().integer(client != null && client.unblock(withError) ? 1 : 0);
+        boolean waited = client != null && (client.unblock(withError) || CopyWait.interrupt(client, withError));
+        call.reply().integer(waited ? 1 : 0);
     }
 
     private static void noEvict(Call call) {

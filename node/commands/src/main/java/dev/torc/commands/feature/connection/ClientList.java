@@ -7,14 +7,11 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.commands.feature.pubsub.Subscriptions;
 import dev.torc.commands.feature.tracking.ClientTracking;
-import dev.torc.protocol.reply.Errors;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** CLIENT LIST: one line a client with Redis 7.0's fields, then lib-name and lib-ver as later versions have them. */
+/** CLIENT LIST: one line a client with Redis's fields in Redis's order, then Valkey's {@code capa}. */
 public final class ClientList {
     /** The size of a client's first reply buffer in Redis. */
     private static final long REPLY_BUFFER_BYTES = 16 << 10;
@@ -22,32 +19,8 @@ public final class ClientList {
     private ClientList() {}
 
     static void list(Call call) {
-        List<Client> chosen;
-        if (call.count() == 2) {
-            chosen = List.copyOf(call.server().clients().all());
-        } else if (call.count() == 4 && call.is(2, "type")) {
-            String type = call.text(3).toLowerCase(Locale.ROOT);
-            if (!isType(type)) {
-                call.reply().error(ConnectionErrors.unknownClientType(call.text(3)));
-                return;
-            }
-            chosen = call.server().clients().all().stream()
-                    .filter(client -> hasType(client, type))
-                    .toList();
-        } else if (call.count() > 3 && call.is(2, "id")) {
-            chosen = new ArrayList<>();
-            for (int i = 3; i < call.count(); i++) {
-                if (!call.isInteger(i)) {
-                    call.reply().error(ConnectionErrors.BAD_CLIENT_ID);
-                    return;
-                }
-                Client client = call.server().clients().get(call.integer(i));
-                if (client != null) {
-                    chosen.add(client);
-                }
-            }
-        } else {
-            call.reply().error(Errors.SYNTAX);
+        List<Client> chosen = ClientFilter.choose(call, false);
+        if (chosen == null) {
             return;
         }
         // In full before the reply begins, which would show in the caller's line.
@@ -56,26 +29,6 @@ public final class ClientList {
             lines.append(describe(client, call.nowMs(), call.client())).append('\n');
         }
         call.reply().verbatim("txt", lines.toString().getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    /**
-     * Whether Redis knows this type of client.
-     *
-     * @param type in lower case
-     */
-    static boolean isType(String type) {
-        return switch (type) {
-            case "normal", "master", "slave", "replica", "pubsub" -> true;
-            default -> false;
-        };
-    }
-
-    /** Whether a client is of a type. Monitors are "normal". The link to a primary is no client in Torc. */
-    static boolean hasType(Client client, String type) {
-        if (client.replica()) {
-            return type.equals("slave") || type.equals("replica");
-        }
-        return type.equals(client.subscribed() ? "pubsub" : "normal");
     }
 
     /**
@@ -104,6 +57,7 @@ public final class ClientList {
                 + " psub=" + Subscriptions.of(client).patterns()
                 + " ssub=" + Subscriptions.of(client).shardChannels()
                 + " multi=" + client.queuedCommands()
+                + " watch=" + WatchedKeys.count(client)
                 + " qbuf=" + query
                 + " qbuf-free=" + Math.max(0, connection.queryCapacity() - query)
                 + " argv-mem=0 multi-mem=" + client.queuedBytes()
@@ -117,10 +71,19 @@ public final class ClientList {
                 + " redir=" + (tracking == null ? -1 : tracking.redirect())
                 + " resp=" + client.protocol()
                 + " lib-name=" + client.libraryName()
-                + " lib-ver=" + client.libraryVersion();
+                + " lib-ver=" + client.libraryVersion()
+                + " io-thread=" + connection.loopNumber()
+                + " tot-net-in=" + client.traffic().inputBytes()
+                + " tot-net-out=" + client.traffic().outputBytes()
+                + " tot-cmds=" + client.traffic().commands()
+                + " capa=" + capabilities(client);
     }
 
-    private static String flags(Client client) {
+    static String capabilities(Client client) {
+        return client.followsRedirects() ? "r" : "";
+    }
+
+    static String flags(Client client) {
         StringBuilder flags = new StringBuilder();
         if (client.replica()) {
             flags.append('S');

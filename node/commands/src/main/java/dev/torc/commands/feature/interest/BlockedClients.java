@@ -17,6 +17,8 @@ public final class BlockedClients {
             new StateKey<>(server -> new BlockedClients(server.keyspace().partitions()));
 
     private final AtomicInteger count = new AtomicInteger();
+    final AtomicInteger keys = new AtomicInteger();
+    final AtomicInteger neededKeys = new AtomicInteger();
     private final AtomicLong order = new AtomicLong();
     private final AtomicReferenceArray<@Nullable PartitionWaits> waits;
 
@@ -35,6 +37,16 @@ public final class BlockedClients {
 
     public int count() {
         return count.get();
+    }
+
+    /** Returns for how many keys commands wait. */
+    public int keys() {
+        return keys.get();
+    }
+
+    /** Returns how many of the awaited keys would end a wait by vanishing, as a stream does for XREADGROUP. */
+    public int neededKeys() {
+        return neededKeys.get();
     }
 
     void add(int more) {

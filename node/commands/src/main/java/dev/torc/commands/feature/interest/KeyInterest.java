@@ -27,6 +27,9 @@ public final class KeyInterest {
     /** The next key with the same hash. */
     @Nullable KeyInterest next;
 
+    /** How many clients watch the key. */
+    int watchers;
+
     private final Map<Object, KeyObserver> observers = new LinkedHashMap<>();
 
     KeyInterest(Partition partition, int db, long hash, byte[] name, @Nullable KeyInterest next) {

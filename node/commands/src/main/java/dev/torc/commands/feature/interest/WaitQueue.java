@@ -37,6 +37,9 @@ public final class WaitQueue implements KeyObserver, BlockedCommand.Queue {
     /** Whether {@link PartitionWaits} has the key as ready. */
     private boolean isReady;
 
+    /** How many of the commands end when the key goes. */
+    private int needing;
+
     private WaitQueue(KeyInterest key, PartitionWaits waits) {
         this.key = key;
         this.waits = waits;
@@ -63,6 +66,7 @@ public final class WaitQueue implements KeyObserver, BlockedCommand.Queue {
         if (queue == null) {
             queue = new WaitQueue(key, command.all.waitsOf(partition));
             key.add(WaitQueue.class, queue);
+            command.all.keys.incrementAndGet();
         }
         Wish wish = new Wish(command.type, command.waiter.errorWithoutKey() != null, command.waiter.awaited(argument));
         Place place = new Place(command, wish);
@@ -70,6 +74,9 @@ public final class WaitQueue implements KeyObserver, BlockedCommand.Queue {
             queue.lines.computeIfAbsent(wish, same -> new TreeMap<>()).put(command.number, place);
             command.entered(queue, key, argument);
             queue.waits.reach(command.locks, 1);
+            if (wish.needsKey && queue.needing++ == 0) {
+                command.all.neededKeys.incrementAndGet();
+            }
         }
     }
 
@@ -82,7 +89,11 @@ public final class WaitQueue implements KeyObserver, BlockedCommand.Queue {
             lines.remove(wish);
         }
         waits.reach(command.locks, -1);
+        if (wish.needsKey && --needing == 0) {
+            command.all.neededKeys.decrementAndGet();
+        }
         if (commands.isEmpty()) {
+            command.all.keys.decrementAndGet();
             key.remove(WaitQueue.class);
             KeyInterests.tidy(key);
         }

@@ -8,6 +8,7 @@ import dev.torc.store.Change.Cause;
 import dev.torc.store.Partition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,9 @@ public final class WatchedKeys implements ClientState {
         }
 
         void end() {
+            if (key.observer(WatchedKeys.this) != null && --key.watchers == 0) {
+                distinct.decrementAndGet();
+            }
             key.remove(WatchedKeys.this);
             KeyInterests.tidy(key);
         }
@@ -60,13 +64,17 @@ public final class WatchedKeys implements ClientState {
 
     private static final StateKey<Client, WatchedKeys> KEY = new StateKey<>();
 
+    private static final StateKey<ServerState, AtomicInteger> DISTINCT = new StateKey<>(server -> new AtomicInteger());
+
     private final HeapShare share;
+    private final AtomicInteger distinct;
     private final List<Watch> watches = new ArrayList<>();
     private volatile boolean changed;
     private volatile long bytes;
 
-    private WatchedKeys(HeapShare share) {
-        this.share = share;
+    private WatchedKeys(ServerState server) {
+        this.share = HeapShare.ofWatchedKeys(server);
+        this.distinct = server.states().get(DISTINCT);
     }
 
     /** Returns the keys that a client watches, or null. */
@@ -78,7 +86,7 @@ public final class WatchedKeys implements ClientState {
     public static WatchedKeys open(ServerState server, Client client) {
         WatchedKeys known = of(client);
         if (known == null) {
-            known = new WatchedKeys(HeapShare.ofWatchedKeys(server));
+            known = new WatchedKeys(server);
             client.states().set(KEY, known);
         }
         return known;
@@ -99,6 +107,17 @@ public final class WatchedKeys implements ClientState {
         if (known != null) {
             known.forget();
         }
+    }
+
+    /** Returns how many keys a client watches; none after one of them has changed. Any thread. */
+    public static int count(Client client) {
+        WatchedKeys known = of(client);
+        return known == null || known.changed ? 0 : known.watches.size();
+    }
+
+    /** Returns how many different keys all clients watch. */
+    public static int distinctKeys(ServerState server) {
+        return server.states().get(DISTINCT).get();
     }
 
     /** Returns whether a key that a client watches has changed, so that EXEC will do nothing. */
@@ -129,6 +148,9 @@ public final class WatchedKeys implements ClientState {
         Watch watch = new Watch(interest, interest.isAlive(nowMs));
         interest.add(this, watch);
         watches.add(watch);
+        if (interest.watchers++ == 0) {
+            distinct.incrementAndGet();
+        }
         return true;
     }
 

@@ -28,6 +28,10 @@ public final class PersistenceCommands {
     }
 
     private static void saveInBackground(Call call) {
+        if (call.count() == 2 && call.is(1, "cancel")) {
+            cancelSave(call);
+            return;
+        }
         boolean schedule = call.count() == 2 && call.is(1, "schedule");
         if (call.count() > 1 && !schedule) {
             call.reply().error(Errors.SYNTAX);
@@ -39,6 +43,14 @@ public final class PersistenceCommands {
             case RUNNING_ALREADY -> call.reply().error(ServerErrors.SAVE_RUNNING);
             case BUSY -> call.reply().error(ServerErrors.SAVE_MUST_WAIT);
             case IMPOSSIBLE -> call.reply().error(Errors.UNSPECIFIC);
+        }
+    }
+
+    private static void cancelSave(Call call) {
+        switch (call.server().persistence().cancelSave()) {
+            case RUNNING -> call.reply().simple("Background saving cancelled");
+            case SCHEDULED -> call.reply().simple("Scheduled background saving cancelled");
+            case NOTHING -> call.reply().error(ServerErrors.NO_SAVE_TO_CANCEL);
         }
     }
 

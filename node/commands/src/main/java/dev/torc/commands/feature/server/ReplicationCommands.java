@@ -25,7 +25,8 @@ public final class ReplicationCommands {
         commands.on("replicaof", ReplicationCommands::replicaOf)
                 .on("slaveof", ReplicationCommands::replicaOf)
                 .on("role", ReplicationCommands::role)
-                .on("wait", ReplicationCommands::await)
+                .on("wait", WaitCommands::forReplicas)
+                .on("waitaof", WaitCommands::forDisks)
                 .on("failover", FailoverCommand::failOver)
                 .on("replconf", ReplicationCommands::configure)
                 .on("sync", ReplicationCommands::sync)
@@ -123,29 +124,18 @@ public final class ReplicationCommands {
 
     // ---- waiting
 
-    private static void await(Call call) {
-        Replication replication = call.server().replication();
-        if (replication.primary() != null) {
-            call.reply().error(ServerErrors.WAIT_ON_REPLICA);
-        } else if (!call.isInteger(1)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
-        } else if (hasTimeout(call, 2)) {
-            long wanted = call.client().inExec() ? 0 : call.integer(1); // a transaction does not wait
-            long acknowledged = replication.awaitReplicas(call.client(), wanted, call.integer(2));
-            if (acknowledged >= 0) {
-                call.reply().integer(acknowledged);
-            }
-        }
-    }
-
     /** Whether the argument is a timeout in milliseconds; otherwise replies with an error. */
-    private static boolean hasTimeout(Call call, int i) {
+    static boolean hasTimeout(Call call, int i) {
         if (!call.isInteger(i)) {
             call.reply().error(Errors.TIMEOUT_NOT_AN_INTEGER);
             return false;
         }
         if (call.integer(i) < 0) {
             call.reply().error(Errors.TIMEOUT_NEGATIVE);
+            return false;
+        }
+        if (call.integer(i) > Long.MAX_VALUE - call.nowMs()) {
+            call.reply().error(ServerErrors.TIMEOUT_TOO_LONG);
             return false;
         }
         return true;
@@ -278,12 +268,8 @@ public final class ReplicationCommands {
             call.reply().error(Errors.SYNTAX);
             return;
         }
-        if (call.count() == 7 && call.is(1, "ack") && call.is(3, "fack") && call.is(5, "echo")) {
-            if (call.isInteger(2) && call.isInteger(4) && call.isInteger(6)) {
-                call.server()
-                        .replication()
-                        .acknowledged(call.client(), call.integer(2), call.integer(4), call.integer(6));
-            }
+        if (call.count() >= 7 && call.is(1, "ack") && call.is(3, "fack") && call.is(5, "echo")) {
+            acknowledge(call);
             return; // without a reply, as in Redis
         }
         for (int i = 1; i < call.count(); i += 2) {
@@ -293,7 +279,7 @@ public final class ReplicationCommands {
                     return;
                 }
                 if (call.integer(i + 1) < 0 || call.integer(i + 1) > 1) {
-                    call.reply().error("ERR value is out of range, value must between 0 and 1");
+                    call.reply().error(ServerErrors.NEITHER_0_NOR_1);
                     return;
                 }
                 call.client().snapshotOnly(call.integer(i + 1) == 1);
@@ -303,6 +289,19 @@ public final class ReplicationCommands {
             }
         }
         call.reply().ok();
+    }
+
+    /** REPLCONF ACK applied FACK synced ECHO time [DISK durable]. */
+    private static void acknowledge(Call call) {
+        if (call.isInteger(2) && call.isInteger(4) && call.isInteger(6)) {
+            long durable = call.count() >= 9 && call.is(7, "disk") && call.isInteger(8) ? call.integer(8) : -1;
+            call.server()
+                    .replication()
+                    .acknowledged(
+                            call.client(),
+                            new Replication.Acknowledgement(
+                                    call.integer(2), call.integer(4), durable, call.integer(6)));
+        }
     }
 
     private static void sync(Call call) {

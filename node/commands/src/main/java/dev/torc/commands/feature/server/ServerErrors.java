@@ -31,6 +31,16 @@ final class ServerErrors {
     static final ErrorReply NOT_FOR_REPLICAS = ErrorReply.of("ERR Command is not valid when client is a replica.");
     static final ErrorReply WAIT_ON_REPLICA =
             ErrorReply.of("ERR WAIT cannot be used with replica instances. Send it to the primary.");
+    static final ErrorReply WAITAOF_ON_REPLICA =
+            ErrorReply.of("ERR WAITAOF cannot be used with replica instances. Send it to the primary.");
+    static final ErrorReply WAITAOF_WITHOUT_JOURNAL =
+            ErrorReply.of("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
+    static final ErrorReply NEITHER_0_NOR_1 = ErrorReply.of("ERR value is out of range, value must between 0 and 1");
+    static final ErrorReply NEGATIVE_REPLICAS = ErrorReply.of("ERR value is out of range, must be positive");
+    static final ErrorReply TIMEOUT_TOO_LONG = ErrorReply.of("ERR timeout is out of range");
+    static final ErrorReply NO_SAVE_TO_CANCEL =
+            ErrorReply.of("ERR Background saving is currently not in progress or scheduled");
+    static final ErrorReply NO_MODULES = ErrorReply.of("ERR MODULE command not allowed. Torc loads no modules.");
     static final ErrorReply POSITION_LOST =
             ErrorReply.of("ERR the write was lost with a primary that failed: no server will reach this position");
     static final ErrorReply BAD_MASTER_PORT = ErrorReply.of("ERR Invalid master port");

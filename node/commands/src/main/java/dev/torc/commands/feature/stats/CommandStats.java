@@ -28,6 +28,8 @@ public final class CommandStats implements ErrorListener {
         private long outputBytes;
         private long reads;
         private long writes;
+        private long turns;
+        private long busyNs;
 
         Baseline(long[] calls, long[] failed, long[] rejected, long[] nanos) {
             this.calls = calls;
@@ -269,6 +271,14 @@ public final class CommandStats implements ErrorListener {
         return traffic.writes() - baseline.writes;
     }
 
+    public long turns() {
+        return traffic.turns() - baseline.turns;
+    }
+
+    public long busyNs() {
+        return traffic.busyNs() - baseline.busyNs;
+    }
+
     /** Resets what readers see (CONFIG RESETSTAT); from any thread. */
     public void reset() {
         Baseline now = new Baseline(calls.clone(), failed.clone(), rejected.clone(), nanos.clone());
@@ -277,6 +287,8 @@ public final class CommandStats implements ErrorListener {
         now.outputBytes = traffic.outputBytes();
         now.reads = traffic.reads();
         now.writes = traffic.writes();
+        now.turns = traffic.turns();
+        now.busyNs = traffic.busyNs();
         baseline = now;
         errorsByCode.clear();
         timings.reset();

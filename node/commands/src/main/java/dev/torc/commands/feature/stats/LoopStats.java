@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.ToLongFunction;
 
 /** The counters of all event loops. */
 public final class LoopStats {
@@ -12,6 +13,8 @@ public final class LoopStats {
     private final ServerState server;
     private final Activity activity;
     private final List<CommandStats> all = new CopyOnWriteArrayList<>();
+
+    private final ToLongFunction<Rates.Metric> sums = metric -> metric.sum(all);
 
     private LoopStats(ServerState server) {
         this.server = server;
@@ -40,15 +43,7 @@ public final class LoopStats {
     public void sample(long nowNs) {
         activity.peakUsedBytes(server.keyspace().memory().usedBytesNow());
         if (activity.rates().isDue(nowNs)) {
-            long calls = 0;
-            long inputBytes = 0;
-            long outputBytes = 0;
-            for (CommandStats loop : all) {
-                calls += loop.callsSoFar();
-                inputBytes += loop.traffic().inputBytes();
-                outputBytes += loop.traffic().outputBytes();
-            }
-            activity.rates().sample(nowNs, calls, inputBytes, outputBytes);
+            activity.rates().sample(nowNs, sums);
         }
     }
 

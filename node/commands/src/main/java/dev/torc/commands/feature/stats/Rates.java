@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.stats;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * INFO's instantaneous_ fields: averages of the last {@value #SAMPLES} samples, one each tenth of a second, as in
@@ -12,18 +14,34 @@ public final class Rates {
 
     /** Counters that are sampled. */
     public enum Metric {
-        COMMANDS(0),
-        INPUT_BYTES(1),
-        OUTPUT_BYTES(2);
+        COMMANDS(0, CommandStats::callsSoFar),
+        INPUT_BYTES(1, loop -> loop.traffic().inputBytes()),
+        OUTPUT_BYTES(2, loop -> loop.traffic().outputBytes()),
+        TURNS(3, loop -> loop.traffic().turns()),
+        BUSY_NS(4, loop -> loop.traffic().busyNs());
 
         private final int place;
 
-        Metric(int place) {
+        @SuppressWarnings("ImmutableEnumChecker") // the functions keep no state
+        private final ToLongFunction<CommandStats> counter;
+
+        Metric(int place, ToLongFunction<CommandStats> counter) {
             this.place = place;
+            this.counter = counter;
+        }
+
+        /** Returns the sum of the loops' counters. */
+        long sum(List<CommandStats> loops) {
+            long sum = 0;
+            for (int i = 0; i < loops.size(); i++) {
+                sum += counter.applyAsLong(loops.get(i));
+            }
+            return sum;
         }
     }
 
-    private static final int METRICS = Metric.values().length;
+    private static final Metric[] ALL = Metric.values();
+    private static final int METRICS = ALL.length;
 
     private final double[][] perSecond = new double[METRICS][SAMPLES];
     private final long[] last = new long[METRICS];
@@ -37,11 +55,11 @@ public final class Rates {
     }
 
     /** Takes a sample of counters, which only grow. */
-    public synchronized void sample(long nowNs, long commands, long inputBytes, long outputBytes) {
+    public synchronized void sample(long nowNs, ToLongFunction<Metric> counters) {
         double seconds = (nowNs - lastNs) / 1e9;
-        add(Metric.COMMANDS, commands, seconds);
-        add(Metric.INPUT_BYTES, inputBytes, seconds);
-        add(Metric.OUTPUT_BYTES, outputBytes, seconds);
+        for (Metric metric : ALL) {
+            add(metric, counters.applyAsLong(metric), seconds);
+        }
         next = (next + 1) % SAMPLES;
         lastNs = nowNs;
         started = true;

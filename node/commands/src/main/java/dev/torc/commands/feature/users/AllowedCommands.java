@@ -148,7 +148,7 @@ final class AllowedCommands {
 
     /** Whether Redis has a command that this server lacks. Rules about it have no effect, so Redis's files load. */
     private boolean isAbsent(String name) {
-        return table.hasSpec(name) || name.equals("module") || name.startsWith("module|");
+        return table.hasSpec(name);
     }
 
     private void set(CommandSpec spec, boolean allow) {

@@ -4,8 +4,10 @@ import dev.torc.settings.NumberSetting;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 
 /** The last refused commands and log-ins (ACL LOG). Equal refusals within a minute share one entry. */
 public final class RefusalLog {
@@ -38,12 +40,14 @@ public final class RefusalLog {
 
     private final NumberSetting lengthMax;
     private final Deque<Entry> entries = new ArrayDeque<>();
+    private final Map<String, Long> countsByReason = new HashMap<>();
 
     RefusalLog(NumberSetting lengthMax) {
         this.lengthMax = lengthMax;
     }
 
     public synchronized void add(String reason, String context, String object, String user, long nowMs, String client) {
+        countsByReason.merge(reason, 1L, Long::sum);
         String shown = object.length() > OBJECT_MAX ? object.substring(0, OBJECT_MAX) : object;
         Entry entry = new Entry(1, reason, context, shown, user, nowMs, client);
         Iterator<Entry> each = entries.iterator();
@@ -65,6 +69,15 @@ public final class RefusalLog {
     public synchronized List<Entry> newest(long count) {
         List<Entry> newest = new ArrayList<>(entries);
         return newest.subList(0, (int) Math.min(count, newest.size()));
+    }
+
+    /** Returns how many refusals had a reason, since the start or CONFIG RESETSTAT. */
+    public synchronized long count(String reason) {
+        return countsByReason.getOrDefault(reason, 0L);
+    }
+
+    public synchronized void resetCounts() {
+        countsByReason.clear();
     }
 
     public synchronized void clear() {

@@ -62,6 +62,17 @@ class SlotCheckTest {
     }
 
     @Test
+    void theNodesOfAShardTellOneId() {
+        be(SECOND, true);
+        String id = commands.run("CLUSTER", "MYSHARDID");
+        assertThat(id).matches("\\$40\r\n[0-9a-f]{40}\r\n");
+        be(REPLICA, true);
+        assertThat(commands.run("CLUSTER", "MYSHARDID")).isEqualTo(id);
+        be(FIRST, true);
+        assertThat(commands.run("CLUSTER", "MYSHARDID")).isNotEqualTo(id);
+    }
+
+    @Test
     void mfetchTakesAllSlotsOfOneShardAndNoOthers() {
         FixedCluster cluster = be(FIRST, true);
         assertThat(commands.run("MFETCH", "FRESH", "b", "c")).isEqualTo("*4\r\n" + "$-1\r\n".repeat(4));

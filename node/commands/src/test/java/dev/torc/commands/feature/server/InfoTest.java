@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +61,72 @@ class InfoTest {
                 assertThat(ours).as("INFO %s", section).isEqualTo(expected);
             }
         }
+    }
+
+    @Test
+    void hasEveryFieldThatBothRedisAndValkeyHave(@TempDir Path directory) {
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "");
+                RedisServer valkey = RedisServer.startValkey(directory, "--save", "")) {
+            List<String> common = new ArrayList<>(outline(redis.text("INFO", "everything")));
+            common.retainAll(outline(valkey.text("INFO", "everything")));
+            common.removeAll(List.of("module", "listener0")); // Torc has no module, and this fixture no listener
+
+            assertThat(outline(commands.run("INFO", "everything"))).containsAll(common);
+            assertThat(names(commands.run("CLIENT", "INFO"))).containsAll(names(valkey.text("CLIENT", "INFO")));
+        }
+    }
+
+    private static List<String> names(String clientLine) {
+        return Pattern.compile("([a-z-]+)=")
+                .matcher(clientLine)
+                .results()
+                .map(field -> field.group(1))
+                .toList();
+    }
+
+    @Test
+    void countsKeysThatClientsWatchOrWaitFor() {
+        Client other = commands.newClient();
+        commands.run("WATCH", "a", "b");
+        commands.run(other, "WATCH", "a");
+        assertThat(fields()).containsEntry("watching_clients", "2").containsEntry("total_watched_keys", "2");
+        assertThat(commands.run("CLIENT", "INFO")).contains(" watch=2 ");
+
+        commands.run("SET", "a", "1");
+        commands.run("UNWATCH");
+        commands.run(other, "UNWATCH");
+        assertThat(fields()).containsEntry("watching_clients", "0").containsEntry("total_watched_keys", "0");
+
+        commands.run("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+        commands.run(other, "XREADGROUP", "GROUP", "g", "c", "BLOCK", "0", "STREAMS", "s", ">");
+        Client third = commands.newClient();
+        commands.run(third, "BLPOP", "x", "y", "0");
+        assertThat(fields())
+                .containsEntry("total_blocking_keys", "3")
+                .containsEntry("total_blocking_keys_on_nokey", "1");
+
+        commands.disconnect(other);
+        commands.disconnect(third);
+        assertThat(fields())
+                .containsEntry("total_blocking_keys", "0")
+                .containsEntry("total_blocking_keys_on_nokey", "0");
+    }
+
+    @Test
+    void countsRefusalsByTheirReason() {
+        commands.run("ACL", "SETUSER", "u", "on", "nopass", "+get", "~a");
+        Client user = commands.newClient();
+        commands.run(user, "AUTH", "nobody", "x");
+        commands.run(user, "AUTH", "u", "x");
+        commands.run(user, "GET", "b");
+        commands.run(user, "GET", "b");
+
+        assertThat(fields())
+                .containsEntry("acl_access_denied_auth", "1")
+                .containsEntry("acl_access_denied_key", "2")
+                .containsEntry("acl_access_denied_cmd", "0");
+        commands.run("CONFIG", "RESETSTAT");
+        assertThat(fields()).containsEntry("acl_access_denied_key", "0");
     }
 
     @Test

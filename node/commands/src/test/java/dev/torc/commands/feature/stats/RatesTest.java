@@ -11,10 +11,18 @@ class RatesTest {
 
     private final Rates rates = new Rates();
 
+    private void sample(long nowNs, long commands, long inputBytes) {
+        rates.sample(nowNs, metric -> switch (metric) {
+            case COMMANDS -> commands;
+            case INPUT_BYTES -> inputBytes;
+            default -> 0;
+        });
+    }
+
     @Test
     void averagesTheLastSixteenSamples() {
         for (int i = 0; i <= 32; i++) {
-            rates.sample(i * TENTH_NS, i * 50L, i * 1000L, 0);
+            sample(i * TENTH_NS, i * 50L, i * 1000L);
         }
         assertThat(rates.perSecond(Metric.COMMANDS)).isEqualTo(500, offset(0.1));
         assertThat(rates.perSecond(Metric.INPUT_BYTES)).isEqualTo(10_000, offset(0.1));
@@ -24,10 +32,10 @@ class RatesTest {
     @Test
     void isDueEachTenthOfASecondAndStartsAnewWhenReset() {
         assertThat(rates.isDue(0)).isTrue();
-        rates.sample(0, 100, 0, 0);
+        sample(0, 100, 0);
         assertThat(rates.isDue(TENTH_NS - 1)).isFalse();
         assertThat(rates.isDue(TENTH_NS)).isTrue();
-        rates.sample(TENTH_NS, 200, 0, 0);
+        sample(TENTH_NS, 200, 0);
         rates.reset();
         assertThat(rates.perSecond(Metric.COMMANDS)).isZero();
     }

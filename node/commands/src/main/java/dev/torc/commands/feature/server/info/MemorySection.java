@@ -26,6 +26,7 @@ final class MemorySection {
                 .field("allocator_allocated", memory.used())
                 .field("allocator_active", memory.held())
                 .field("allocator_resident", memory.resident())
+                .field("allocator_muzzy", 0)
                 .bytes("total_system_memory", process.machineMemoryBytes());
         scripts(ScriptFigures.of(now.server()), out);
         out.bytes("maxmemory", settings.maxMemory.longValue())
@@ -47,6 +48,7 @@ final class MemorySection {
                 .field("mem_clients_normal_max", process.networkBytesMax())
                 .zeros("mem_cluster_links", "mem_aof_buffer")
                 .field("mem_allocator", "torc")
+                .field("mem_overhead_db_hashtable_rehashing", 0)
                 .field("active_defrag_running", 0)
                 .field("lazyfree_pending_objects", pendingKeys(now.server().keyspace()))
                 .field("lazyfreed_objects", 0)

@@ -8,6 +8,8 @@ import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.stats.Rates;
 import dev.torc.commands.feature.stats.Rates.Metric;
 import dev.torc.commands.feature.tracking.Tracking;
+import dev.torc.commands.feature.users.RefusalLog;
+import dev.torc.commands.feature.users.Users;
 
 /** INFO's section of counters since the start or CONFIG RESETSTAT. */
 final class StatsSection {
@@ -45,6 +47,7 @@ final class StatsSection {
                 .field("expire_cycle_cpu_milliseconds", activity.expiryNs() / 1_000_000)
                 .field("evicted_keys", totals.evicted())
                 .field("evicted_clients", now.server().clients().evicted())
+                .field("evicted_scripts", activity.times(Activity.Event.SCRIPT_EVICTED))
                 .field("total_eviction_exceeded_time", 0)
                 .field("current_eviction_exceeded_time", 0)
                 .field("keyspace_hits", totals.hits())
@@ -71,8 +74,32 @@ final class StatsSection {
                 .zeros(
                         "io_threaded_reads_processed",
                         "io_threaded_writes_processed",
-                        "reply_buffer_shrinks",
-                        "reply_buffer_expands")
-                .field("lock_waits", totals.lockWaits());
+                        "io_threaded_total_prefetch_batches",
+                        "io_threaded_total_prefetch_entries")
+                .field("client_query_buffer_limit_disconnections", activity.times(Activity.Event.QUERY_BUFFER_LIMIT))
+                .field("client_output_buffer_limit_disconnections", activity.times(Activity.Event.OUTPUT_BUFFER_LIMIT))
+                .zeros("reply_buffer_shrinks", "reply_buffer_expands");
+        eventLoops(totals, rates, out);
+        refusals(Users.of(now.server()).log(), out);
+        out.field("lock_waits", totals.lockWaits());
+    }
+
+    private static void eventLoops(Totals totals, Rates rates, InfoText out) {
+        double turns = rates.perSecond(Metric.TURNS);
+        double turnMicros = turns == 0 ? 0 : rates.perSecond(Metric.BUSY_NS) / turns / 1000;
+        out.field("eventloop_cycles", totals.turns())
+                .field("eventloop_duration_sum", totals.busyMicros())
+                .field("eventloop_duration_cmd_sum", totals.micros())
+                .field("instantaneous_eventloop_cycles_per_sec", Math.round(turns))
+                .field("instantaneous_eventloop_duration_usec", Math.round(turnMicros));
+    }
+
+    private static void refusals(RefusalLog log, InfoText out) {
+        out.field("acl_access_denied_auth", log.count("auth"))
+                .field("acl_access_denied_cmd", log.count("command"))
+                .field("acl_access_denied_key", log.count("key"))
+                .field("acl_access_denied_channel", log.count("channel"))
+                .field("acl_access_denied_tls_cert", 0) // no user logs in by a certificate
+                .field("acl_access_denied_db", log.count("database"));
     }
 }

@@ -6,6 +6,7 @@ import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.CommandTimings;
 import dev.torc.commands.feature.stats.LoopStats;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.store.Keyspace;
 import dev.torc.store.PartitionStats;
 import java.util.ArrayList;
@@ -89,6 +90,11 @@ public final class Totals {
         return sum;
     }
 
+    /** Returns the microseconds spent in all commands. */
+    long micros() {
+        return commandsUsed().stream().mapToLong(this::micros).sum();
+    }
+
     /** Returns how many commands were refused before they ran. */
     public long rejected() {
         long sum = 0;
@@ -138,6 +144,14 @@ public final class Totals {
 
     public long writes() {
         return overLoops(CommandStats::writes);
+    }
+
+    long turns() {
+        return overLoops(CommandStats::turns);
+    }
+
+    long busyMicros() {
+        return overLoops(CommandStats::busyNs) / 1000;
     }
 
     // ---- keys
@@ -190,6 +204,7 @@ public final class Totals {
         }
         keyspace.curve().resetCounts();
         server.clients().resetCounters();
+        Users.of(server).log().resetCounts();
         Activity.of(server).reset();
         server.persistence().resetCounters();
     }

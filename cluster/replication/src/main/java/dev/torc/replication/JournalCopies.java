@@ -1,0 +1,67 @@
+package dev.torc.replication;
+
+import dev.torc.commands.call.environment.WriteCopies;
+import dev.torc.journal.Journal;
+import dev.torc.journal.PositionGoneException;
+import dev.torc.persistence.ReplicationJournal;
+import dev.torc.replication.primary.Followers;
+import org.jspecify.annotations.Nullable;
+
+/** The copies of all changes before a position of this server's journal. Thread-safe. */
+final class JournalCopies implements WriteCopies {
+    private final ReplicationJournal log;
+    private final Followers followers;
+    private @Nullable Journal journal;
+    private long position;
+
+    /** Takes the position at which the journal ends now. */
+    JournalCopies(ReplicationJournal log, Followers followers) {
+        this.log = log;
+        this.followers = followers;
+        position();
+    }
+
+    /**
+     * Returns the position that a copy must have. A journal that begins anew has other positions. It begins with all
+     * data, so its end stands for the same writes.
+     */
+    synchronized long position() {
+        Journal current = log.journal();
+        if (current != null && current != journal) {
+            try {
+                position = current.endIfOpen();
+                journal = current;
+            } catch (PositionGoneException e) {
+                return Long.MAX_VALUE; // the journal has just ended, and no copy counts until the next one begins
+            }
+        }
+        return position;
+    }
+
+    @Override
+    public int replicas() {
+        return followers.countAt(position(), false);
+    }
+
+    @Override
+    public int replicaDisks() {
+        return followers.countAt(position(), true);
+    }
+
+    @Override
+    public boolean isOnDisk() {
+        return log.durablePosition() >= position();
+    }
+
+    @Override
+    public void hurry(boolean ownDisk, boolean replicaDisks) {
+        if (ownDisk) {
+            log.syncEarly(position());
+        }
+        if (replicaDisks) {
+            followers.askForDisks(position());
+        } else {
+            followers.askToAcknowledge();
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package dev.torc.commands.feature.connection;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Clients;
+import dev.torc.commands.feature.users.Users;
+import dev.torc.protocol.reply.Errors;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The filters of CLIENT LIST and CLIENT KILL, which must all match. {@code NOT-} before a name turns a filter around.
+ * Of two filters with the same name the later one counts.
+ */
+final class ClientFilter {
+    private static final String NOT = "not-";
+    private static final String FLAGS = "ABEIMNOPRSTUbcdeirtux";
+    private static final Set<String> TYPES = Set.of("normal", "master", "primary", "slave", "replica", "pubsub");
+    private static final Set<String> REVERSIBLE =
+            Set.of("id", "type", "user", "addr", "laddr", "ip", "name", "lib-name", "lib-ver", "flags", "db", "capa");
+    private static final Set<String> PLAIN = Set.of("skipme", "maxage", "idle");
+
+    private final Call call;
+    private final boolean kills;
+    private final Map<String, Predicate<Client>> filters = new HashMap<>();
+
+    /** The ids that the filter ID names, in their order; null without it. */
+    private @Nullable List<Long> ids;
+
+    private ClientFilter(Call call, boolean kills) {
+        this.call = call;
+        this.kills = kills;
+    }
+
+    /**
+     * Returns the clients that match the filters from the call's third argument on, or null after an error reply.
+     *
+     * @param kills whether the command is CLIENT KILL, which spares its caller by default
+     */
+    static @Nullable List<Client> choose(Call call, boolean kills) {
+        ClientFilter filter = new ClientFilter(call, kills);
+        if (kills) {
+            filter.filters.put("skipme", client -> client != call.client());
+        }
+        int next = 2;
+        while (next > 0 && next < call.count()) {
+            next = filter.read(next);
+        }
+        return next < 0 ? null : filter.matching();
+    }
+
+    private List<Client> matching() {
+        Clients clients = call.server().clients();
+        Stream<Client> candidates =
+                ids == null ? clients.all().stream() : ids.stream().flatMap(id -> Stream.ofNullable(clients.get(id)));
+        return candidates
+                .filter(client -> filters.values().stream().allMatch(filter -> filter.test(client)))
+                .toList();
+    }
+
+    /** Reads the filter whose name is argument {@code i}. Returns the argument behind it, or -1 after an error. */
+    private int read(int i) {
+        String name = call.text(i).toLowerCase(Locale.ROOT);
+        if (!isFilter(name) || i + 1 == call.count()) {
+            call.reply().error(Errors.SYNTAX);
+            return -1;
+        }
+        boolean reversed = name.startsWith(NOT);
+        String subject = reversed ? name.substring(NOT.length()) : name;
+        if (subject.equals("id")) {
+            return readIds(i + 1, reversed);
+        }
+        Predicate<Client> filter = filter(subject, i + 1, reversed);
+        if (filter == null) {
+            return -1;
+        }
+        filters.put(name, reversed ? filter.negate() : filter);
+        return i + 2;
+    }
+
+    private static boolean isFilter(String name) {
+        return PLAIN.contains(name) || REVERSIBLE.contains(name.startsWith(NOT) ? name.substring(NOT.length()) : name);
+    }
+
+    private int readIds(int first, boolean reversed) {
+        List<Long> named = new ArrayList<>();
+        int i = first;
+        for (; i < call.count() && call.isInteger(i); i++) {
+            named.add(call.integer(i));
+        }
+        if (kills && (named.isEmpty() || named.stream().anyMatch(id -> id < 1))) {
+            call.reply().error(ConnectionErrors.CLIENT_ID_NOT_POSITIVE);
+            return -1;
+        }
+        if (!kills
+                && (named.isEmpty()
+                        || i < call.count() && !isFilter(call.text(i).toLowerCase(Locale.ROOT)))) {
+            call.reply().error(ConnectionErrors.BAD_CLIENT_ID);
+            return -1;
+        }
+        if (reversed) {
+            Set<Long> spared = Set.copyOf(named);
+            filters.put("not-id", client -> !spared.contains(client.id()));
+        } else {
+            ids = kills ? named.stream().distinct().toList() : named;
+        }
+        return i;
+    }
+
+    /** Returns the filter whose value is argument {@code i}, or null after an error reply. */
+    private @Nullable Predicate<Client> filter(String subject, int i, boolean reversed) {
+        String value = call.text(i);
+        String shown = (reversed ? NOT + subject : subject).toUpperCase(Locale.ROOT);
+        String where = " found in the " + (reversed ? shown : "provided") + " filter: " + value;
+        return switch (subject) {
+            case "type" -> ofType(value);
+            case "user" ->
+                Users.of(call.server()).find(value) == null
+                        ? refuse(ConnectionErrors.noSuchUser(value))
+                        : client -> client.user().equals(value);
+            case "addr" -> client -> client.connection().remoteAddress().equals(value);
+            case "laddr" -> client -> client.connection().localAddress().equals(value);
+            case "ip" -> client -> hasAddress(client, value);
+            case "name" -> client -> !value.isEmpty() && client.name().equals(value);
+            case "lib-name" ->
+                client -> !value.isEmpty() && client.libraryName().equals(value);
+            case "lib-ver" ->
+                client -> !value.isEmpty() && client.libraryVersion().equals(value);
+            case "flags" -> withLetters(value, FLAGS, ClientList::flags, "ERR Unknown flags" + where);
+            case "capa" -> withLetters(value, "r", ClientList::capabilities, "ERR Unknown capa" + where);
+            case "db" -> inDatabase(i, shown);
+            case "maxage" -> since(i, subject, Client::createdMs);
+            case "idle" -> since(i, subject, Client::lastActiveMs);
+            default -> skipping(i);
+        };
+    }
+
+    /** Monitors are "normal". The link to a primary is no client in Torc. */
+    private @Nullable Predicate<Client> ofType(String value) {
+        String type = value.toLowerCase(Locale.ROOT);
+        if (!TYPES.contains(type)) {
+            return refuse(ConnectionErrors.unknownClientType(value));
+        }
+        return client -> client.replica()
+                ? type.equals("slave") || type.equals("replica")
+                : type.equals(client.subscribed() ? "pubsub" : "normal");
+    }
+
+    private static boolean hasAddress(Client client, String ip) {
+        String address = client.connection().remoteAddress();
+        String host = address.substring(0, Math.max(0, address.lastIndexOf(':')));
+        return host.equals(ip) || host.equals("[" + ip + "]");
+    }
+
+    private @Nullable Predicate<Client> withLetters(
+            String wanted, String known, Function<Client, String> lettersOf, String error) {
+        int[] letters = wanted.chars().distinct().toArray();
+        return hasAll(known, letters) ? client -> hasAll(lettersOf.apply(client), letters) : refuse(error);
+    }
+
+    private static boolean hasAll(String text, int[] letters) {
+        return Arrays.stream(letters).allMatch(letter -> text.indexOf(letter) >= 0);
+    }
+
+    private @Nullable Predicate<Client> inDatabase(int i, String name) {
+        if (!call.isInteger(i)) {
+            return refuse("ERR " + name + " is not an integer or out of range");
+        }
+        long db = call.integer(i);
+        int last = call.server().databases() - 1;
+        return db < 0 || db > last
+                ? refuse("ERR " + name + " number should be between 0 and " + last)
+                : client -> client.db() == db;
+    }
+
+    /** Matches clients for which at least so many seconds have passed since a moment. */
+    private @Nullable Predicate<Client> since(int i, String name, ToLongFunction<Client> momentMs) {
+        if (!call.isInteger(i)) {
+            return refuse("ERR " + name + " is not an integer or out of range");
+        }
+        long seconds = call.integer(i);
+        return seconds < 1
+                ? refuse("ERR " + name + " should be greater than 0")
+                : client -> (call.nowMs() - momentMs.applyAsLong(client)) / 1000 >= seconds;
+    }
+
+    private @Nullable Predicate<Client> skipping(int i) {
+        boolean skips = call.is(i, "yes");
+        return skips || call.is(i, "no") ? client -> !skips || client != call.client() : refuse(Errors.SYNTAX.text());
+    }
+
+    private @Nullable Predicate<Client> refuse(String error) {
+        call.reply().error(error);
+        return null;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.CommandRegistry;
+import java.util.List;
+
+/** MODULE, for clients that look for modules. Torc has none and loads none. */
+public final class ModuleCommands {
+    private ModuleCommands() {}
+
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("module|list", call -> call.reply().array(0));
+        for (String name : List.of("module|load", "module|loadex", "module|unload")) {
+            commands.on(name, call -> call.reply().error(ServerErrors.NO_MODULES));
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.Replication;
+import dev.torc.commands.call.environment.WriteCopies;
+import dev.torc.commands.feature.interest.CopyWait;
+import dev.torc.protocol.reply.ErrorReply;
+import dev.torc.protocol.reply.Errors;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * WAIT and WAITAOF: wait until the writes so far have reached replicas or disks. In a transaction or a script they only
+ * count.
+ */
+final class WaitCommands {
+    /**
+     * The copies that a command waits for.
+     *
+     * @param onDisks whether a replica counts only when its disk has the writes
+     */
+    private record Wanted(boolean ownDisk, long replicas, boolean onDisks) {
+        boolean areAmong(WriteCopies copies) {
+            return (!ownDisk || copies.isOnDisk()) && (onDisks ? copies.replicaDisks() : copies.replicas()) >= replicas;
+        }
+    }
+
+    private WaitCommands() {}
+
+    /** WAIT replicas milliseconds. */
+    static void forReplicas(Call call) {
+        if (isNewOnReplica(call)) {
+            call.reply().error(ServerErrors.WAIT_ON_REPLICA);
+        } else if (call.requireInteger(1) && ReplicationCommands.hasTimeout(call, 2)) {
+            WriteCopies copies = await(call, new Wanted(false, call.integer(1), false), call.integer(2));
+            if (copies != null) {
+                call.reply().integer(copies.replicas());
+            }
+        }
+    }
+
+    /** WAITAOF local replicas milliseconds. */
+    static void forDisks(Call call) {
+        if (!hasValidArguments(call)) {
+            return;
+        }
+        if (isNewOnReplica(call)) {
+            call.reply().error(ServerErrors.WAITAOF_ON_REPLICA);
+            return;
+        }
+        WriteCopies copies = await(call, new Wanted(call.integer(1) == 1, call.integer(2), true), call.integer(3));
+        if (copies != null) {
+            call.reply().array(2);
+            call.reply().integer(copies.isOnDisk() ? 1 : 0);
+            call.reply().integer(copies.replicaDisks());
+        }
+    }
+
+    private static boolean hasValidArguments(Call call) {
+        if (!call.requireInteger(1)) {
+            return false;
+        }
+        if (call.integer(1) != 0 && call.integer(1) != 1) {
+            call.reply().error(ServerErrors.NEITHER_0_NOR_1);
+            return false;
+        }
+        if (!call.isInteger(2) || call.integer(2) < 0) {
+            call.reply().error(ServerErrors.NEGATIVE_REPLICAS);
+            return false;
+        }
+        return ReplicationCommands.hasTimeout(call, 3);
+    }
+
+    private static boolean isNewOnReplica(Call call) {
+        return CopyWait.of(call.client()) == null && call.server().replication().primary() != null;
+    }
+
+    /** Returns the copies to report. Returns null if the client is postponed, or has got an error. */
+    private static @Nullable WriteCopies await(Call call, Wanted wanted, long timeoutMs) {
+        ServerState server = call.server();
+        Client client = call.client();
+        Replication replication = server.replication();
+        CopyWait before = CopyWait.of(client);
+        CopyWait wait = before != null ? before : CopyWait.begin(client, replication.copies(client));
+        BooleanSupplier isOver =
+                () -> wanted.areAmong(wait.copies()) || wait.interruption() != null || obstacle(server, wanted) != null;
+        if (!client.inExec() && !replication.isOver(client, isOver, timeoutMs)) {
+            wait.copies().hurry(wanted.ownDisk, wanted.onDisks && wanted.replicas > 0);
+            return null;
+        }
+        CopyWait.end(client);
+        ErrorReply error =
+                wait.interruption() == CopyWait.Interruption.WITH_ERROR ? Errors.UNBLOCKED : obstacle(server, wanted);
+        if (error != null) {
+            call.reply().error(error);
+            return null;
+        }
+        return wait.copies();
+    }
+
+    /** Returns why the wanted copies will never be there, or null. */
+    private static @Nullable ErrorReply obstacle(ServerState server, Wanted wanted) {
+        if (server.replication().primary() != null) {
+            return Errors.ROLE_CHANGED;
+        }
+        return wanted.ownDisk && !server.settings().persistence.appendOnly.isOn()
+                ? ServerErrors.WAITAOF_WITHOUT_JOURNAL
+                : null;
+    }
+}
