@@ -73,6 +73,16 @@ public final class KeyspaceWalks {
         return hash >>> CURSOR_SHIFT;
     }
 
+    /** Returns the cursor of {@link #scan} at which a hash slot begins. */
+    public static long cursorOfSlot(int slot) {
+        return (long) slot << (64 - Slots.BITS - CURSOR_SHIFT);
+    }
+
+    /** Returns the hash slot in which a cursor of {@link #scan} lies. */
+    public static long slotOfCursor(long cursor) {
+        return cursor >>> (64 - Slots.BITS - CURSOR_SHIFT);
+    }
+
     /** Passes live records to the visitor and collects expired ones for removal. */
     private final class Scan implements Index.SlotVisitor {
         final List<Long> expired = new ArrayList<>();

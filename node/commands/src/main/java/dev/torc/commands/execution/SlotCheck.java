@@ -60,6 +60,9 @@ final class SlotCheck {
         if (spec.group().equals("pubsub")) {
             return refusalOfChannels(view, client, spec, call);
         }
+        if (spec.name().equals("clusterscan")) { // its cursor has a slot like a key, but any node answers the first one
+            return call.is(1, "0") ? null : refusalOf(Slots.of(call.address(1), call.length(1)), view, client, spec);
+        }
         KeyPositions keys = call.keys(spec);
         if (keys.count() == 0) {
             return null;

@@ -6,6 +6,10 @@ import dev.torc.protocol.reply.ErrorReply;
 final class ClusterErrors {
     private ClusterErrors() {}
 
+    static final ErrorReply SLOT_OUT_OF_RANGE = ErrorReply.of("ERR Invalid or out of range slot");
+    static final ErrorReply BAD_CURSOR = ErrorReply.of("ERR Invalid cursor");
+    static final ErrorReply SLOT_TWICE = ErrorReply.of("ERR SLOT option can only be specified once");
+    static final ErrorReply CURSOR_OF_OTHER_SLOT = ErrorReply.of("ERR Cursor slot mismatch with SLOT argument");
     static final ErrorReply BAD_SLOT = ErrorReply.of("ERR Invalid slot");
 
     static final ErrorReply BAD_SLOT_OR_COUNT = ErrorReply.of("ERR Invalid slot or number of keys");

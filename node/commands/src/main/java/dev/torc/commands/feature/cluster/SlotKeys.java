@@ -52,6 +52,11 @@ final class SlotKeys {
         keys.forEach(call.reply()::bulk);
     }
 
+    /** Returns the slot in an argument, or -1 if it is none. */
+    static int slotOf(Call call, int i) {
+        return call.isInteger(i) && isSlot(call.integer(i)) ? (int) call.integer(i) : -1;
+    }
+
     private static boolean isSlot(long slot) {
         return slot >= 0 && slot < Slots.COUNT;
     }

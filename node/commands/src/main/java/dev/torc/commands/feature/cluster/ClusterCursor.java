@@ -1,0 +1,64 @@
+package dev.torc.commands.feature.cluster;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import dev.torc.store.Slots;
+
+/**
+ * The cursor of CLUSTERSCAN, written <code>process-{tag}-position</code>. The tag hashes to the slot, so clients send
+ * the cursor to the slot's node like a key.
+ *
+ * @param process names the process in whose order of keys the position counts; {@code 0} at the start of a slot
+ * @param position a cursor of SCAN within the slot
+ */
+record ClusterCursor(String process, int slot, long position) {
+    private static final Pattern FORM = Pattern.compile("([^{}]*)-\\{[^}]*}-(\\d{1,18})");
+
+    /** For each slot the first of the shortest texts of letters and digits that hash to it. Made at its first use. */
+    private static final class Tags {
+        private static final String LETTERS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+        static final String[] BY_SLOT = find();
+
+        private static String[] find() {
+            String[] tags = new String[Slots.COUNT];
+            List<String> shorter = List.of("");
+            int missing = tags.length;
+            while (missing > 0) {
+                List<String> texts = new ArrayList<>();
+                for (int i = 0; i < shorter.size() * LETTERS.length() && missing > 0; i++) {
+                    String text = shorter.get(i / LETTERS.length()) + LETTERS.charAt(i % LETTERS.length());
+                    texts.add(text);
+                    int slot = slotOf(text);
+                    if (tags[slot] == null) {
+                        tags[slot] = text;
+                        missing--;
+                    }
+                }
+                shorter = texts;
+            }
+            return tags;
+        }
+    }
+
+    static ClusterCursor startOf(int slot) {
+        return new ClusterCursor("0", slot, 0);
+    }
+
+    /** Returns null if the text is no cursor. */
+    static @Nullable ClusterCursor parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        return parts.matches() ? new ClusterCursor(parts.group(1), slotOf(text), Long.parseLong(parts.group(2))) : null;
+    }
+
+    static int slotOf(String key) {
+        return Slots.of(key.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    String text() {
+        return process + "-{" + Tags.BY_SLOT[slot] + "}-" + position;
+    }
+}

@@ -1,0 +1,188 @@
+package dev.torc.commands.feature.cluster;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.protocol.text.Glob;
+import dev.torc.store.KeyspaceWalks;
+import dev.torc.store.Record;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import dev.torc.store.Slots;
+import dev.torc.store.types.ValueType;
+
+/**
+ * CLUSTERSCAN: one iteration over the keys of all nodes, slot after slot. A key that exists all the time is replied at
+ * least once, also while slots move and primaries change.
+ *
+ * <p>Each process orders the keys of a slot by its own secret seed. So a cursor that another process has made begins
+ * its slot again.
+ */
+final class ClusterScan implements KeyspaceWalks.Visitor {
+    private static final Set<String> TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
+    private static final int PROCESS_DIGITS = 8;
+    private static final int WALKED_AT_ONCE = 1000;
+
+    /** Most bytes of the heap for the keys of one reply, whatever its COUNT. */
+    private static final long COLLECTED_BYTES_MAX = 16 << 20;
+
+    private static final int OBJECT_BYTES = 24;
+
+    private final Call call;
+    private final List<byte[]> keys = new ArrayList<>();
+    private long bytes;
+    private long count = 10;
+    private @Nullable String type;
+
+    /** The argument with the pattern, or 0. */
+    private int pattern;
+
+    /** The option SLOT, or -1. */
+    private int onlySlot = -1;
+
+    /** The slots whose keys this call replies. */
+    private int first;
+
+    private int last;
+
+    private ClusterScan(Call call) {
+        this.call = call;
+    }
+
+    static void scan(Call call, ClusterView view) {
+        ClusterScan scan = new ClusterScan(call);
+        if (!scan.readOptions()) {
+            return;
+        }
+        boolean begins = call.is(1, "0");
+        ClusterCursor cursor = begins ? null : ClusterCursor.parse(call.text(1));
+        if (!begins && cursor == null) {
+            call.reply().error(ClusterErrors.BAD_CURSOR);
+        } else if (cursor != null && scan.onlySlot >= 0 && cursor.slot() != scan.onlySlot) {
+            call.reply().error(ClusterErrors.CURSOR_OF_OTHER_SLOT);
+        } else {
+            scan.reply(scan.goOn(cursor, view));
+        }
+    }
+
+    private boolean readOptions() {
+        for (int i = 2; i < call.count(); i += 2) {
+            String error = i + 1 < call.count() ? readOption(i, i + 1) : Errors.SYNTAX.text();
+            if (error != null) {
+                call.reply().error(error);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the error to reply, or null. */
+    private @Nullable String readOption(int name, int value) {
+        if (call.is(name, "match")) {
+            pattern = Glob.matchesEverything(call.address(value), call.length(value)) ? 0 : value;
+            return null;
+        }
+        if (call.is(name, "type")) {
+            type = call.text(value).toLowerCase(Locale.ROOT);
+            return TYPES.contains(type) ? null : "ERR unknown type name '" + call.text(value) + "'";
+        }
+        if (call.is(name, "count")) {
+            if (!call.isInteger(value)) {
+                return Errors.NOT_AN_INTEGER.text();
+            }
+            count = call.integer(value);
+            return count < 1 ? Errors.SYNTAX.text() : null;
+        }
+        if (!call.is(name, "slot")) {
+            return Errors.SYNTAX.text();
+        }
+        if (onlySlot >= 0) {
+            return ClusterErrors.SLOT_TWICE.text();
+        }
+        onlySlot = SlotKeys.slotOf(call, value);
+        return onlySlot < 0 ? ClusterErrors.SLOT_OUT_OF_RANGE.text() : null;
+    }
+
+    /**
+     * Collects keys, and returns the next cursor; null when the iteration is complete.
+     *
+     * @param cursor null at the iteration's start
+     */
+    private @Nullable ClusterCursor goOn(@Nullable ClusterCursor cursor, ClusterView view) {
+        int ofPattern = pattern == 0 ? -1 : slotOfPattern(call.text(pattern));
+        int lowest = Math.max(0, Math.max(onlySlot, ofPattern));
+        int highest = Math.min(onlySlot < 0 ? Slots.COUNT - 1 : onlySlot, ofPattern < 0 ? Slots.COUNT - 1 : ofPattern);
+        if (lowest > highest || cursor != null && cursor.slot() > highest) {
+            return null;
+        }
+        if (cursor == null || cursor.slot() < lowest) {
+            return ClusterCursor.startOf(lowest);
+        }
+        first = cursor.slot();
+        last = first;
+        while (last < highest && view.has(last + 1)) {
+            last++;
+        }
+        ClusterCursor next = walk(cursor);
+        ClusterView now = Objects.requireNonNull(call.server().cluster()).view();
+        if (now.epoch() != view.epoch() || !view.has(first)) {
+            keys.clear(); // a slot may have left while it was walked, and its keys with it
+            return cursor;
+        }
+        return next != null || last == highest ? next : ClusterCursor.startOf(last + 1);
+    }
+
+    /** Returns the slot of all keys that match a pattern, or -1 if they may have any. */
+    private static int slotOfPattern(String pattern) {
+        int literal = 0;
+        while (literal < pattern.length() && "*?[\\".indexOf(pattern.charAt(literal)) < 0) {
+            literal++;
+        }
+        String head = pattern.substring(0, literal);
+        int open = head.indexOf('{');
+        boolean hasTag = open >= 0 && head.indexOf('}', open) > open + 1;
+        return hasTag || literal == pattern.length() ? ClusterCursor.slotOf(head) : -1;
+    }
+
+    /** Walks on from a cursor. Returns the next one, or null at the end of slot {@link #last}. */
+    private @Nullable ClusterCursor walk(ClusterCursor from) {
+        String process = call.server().process().runId().substring(0, PROCESS_DIGITS);
+        boolean isOwn = from.process().equals(process) && KeyspaceWalks.slotOfCursor(from.position()) == first;
+        long position = isOwn ? from.position() : KeyspaceWalks.cursorOfSlot(first);
+        for (long left = count; left > 0 && bytes < COLLECTED_BYTES_MAX; left -= WALKED_AT_ONCE) {
+            position = call.keyspace().walks().scan(call.db(), position, Math.min(left, WALKED_AT_ONCE), call.nowMs(), this);
+            if (position == 0 || KeyspaceWalks.slotOfCursor(position) > last) {
+                return null;
+            }
+        }
+        return new ClusterCursor(process, (int) KeyspaceWalks.slotOfCursor(position), position);
+    }
+
+    @Override
+    public void visit(long record) {
+        long layout = Record.layout(record);
+        long key = Record.keyAddress(record, layout);
+        int length = Record.keyLength(layout);
+        int slot = Slots.of(key, length);
+        if (slot >= first
+                && slot <= last
+                && (pattern == 0 || Glob.matches(call.address(pattern), call.length(pattern), key, length, false))
+                && (type == null || ValueType.ofRecord(record).name().equals(type))) {
+            keys.add(Record.keyToArray(record));
+            bytes += length + OBJECT_BYTES;
+        }
+    }
+
+    private void reply(@Nullable ClusterCursor next) {
+        Reply reply = call.reply();
+        reply.array(2);
+        reply.bulk(next == null ? "0" : next.text());
+        reply.array(keys.size());
+        keys.forEach(reply::bulk);
+    }
+}
