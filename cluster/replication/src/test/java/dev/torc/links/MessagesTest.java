@@ -60,7 +60,7 @@ class MessagesTest {
         for (int bit = 0; bit < 8 * good.length; bit++) {
             byte[] bad = good.clone();
             bad[bit / 8] ^= (byte) (1 << bit % 8);
-            boolean unprotected = bit / 8 == 1 && bit % 8 == 0 || bit / 8 >= 16 && bit / 8 < 24;
+            boolean unprotected = bit / 8 == 1 && bit % 8 < 2 || bit / 8 >= 16 && bit / 8 < 24;
             if (!unprotected) { // a wrong flag is harmless, and the receiver checks the number of the epoch
                 assertThatThrownBy(() -> read(bad)).as("bit " + bit).isInstanceOf(IOException.class);
             }

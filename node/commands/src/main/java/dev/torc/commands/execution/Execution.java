@@ -123,7 +123,7 @@ final class Execution {
     boolean concernsServer(CommandSpec spec) {
         Locking locking = registry.locking(spec);
         boolean locksKeys = locking == Locking.KEY || locking == Locking.KEYS; // PFDEBUG, which is an admin's, too
-        return locking == Locking.NONE && !spec.isFast() && !spec.isReadonly() && !spec.isWrite()
+        return locking == Locking.NONE && !spec.isFast() && !spec.isReadonly() && !spec.isWrite() && !spec.isBlocking()
                 || spec.isAdmin() && !locksKeys
                 || ClusterChange.isMadeBy(registry.handler(spec), server);
     }
@@ -227,6 +227,9 @@ final class Execution {
         if (call.client().postponed()) {
             reply.truncate(mark); // the command comes again
             return;
+        }
+        if (!call.isWaiting()) {
+            call.client().traffic().countCommand();
         }
         if (registry.mayWrite(spec)) {
             call.client().lastWrite(log.endPosition());

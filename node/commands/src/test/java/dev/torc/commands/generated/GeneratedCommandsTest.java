@@ -6,6 +6,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.commands.generated.Sample.Role;
 import dev.torc.memory.CheckedMode;
@@ -68,7 +69,7 @@ class GeneratedCommandsTest {
     }
 
     private static boolean hasKeys(CommandSpec spec) {
-        return !spec.keySpecs().isEmpty() && !spec.group().equals("pubsub");
+        return spec.keySpecs().stream().anyMatch(key -> !key.has(KeyFlag.NOT_KEY));
     }
 
     @BeforeAll

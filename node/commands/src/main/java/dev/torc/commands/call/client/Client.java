@@ -342,9 +342,6 @@ public final class Client {
     public void ran(long nowMs) {
         active(nowMs);
         commands++;
-        if (!postponed) {
-            traffic.countCommand();
-        }
     }
 
     /**

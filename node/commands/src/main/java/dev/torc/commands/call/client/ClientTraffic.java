@@ -14,7 +14,7 @@ public final class ClientTraffic {
         outputBytes += bytes;
     }
 
-    /** Counts a command that the client has sent. The commands of its scripts do not count. */
+    /** Counts a command that has run to its end, also within a transaction or a script. */
     public void countCommand() {
         commands++;
     }

@@ -1,9 +1,9 @@
 package dev.torc.commands.feature.cluster;
 
-import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.protocol.reply.ErrorReply;
@@ -47,7 +47,7 @@ public final class ClusterCommands {
                 .on("cluster|keyslot", inCluster((call, view) -> call.reply().integer(Hasher.slot(call.hash(2)))))
                 .on("cluster|countkeysinslot", inCluster(SlotKeys::count))
                 .on("cluster|getkeysinslot", inCluster(SlotKeys::list))
-.on("clusterscan", Locking.NONE, inCluster(ClusterScan::scan))
+                .on("clusterscan", Locking.NONE, inCluster(ClusterScan::scan))
                 .on("cluster|failover", inCluster(ClusterCommands::failOver))
                 .on("cluster|saveconfig", inCluster((call, view) -> call.reply().ok()));
         refuse(commands, ClusterErrors.NODES_JOIN, "meet");

@@ -1,12 +1,12 @@
 package dev.torc.commands.feature.cluster;
 
+import dev.torc.store.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import dev.torc.store.Slots;
 
 /**
  * The cursor of CLUSTERSCAN, written <code>process-{tag}-position</code>. The tag hashes to the slot, so clients send

@@ -7,14 +7,14 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.KeyspaceWalks;
 import dev.torc.store.Record;
+import dev.torc.store.Slots;
+import dev.torc.store.types.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import dev.torc.store.Slots;
-import dev.torc.store.types.ValueType;
 
 /**
  * CLUSTERSCAN: one iteration over the keys of all nodes, slot after slot. A key that exists all the time is replied at
@@ -155,7 +155,9 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         boolean isOwn = from.process().equals(process) && KeyspaceWalks.slotOfCursor(from.position()) == first;
         long position = isOwn ? from.position() : KeyspaceWalks.cursorOfSlot(first);
         for (long left = count; left > 0 && bytes < COLLECTED_BYTES_MAX; left -= WALKED_AT_ONCE) {
-            position = call.keyspace().walks().scan(call.db(), position, Math.min(left, WALKED_AT_ONCE), call.nowMs(), this);
+            position = call.keyspace()
+                    .walks()
+                    .scan(call.db(), position, Math.min(left, WALKED_AT_ONCE), call.nowMs(), this);
             if (position == 0 || KeyspaceWalks.slotOfCursor(position) > last) {
                 return null;
             }

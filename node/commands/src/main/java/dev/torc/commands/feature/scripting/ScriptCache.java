@@ -2,6 +2,7 @@ package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.stats.Activity;
 import dev.torc.script.value.LuaString;
 import java.util.Collections;
 import java.util.Comparator;
@@ -151,7 +152,10 @@ final class ScriptCache {
                 .sorted(Comparator.comparingLong(Use::at))
                 .limit(1 + bySha1.size() / 10)
                 .toList()
-                .forEach(use -> remove(use.entry()));
+                .forEach(use -> {
+                    remove(use.entry());
+                    Activity.of(server).count(Activity.Event.SCRIPT_EVICTED);
+                });
     }
 
     private void remove(Entry entry) {

@@ -1,12 +1,14 @@
 package dev.torc.commands.feature.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.ServerProcess;
+import dev.torc.store.Slots;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,7 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import dev.torc.store.Slots;
 
 /** Two servers have the same keys. A client follows the cursor and MOVED. */
 class ClusterScanTest {
@@ -50,8 +51,8 @@ class ClusterScanTest {
             all.add("key" + i);
         }
         for (int i = 0; i < 2000; i++) {
-all.add("{a}" + i);
-}
+            all.add("{a}" + i);
+        }
         for (int i = 0; i < servers.size(); i++) {
             CommandFixture server = servers.get(i);
             server.server().process(process(i));
@@ -70,10 +71,14 @@ all.add("{a}" + i);
         for (int slot = 0; slot < owners.length; slot++) {
             owners[slot] = (short) ownerOfSlot.applyAsInt(slot);
         }
-        List<Shard> shards = NODES.stream().map(node -> new Shard(node.id(), 1, node, List.of(), true)).toList();
+        List<Shard> shards = NODES.stream()
+                .map(node -> new Shard(node.id(), 1, node, List.of(), true))
+                .toList();
         epoch++;
         for (int i = 0; i < servers.size(); i++) {
-            servers.get(i).server().cluster(new FixedCluster(new ClusterView(epoch, NODES.get(i), shards, List.of(), owners)));
+            servers.get(i)
+                    .server()
+                    .cluster(new FixedCluster(new ClusterView(epoch, NODES.get(i), shards, List.of(), owners)));
         }
     }
 
@@ -87,7 +92,8 @@ all.add("{a}" + i);
             String reply = servers.getFirst().run(request);
             reply = reply.startsWith("-MOVED") ? servers.getLast().run(request) : reply;
             assertThat(reply).startsWith("*2");
-            List<String> texts = reply.lines().filter(line -> !line.matches("[*$].*")).toList();
+            List<String> texts =
+                    reply.lines().filter(line -> !line.matches("[*$].*")).toList();
             cursor = texts.getFirst();
             keys.addAll(texts.subList(1, texts.size()));
         } while (!cursor.equals("0"));
@@ -138,6 +144,7 @@ all.add("{a}" + i);
                 "0 x|-ERR syntax error"
             })
     void answersAsValkeyDoes(String arguments, String reply) {
-        assertThat(servers.getLast().run(("CLUSTERSCAN " + arguments).split(" ", -1))).contains(reply);
+        assertThat(servers.getLast().run(("CLUSTERSCAN " + arguments).split(" ", -1)))
+                .contains(reply);
     }
 }
