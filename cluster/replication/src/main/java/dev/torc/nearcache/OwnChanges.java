@@ -10,8 +10,8 @@ import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.server.TaskThread;
+import dev.torc.store.Notes;
 import java.io.IOException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,19 +48,30 @@ public final class OwnChanges implements AutoCloseable {
         if (journal == null) {
             return unknown(Bookmark.NONE);
         }
-        long nowMs = server.wallMs(); // read before the end, so that a write in between is only reported too early
+        long nowMs = completeMs(); // read before the end, so that a write in between is only reported too early
         Bookmark end = Bookmark.of(journal.epochs(), journal.endPosition());
         if (since.equals(end)) {
-            return new ChangesSince.Own(position, nowMs, List.of(), List.of(), false);
+            return ChangesSince.Own.nothing(position, nowMs);
         }
         return LateAnswer.ask(client, new Question(position, keysMax), asked -> {
             if (thread.waiting() < WAITING_MAX) {
                 thread.submit(() -> asked.answer(read(journal, since, end, nowMs, keysMax)));
             } else {
-                asked.answer(
-                        new ChangesSince.Own(position, 0, List.of(), List.of(), false)); // the relay will ask again
+                asked.answer(ChangesSince.Own.nothing(position, 0)); // the relay will ask again
             }
         });
+    }
+
+    /**
+     * Returns the time before which all writes are in the journal. A waiting pattern holds it up: until its walk has
+     * deleted them, old values may still be told to other regions.
+     */
+    private long completeMs() {
+        long completeMs = server.wallMs();
+        for (Notes.Note pattern : server.keyspace().notes().of(Notes.MATCH)) {
+            completeMs = pattern.db() == 0 ? Math.min(completeMs, pattern.number() - 1) : completeMs;
+        }
+        return completeMs;
     }
 
     @Override
@@ -69,7 +80,7 @@ public final class OwnChanges implements AutoCloseable {
     }
 
     private static ChangesSince.Own unknown(Bookmark end) {
-        return new ChangesSince.Own(end.toString(), 0, null, List.of(), false);
+        return ChangesSince.Own.unknown(end.toString());
     }
 
     /** @param end end of the journal at the time {@code endMs} */
@@ -100,6 +111,7 @@ public final class OwnChanges implements AutoCloseable {
                 reached >= end.position() ? endMs : 0,
                 names.keys(),
                 names.tags(),
-                names.isEmptied());
+                names.isEmptied(),
+                names.patterns());
     }
 }

@@ -2,17 +2,21 @@ package dev.torc.nearcache;
 
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
+import dev.torc.store.Notes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * The keys and tags that clients have changed in a part of the journal, without duplicates. The part ends when there
- * are enough.
+ * The keys, tags and patterns that clients have changed in a part of the journal, without duplicates. The part ends
+ * when there are enough.
  */
 final class OwnNames {
     private static final long BYTES_MAX = 8 << 20;
@@ -22,6 +26,7 @@ final class OwnNames {
     private final List<byte[]> keys = new ArrayList<>();
     private final Set<ByteBuffer> seen = new HashSet<>();
     private final Set<Integer> tags = new LinkedHashSet<>();
+    private final Map<String, Long> patterns = new LinkedHashMap<>();
     private long bytes;
     private boolean emptied;
     private long reached;
@@ -33,7 +38,7 @@ final class OwnNames {
 
     /** Returns whether further frames must wait for the next answer. */
     boolean isFull() {
-        return keys.size() + tags.size() >= keysMax || bytes >= BYTES_MAX;
+        return keys.size() + tags.size() + patterns.size() >= keysMax || bytes >= BYTES_MAX;
     }
 
     /** Adds a frame's changes, unless there are already enough. */
@@ -61,7 +66,7 @@ final class OwnNames {
                     tags.add(hashes.getInt());
                 }
             }
-            case NOTE -> {}
+            case NOTE -> addNote(change);
             case SET, DELETE, EXPIRE_AT, SET_RANGE, EDIT, EXTEND -> {
                 byte[] key = change.keyToArray();
                 if (change.db() == 0 && seen.add(ByteBuffer.wrap(key))) {
@@ -69,6 +74,13 @@ final class OwnNames {
                     bytes += key.length;
                 }
             }
+        }
+    }
+
+    private void addNote(Change note) {
+        String text = new String(note.valueToArray(), StandardCharsets.ISO_8859_1);
+        if (note.db() == 0 && note.number() != 0 && text.startsWith(Notes.MATCH)) {
+            patterns.merge(text.substring(Notes.MATCH.length()), note.number(), Math::max);
         }
     }
 
@@ -83,6 +95,10 @@ final class OwnNames {
 
     List<Integer> tags() {
         return List.copyOf(tags);
+    }
+
+    Map<String, Long> patterns() {
+        return patterns;
     }
 
     boolean isEmptied() {

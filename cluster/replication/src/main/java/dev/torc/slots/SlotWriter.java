@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 
 /**
  * Changes keys of slots that a primary does not own yet or any more. It writes them like a client, through the journal,
- * so that replicas and disk follow. While the journal is full it waits without locks. Not thread-safe.
+ * so that replicas and disk follow. Other regions do not hear of it, because no client has changed these keys here.
+ * While the journal is full it waits without locks. Not thread-safe.
  */
 final class SlotWriter implements AutoCloseable {
     /** Number of bytes of records that are deleted under one lock. This takes some hundred microseconds. */
@@ -67,7 +68,7 @@ final class SlotWriter implements AutoCloseable {
                 // This must be checked under the lock, because the journal's memory is only freed after all partitions
                 // were locked.
                 if (log.hasRoomFor(bytes)) {
-                    ChangeReplay.adoptLocked(keyspace, change, key, nowMs);
+                    partition.follow(() -> ChangeReplay.adoptLocked(keyspace, change, key, nowMs));
                     return;
                 }
             } finally {
@@ -126,7 +127,7 @@ final class SlotWriter implements AutoCloseable {
                     return done;
                 }
                 if (log.hasRoomFor(4 * names.length())) {
-                    deleted[0] += deleteNamed();
+                    partition.follow(() -> deleted[0] += deleteNamed());
                     return done;
                 }
             } finally {

@@ -4,6 +4,7 @@ import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.server.TestClient;
+import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OwnChangesTest {
     private static final int MANY = 10_000;
 
-    private record Own(String position, long asOfMs, List<String> keys, int tags, boolean emptied) {}
+    private record Own(
+            String position, long asOfMs, List<String> keys, int tags, boolean emptied, List<String> patterns) {}
 
     @TempDir
     Path directory;
@@ -42,7 +44,7 @@ class OwnChangesTest {
 
     private static Own since(Node node, String position, int count) throws IOException {
         try (TestClient client = node.connect()) {
-            assertThat(client.ask("torc changes " + position + " " + count)).isEqualTo("*6");
+            assertThat(client.ask("torc changes " + position + " " + count)).isEqualTo("*8");
             assertThat(client.reply()).isEqualTo("server");
             String end = client.reply();
             long asOfMs = number(client.reply());
@@ -55,7 +57,14 @@ class OwnChangesTest {
             for (int i = 0; i < tags; i++) {
                 number(client.reply());
             }
-            return new Own(end, asOfMs, keys < 0 ? List.of("unknown") : names, tags, number(client.reply()) == 1);
+            boolean emptied = number(client.reply()) == 1;
+            List<String> patterns = new ArrayList<>();
+            for (long left = number(client.reply()); left > 0; left--) {
+                assertThat(client.reply()).isEqualTo("*2");
+                patterns.add(client.reply());
+                assertThat(number(client.reply())).isPositive();
+            }
+            return new Own(end, asOfMs, keys < 0 ? List.of("unknown") : names, tags, emptied, patterns);
         }
     }
 
@@ -137,6 +146,27 @@ class OwnChangesTest {
         Own own = since(node, start, MANY);
         assertThat(own.emptied).isEqualTo(emptied);
         assertThat(own.keys).containsExactlyInAnyOrder(keys.isEmpty() ? new String[0] : keys.split(" "));
+        assertThat(own.patterns).isEmpty();
+    }
+
+    @Test
+    void aPatternIsReportedAtOnceAndHoldsUpTheTimeUntilItsWalkEnds() throws IOException {
+        Node node = node();
+        node.ask("set page:1 v");
+        String start = node.ask("client position");
+        Keyspace keyspace = node.server().state().keyspace();
+        keyspace.hold(Keyspace.Hold.HANDOVER, true); // the walk waits
+        node.ask("invalidate match page:*");
+        long acknowledgedMs = System.currentTimeMillis();
+        awaitTrue(() -> System.currentTimeMillis() > acknowledgedMs + 1);
+
+        Own waiting = since(node, start, MANY);
+        keyspace.hold(Keyspace.Hold.HANDOVER, false);
+
+        assertThat(waiting.patterns).containsExactly("page:*");
+        assertThat(waiting.asOfMs).isBetween(1L, acknowledgedMs);
+        awaitTrue(() -> since(node, waiting.position, MANY).asOfMs > acknowledgedMs);
+        assertThat(since(node, waiting.position, MANY).keys).containsExactly("page:1");
     }
 
     @Test

@@ -17,27 +17,31 @@ final class ClockSender extends Worker {
     private static final Logger LOG = LoggerFactory.getLogger(ClockSender.class);
     private static final long PAUSE_MS = 250;
 
+    private record Reached(long timeMs, Set<String> shards) {}
+
     private final EventSender sender;
-    private final int partitions;
     private final Supplier<Set<String>> shards;
     private final Supplier<Map<String, Long>> heard;
-    private final Map<String, Long> reached = new ConcurrentHashMap<>();
+    private final Map<String, Reached> reached = new ConcurrentHashMap<>();
 
     /**
      * @param shards names of all shards of the region
      * @param heard up to when this region has everything from others
      */
-    ClockSender(EventSender sender, int partitions, Supplier<Set<String>> shards, Supplier<Map<String, Long>> heard) {
+    ClockSender(EventSender sender, Supplier<Set<String>> shards, Supplier<Map<String, Long>> heard) {
         super(Thread.ofVirtual().name("clock"));
         this.sender = sender;
-        this.partitions = partitions;
         this.shards = shards;
         this.heard = heard;
     }
 
-    /** All that the shard wrote before this time is in Kafka. */
-    void reached(String shard, long timeMs) {
-        reached.put(shard, timeMs);
+    /**
+     * Called when all that the shard wrote before this time is in Kafka.
+     *
+     * @param known the shards that its primary knew then. One of them may have got its slots just now
+     */
+    void reached(String shard, long timeMs, Set<String> known) {
+        reached.put(shard, new Reached(timeMs, known));
     }
 
     /** Another relay tells this shard from now on. */
@@ -51,9 +55,13 @@ final class ClockSender extends Worker {
             try {
                 Thread.sleep(PAUSE_MS);
                 Map<String, Long> times = new HashMap<>();
-                shards.get().forEach(shard -> times.put(shard, reached.getOrDefault(shard, 0L)));
+                shards.get().forEach(shard -> times.put(shard, 0L));
+                reached.forEach((shard, now) -> {
+                    now.shards.forEach(known -> times.putIfAbsent(known, 0L));
+                    times.put(shard, now.timeMs);
+                });
                 if (times.values().stream().anyMatch(time -> time > 0)) {
-                    sender.toAll(new Event.Clock(partitions, times, heard.get()));
+                    sender.toAll(partitions -> new Event.Clock(partitions, times, heard.get()));
                 }
             } catch (IOException e) {
                 LOG.debug("A clock was not sent; the next one follows", e);

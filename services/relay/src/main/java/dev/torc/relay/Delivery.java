@@ -32,7 +32,7 @@ final class Delivery {
                 List.of(Stream.<Object>concat(Stream.of("REGION", "FORGET", "TAG"), tags.hashes().stream())
                         .toList());
             case Event.Forget slots -> forget(slots);
-            case Event.Key _, Event.Clock _, Event.Digests _ -> List.of();
+            case Event.Key _, Event.Match _, Event.Clock _, Event.Digests _ -> List.of();
         };
     }
 
@@ -58,6 +58,10 @@ final class Delivery {
             if (events.get(i) instanceof Event.Key) {
                 keys.add(i);
             }
+            if (events.get(i) instanceof Event.Match match) {
+                merge(events, keys, refusals);
+                follow(match);
+            }
             for (List<Object> command : forAllShards(events.get(i))) {
                 merge(events, keys, refusals);
                 if (!refusals.containsKey(i)) {
@@ -67,6 +71,14 @@ final class Delivery {
         }
         merge(events, keys, refusals);
         return refusals;
+    }
+
+    private void follow(Event.Match match) throws IOException {
+        if (PatternReplay.apply(nodes, match)) {
+            traffic.merged();
+        } else {
+            traffic.refused("a node is too old to follow INVALIDATE MATCH");
+        }
     }
 
     /** Runs a command at the first primary that is reached. */

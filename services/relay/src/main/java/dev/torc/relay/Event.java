@@ -1,5 +1,6 @@
 package dev.torc.relay;
 
+import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -9,6 +10,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,6 +128,38 @@ sealed interface Event {
     }
 
     /**
+     * INVALIDATE MATCH: keys of some slots whose names match a pattern are out of date.
+     *
+     * @param asOfMs replicated values that were written after this time stay
+     * @param slots at least one, all of one partition
+     */
+    record Match(byte[] pattern, long asOfMs, SlotSet slots) implements Event {
+        private static final char TYPE = 'M';
+
+        @Override
+        public byte[] recordKey() {
+            return pattern;
+        }
+
+        @Override
+        public byte[] recordValue() {
+            return concat(TYPE, (asOfMs + " " + slots).getBytes(StandardCharsets.US_ASCII));
+        }
+
+        int firstSlot() {
+            return IntStream.range(0, Slots.COUNT)
+                    .filter(slots::contains)
+                    .findFirst()
+                    .orElse(0);
+        }
+
+        static Match read(byte[] pattern, String text) {
+            String[] words = text.split(" ", 3);
+            return new Match(pattern, Long.parseLong(words[0]), SlotSet.parse(words.length > 1 ? words[1] : ""));
+        }
+    }
+
+    /**
      * Digests of the replicated keys in some slots. Who has others answers with the events of these slots.
      *
      * @param rounds how often regions may still answer each other about these slots
@@ -181,10 +215,11 @@ sealed interface Event {
                 case Tags.TYPE -> Tags.read(ByteBuffer.wrap(body));
                 case Clock.TYPE -> Clock.read(body);
                 case Forget.TYPE -> Forget.read(new String(body, StandardCharsets.US_ASCII));
+                case Match.TYPE -> key == null ? null : Match.read(key, new String(body, StandardCharsets.US_ASCII));
                 case Digests.TYPE -> Digests.read(new String(body, StandardCharsets.US_ASCII));
                 default -> null;
             };
-        } catch (NumberFormatException e) {
+        } catch (IllegalArgumentException e) {
             return null;
         }
     }

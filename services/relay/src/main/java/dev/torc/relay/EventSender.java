@@ -2,98 +2,122 @@ package dev.torc.relay;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import org.apache.kafka.clients.producer.Callback;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes events into the own region's topic. Any thread. */
-final class EventSender {
-    private static final Logger LOG = LoggerFactory.getLogger(EventSender.class);
-
+final class EventSender implements OwnTopic {
     private final Producer<byte[], byte[]> producer;
     private final String topic;
-    private final int partitions;
-    private final Traffic traffic;
 
-    EventSender(Producer<byte[], byte[]> producer, String topic, int partitions, Traffic traffic) {
+    EventSender(Producer<byte[], byte[]> producer, String topic) {
         this.producer = producer;
         this.topic = topic;
-        this.partitions = partitions;
-        this.traffic = traffic;
     }
 
-    /** Sends an event to all partitions, without waiting for the brokers. */
-    void toAll(Event event) throws IOException {
-        Batch batch = new Batch();
-        for (int partition = 0; partition < partitions; partition++) {
-            batch.sendTo(partition, event);
+    /** The producer knows the number from its metadata, which it renews in the background. */
+    @Override
+    public int partitions() throws IOException {
+        try {
+            return producer.partitionsFor(topic).size();
+        } catch (KafkaException | IllegalStateException e) {
+            throw failure(e);
         }
     }
 
-    /** Events that are sent at once, and confirmed together. */
-    final class Batch implements Callback {
+    @Override
+    public Batch batch() throws IOException {
+        return new Records(partitions());
+    }
+
+    /**
+     * Sends an event to all partitions that earlier events may be in, without waiting for the brokers.
+     *
+     * @param event for a number of partitions
+     */
+    void toAll(IntFunction<Event> event) throws IOException {
+        Records records = new Records(partitions());
+        Event same = event.apply(records.partitions);
+        for (int partition = 0; partition < records.partitions; partition++) {
+            records.sendTo(partition, same);
+        }
+    }
+
+    private final class Records implements Batch {
+        private final int partitions;
+        private final List<byte[]> tooLarge = new ArrayList<>();
         private int open;
         private @Nullable Exception failure;
 
-        /** Sends an event that concerns a slot. It waits if too much is on its way already. */
-        void send(int slot, Event event) throws IOException {
+        Records(int partitions) {
+            this.partitions = partitions;
+        }
+
+        @Override
+        public void send(int slot, Event event) throws IOException {
             sendTo(Topics.partition(slot, partitions), event);
         }
 
         private void sendTo(int partition, Event event) throws IOException {
+            byte[] key = event instanceof Event.Key changed ? changed.key() : null; // the value is not kept
             synchronized (this) {
                 open++;
             }
             try {
-                producer.send(new ProducerRecord<>(topic, partition, event.recordKey(), event.recordValue()), this);
-            } catch (InterruptException e) {
-                throw interrupted();
+                producer.send(
+                        new ProducerRecord<>(topic, partition, event.recordKey(), event.recordValue()),
+                        (_, problem) -> completed(key, problem));
             } catch (KafkaException | IllegalStateException e) {
-                throw new IOException("Kafka: " + e.getMessage(), e);
+                throw failure(e);
             }
+            requireNoFailure(); // each further event could wait as long for a broker as this one has
         }
 
-        @Override
-        public synchronized void onCompletion(@Nullable RecordMetadata at, @Nullable Exception problem) {
+        private synchronized void completed(byte @Nullable [] key, @Nullable Exception problem) {
             open--;
-            if (problem instanceof RecordTooLargeException) {
-                traffic.tooLarge();
-                LOG.warn("An event is too large for other regions: {}", problem.getMessage());
+            boolean isTooLarge =
+                    problem instanceof RecordTooLargeException || problem instanceof RecordBatchTooLargeException;
+            if (isTooLarge && key != null) {
+                tooLarge.add(key);
             } else if (problem != null) {
                 failure = problem;
             }
             notifyAll();
         }
 
-        /**
-         * Waits until Kafka has all events of the batch.
-         *
-         * @throws IOException if it may not have some of them
-         */
-        synchronized void await() throws IOException {
+        private synchronized void requireNoFailure() throws IOException {
+            Exception problem = failure;
+            if (problem != null) {
+                throw failure(problem);
+            }
+        }
+
+        @Override
+        public synchronized List<byte[]> await() throws IOException {
             try {
                 while (open > 0) {
                     wait();
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw interrupted();
+                throw new InterruptedIOException("interrupted");
             }
-            Exception problem = failure;
-            if (problem != null) {
-                throw new IOException("Kafka: " + problem.getMessage(), problem);
-            }
+            requireNoFailure();
+            return List.copyOf(tooLarge);
         }
     }
 
-    private static InterruptedIOException interrupted() {
-        return new InterruptedIOException("interrupted");
+    private static IOException failure(Exception e) {
+        return e instanceof InterruptException
+                ? new InterruptedIOException("interrupted")
+                : new IOException("Kafka: " + e.getMessage(), e);
     }
 }

@@ -7,8 +7,6 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** The region's own cluster. */
 record Home(Cluster cluster) {
@@ -35,16 +33,5 @@ record Home(Cluster cluster) {
                         + region + "'; see their settings region and regions)");
             }
         }
-    }
-
-    /** Returns the primary of each shard, by the shard's name. */
-    Map<String, Node> shards() throws IOException {
-        Map<String, Node> shards = new LinkedHashMap<>();
-        for (Node primary : cluster.now().primaries()) {
-            try (NodeClient client = connect(primary)) {
-                shards.put(client.call("TORC", "CHANGES", NOWHERE, "1").item(0).text(), primary);
-            }
-        }
-        return shards;
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param given properties of Kafka's clients, for TLS and SASL among others
  */
 record KafkaAccess(String brokers, Properties given) {
-    /** The largest event. Topics are made for it. */
+    /** The largest event. Topics are made for it, where the brokers allow that. */
     static final int EVENT_BYTES_MAX = 16 << 20;
 
     private static final int BUFFER_BYTES = 64 << 20;
@@ -69,9 +69,11 @@ record KafkaAccess(String brokers, Properties given) {
                                 "compression.type", "lz4",
                                 "buffer.memory", BUFFER_BYTES,
                                 "max.block.ms", 20_000,
+                                "metadata.max.age.ms", 10_000,
                                 "request.timeout.ms", 10_000,
-                                "delivery.timeout.ms", 20_000),
-                        Map.of("acks", "all", "enable.idempotence", true, "max.request.size", EVENT_BYTES_MAX + 4_096)),
+                                "delivery.timeout.ms", 20_000,
+                                "max.request.size", EVENT_BYTES_MAX + 4_096),
+                        Map.of("acks", "all", "enable.idempotence", true)),
                 new ByteArraySerializer(),
                 new ByteArraySerializer());
     }

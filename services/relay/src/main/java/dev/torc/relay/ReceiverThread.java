@@ -34,7 +34,7 @@ final class ReceiverThread extends Worker {
     private record Mending(EventSender sender, Repair repair) implements Receiver.Mending {
         @Override
         public void ask(List<Event.Digests> questions) throws IOException {
-            EventSender.Batch batch = sender.new Batch();
+            OwnTopic.Batch batch = sender.batch();
             for (Event.Digests question : questions) {
                 batch.send(question.firstSlot(), question);
             }

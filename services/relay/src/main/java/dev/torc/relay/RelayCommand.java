@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
         })
 public final class RelayCommand implements Callable<Integer> {
     private static final int PARTITIONS_MAX = 1_000;
+    private static final int COPIES_MAX = 100;
     private static final long LOOK_MS = 100;
 
     @Option(names = "--region", required = true, paramLabel = "NAME", description = "the region of the cluster")
@@ -53,6 +54,19 @@ public final class RelayCommand implements Callable<Integer> {
     private int partitions = 12;
 
     @Option(
+            names = "--copies",
+            paramLabel = "N",
+            description = "replication factor of the region's topics, if they are made now (default: 3, or as many as"
+                    + " there are brokers)")
+    private @Nullable Integer copies;
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "begins the names of all topics and consumer groups, such as staging. (default: none)")
+    private String prefix = "";
+
+    @Option(
             names = "--mend-rate",
             paramLabel = "BYTES",
             description = "to send in a second after a gap, to mend what was missed (default: ${DEFAULT-VALUE})")
@@ -69,14 +83,18 @@ public final class RelayCommand implements Callable<Integer> {
         if (partitions < 1 || partitions > PARTITIONS_MAX) {
             throw terminal.wrongOption("--partitions " + partitions + " (expected: 1 to " + PARTITIONS_MAX + ")");
         }
+        if (copies != null && (copies < 1 || copies > COPIES_MAX)) {
+            throw terminal.wrongOption("--copies " + copies + " (expected: 1 to " + COPIES_MAX + ")");
+        }
+        TopicSetup.Shape shape = new TopicSetup.Shape(partitions, copies == null ? 0 : copies);
         CountDownLatch end = new CountDownLatch(1);
         try (Interruption _ = new Interruption(end::countDown)) {
-            Topics topics = new Topics(region);
+            Topics topics = new Topics(prefix, region);
             Home home = new Home(server.cluster());
             home.checkRegion(region);
             ProgressLine line = terminal.progress();
             try (Relay relay =
-                    new Relay(topics, home, KafkaAccess.of(kafka, kafkaConfig), partitions, Quantity.bytes(mendRate))) {
+                    new Relay(topics, home, KafkaAccess.of(kafka, kafkaConfig), shape, Quantity.bytes(mendRate))) {
                 while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                     relay.checkWorking();
                     line.showIfDue(() -> "Shards " + String.join(" ", relay.shards()) + ": "

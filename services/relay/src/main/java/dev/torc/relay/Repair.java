@@ -43,7 +43,6 @@ final class Repair extends Worker {
     private static final long PATIENCE_MS = 10_000;
     private static final long RETRY_MS = 1_000;
     private static final long LOOK_MS = 100;
-    private static final long FORGET_PAUSE_MS = 20;
 
     /** The slot's events are to be sent. */
     private static final byte SEND = 4;
@@ -51,8 +50,8 @@ final class Repair extends Worker {
     /** The lower bits: 0, or 1 + rounds of the digests that are to be sent. */
     private static final byte ROUNDS = 3;
 
-    private final EventSender sender;
-    private final int partitions;
+    private final OwnTopic topic;
+    private final KeyEvents keyEvents;
     private final RateLimit rate;
     private final Traffic traffic;
     private final BlockingQueue<Event.Digests> others = new ArrayBlockingQueue<>(WAITING_MAX);
@@ -64,35 +63,17 @@ final class Repair extends Worker {
     /** Counts the calls of {@link #resend}. Guarded by {@code toDo}. */
     private long gaps;
 
-    private final ClusterClient calls;
+    private final ConnectedNodes calls;
     private boolean isFailing;
 
     /** @param bytesPerSecond that mending may send */
-    Repair(Home home, EventSender sender, int partitions, long bytesPerSecond, Traffic traffic) {
+    Repair(Home home, OwnTopic topic, long bytesPerSecond, Traffic traffic) {
         super(Thread.ofVirtual().name("repair"));
-        this.sender = sender;
-        this.partitions = partitions;
+        this.topic = topic;
         this.rate = new RateLimit(bytesPerSecond);
         this.traffic = traffic;
-        this.calls = home.calls(PATIENCE_MS);
-    }
-
-    /**
-     * Has other regions forget their values of these slots, as they may be old. It takes some seconds for many slots,
-     * so that databases are not asked for all values at once.
-     */
-    void forgetElsewhere(int firstSlot, int lastSlot) throws IOException, InterruptedException {
-        for (int first = firstSlot; first <= lastSlot; ) {
-            int last = first;
-            while (last < lastSlot && last - first < TOGETHER - 1 && partition(last + 1) == partition(first)) {
-                last++;
-            }
-            EventSender.Batch batch = sender.new Batch();
-            batch.send(first, new Event.Forget(first, last));
-            batch.await();
-            Thread.sleep(FORGET_PAUSE_MS);
-            first = last + 1;
-        }
+        this.calls = new ConnectedNodes(home, PATIENCE_MS);
+        this.keyEvents = new KeyEvents(calls, topic, traffic);
     }
 
     /** Compares the replicated keys of these slots with all other regions, later. */
@@ -129,13 +110,9 @@ final class Repair extends Worker {
         }
     }
 
-    private int partition(int slot) {
-        return Topics.partition(slot, partitions);
-    }
-
     @Override
     void run() {
-        try (ClusterClient _ = calls) {
+        try (ConnectedNodes _ = calls) {
             Event.Digests digests = null; // stays over a failure, for the next attempt
             while (!isClosing()) {
                 try {
@@ -237,13 +214,17 @@ final class Repair extends Worker {
                 .filter(slot -> (what[slot - first] & SEND) != 0)
                 .boxed()
                 .toList());
-        EventSender.Batch batch = sender.new Batch();
+        if (Arrays.equals(what, new byte[TOGETHER])) {
+            return;
+        }
+        int partitions = topic.partitions();
+        OwnTopic.Batch batch = topic.batch();
         for (int i = 0; i < TOGETHER; ) {
             int rounds = (what[i] & ROUNDS) - 1;
             int next = i + 1;
             while (next < TOGETHER
                     && (what[next] & ROUNDS) - 1 == rounds
-                    && partition(first + next) == partition(first + i)) {
+                    && first + next <= Topics.lastOfPartition(first + i, partitions)) {
                 next++;
             }
             if (rounds >= 0) {
@@ -256,9 +237,12 @@ final class Repair extends Worker {
 
     /** Sends all events of some slots, and waits until Kafka has them. */
     private void sendEvents(List<Integer> slots) throws IOException, InterruptedException {
+        if (slots.isEmpty()) {
+            return;
+        }
         Deque<ClusterClient.Request> pages = new ArrayDeque<>();
         slots.forEach(slot -> pages.add(page(slot, "0")));
-        EventSender.Batch batch = sender.new Batch();
+        OwnTopic.Batch batch = topic.batch();
         while (!pages.isEmpty()) {
             List<ClusterClient.Request> some = new ArrayList<>();
             while (some.size() < PAGES_AT_ONCE && !pages.isEmpty()) {
@@ -275,7 +259,7 @@ final class Repair extends Worker {
             });
             rate.take(bytes[0]);
         }
-        batch.await();
+        keyEvents.await(batch);
     }
 
     private static ClusterClient.Request page(int slot, String cursor) {
@@ -283,7 +267,7 @@ final class Repair extends Worker {
     }
 
     /** Sends pairs of a key and its state. Returns their bytes. */
-    private long send(int slot, List<RespValue> events, EventSender.Batch batch) throws IOException {
+    private long send(int slot, List<RespValue> events, OwnTopic.Batch batch) throws IOException {
         long bytes = 0;
         for (int i = 0; i + 1 < events.size(); i += 2) {
             byte[] key = events.get(i).bytes();

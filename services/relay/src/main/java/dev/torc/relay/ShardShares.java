@@ -2,7 +2,6 @@ package dev.torc.relay;
 
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,72 +10,70 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which shards this relay tells to other regions. A compacted topic has the position of each shard. Who has a
- * partition of it, by Kafka's consumer group, tells the shards whose positions lie there, and begins by reading them.
+ * Decides which shards this relay tells to other regions. A compacted topic has the progress of each shard. Who has a
+ * partition of it, by Kafka's consumer group, tells the shards whose progress lies there, and begins by reading it.
  * When a relay dies, the group gives its partitions to others. For some seconds two relays may tell the same shard,
  * which does no harm: events may come twice.
  */
 final class ShardShares extends Worker {
-    /** Starts and ends the work for a shard. */
+    /** Starts and ends the work for a shard. Its primary is null if it has left the cluster. */
     interface Work {
-        void begin(String shard, Node primary, String position);
+        /** @param isFounding whether the region had this shard before any relay has told anything */
+        void begin(String shard, @Nullable Node primary, ShardProgress start, boolean isFounding);
 
-        /** Tells a shard's primary of now to whoever works for it. */
-        void goOn(String shard, Node primary);
+        /** Passes on who is a shard's primary now. Returns false if the shard has left, and all of it is told. */
+        boolean goOn(String shard, @Nullable Node primary);
 
         void end(String shard);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardShares.class);
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration ANSWER = Duration.ofSeconds(5);
     private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Consumer<byte[], byte[]> consumer;
-    private final Producer<byte[], byte[]> producer;
-    private final String topic;
-    private final int partitions;
-    private final Home home;
+    private final SavedProgress saved;
+    private final ConnectedNodes nodes;
     private final Work work;
-    private final Map<String, String> positions = new HashMap<>();
+    private final Map<String, ShardProgress> progress = new HashMap<>();
 
-    /** Partitions whose positions are not all read yet, and where they end. */
+    /** Partitions that this relay has got, and whose ends it does not know yet. */
+    private final Set<TopicPartition> assigned = new HashSet<>();
+
+    /** Partitions that are not read up to their ends yet. */
     private final Map<TopicPartition, Long> unread = new HashMap<>();
 
     /** Partitions whose shards this relay tells. */
     private final Set<Integer> mine = new HashSet<>();
 
-    private final Set<String> working = new HashSet<>();
+    /** The partition of each shard that this relay tells. */
+    private final Map<String, Integer> working = new HashMap<>();
+
+    /** The shards of a region whose topic was empty when this relay started; null before that is known. */
+    private @Nullable Set<String> founders;
+
     private volatile Set<String> known = Set.of();
     private boolean isFailing;
 
-    /**
-     * @param consumer that no other thread uses
-     * @param topic with the positions
-     */
-    ShardShares(
-            Consumer<byte[], byte[]> consumer,
-            Producer<byte[], byte[]> producer,
-            String topic,
-            int partitions,
-            Home home,
-            Work work) {
+    /** @param consumer that no other thread uses */
+    ShardShares(Consumer<byte[], byte[]> consumer, SavedProgress saved, Home home, Work work) {
         super(Thread.ofPlatform().name("shares").daemon());
         this.consumer = consumer;
-        this.producer = producer;
-        this.topic = topic;
-        this.partitions = partitions;
-        this.home = home;
+        this.saved = saved;
+        this.nodes = new ConnectedNodes(home, 0);
         this.work = work;
     }
 
@@ -85,105 +82,118 @@ final class ShardShares extends Worker {
         return known;
     }
 
-    /** Remembers how far a shard is. Any thread. */
-    void save(String shard, String position) {
-        producer.send(new ProducerRecord<>(topic, partition(shard), bytes(shard), bytes(position)), (_, problem) -> {
-            if (problem != null) { // the next relay then repeats a little more
-                LOG.debug("The position of shard {} is not saved: {}", shard, problem.getMessage());
-            }
-        });
-    }
-
-    private int partition(String shard) {
-        return Math.floorMod(shard.hashCode(), partitions);
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
     @Override
     void run() {
         long lookedNs = System.nanoTime() - LOOK_NS;
-        try {
-            consumer.subscribe(List.of(topic), new Listener());
+        try (ConnectedNodes _ = nodes) {
+            consumer.subscribe(List.of(saved.topic()), new Listener());
             while (!isClosing()) {
-                remember(consumer.poll(POLL));
-                unread.entrySet().removeIf(partition -> {
-                    boolean isRead = consumer.position(partition.getKey()) >= partition.getValue();
-                    return isRead && mine.add(partition.getKey().partition());
-                });
-                if (System.nanoTime() - lookedNs > LOOK_NS) {
-                    look();
-                    lookedNs = System.nanoTime();
+                try {
+                    if (founders != null) {
+                        read();
+                    }
+                    if (founders == null || System.nanoTime() - lookedNs > LOOK_NS) {
+                        lookedNs = System.nanoTime();
+                        look();
+                        isFailing = false;
+                    }
+                } catch (IOException | RetriableException e) {
+                    if (!isFailing) {
+                        LOG.warn("The relay cannot find out which shards are its own now: {}", e.getMessage());
+                        isFailing = true;
+                    }
+                    Thread.sleep(POLL);
                 }
             }
-        } catch (WakeupException e) {
+        } catch (WakeupException | InterruptedException e) {
             LOG.debug("Leaving the group");
         } finally {
-            List.copyOf(working).forEach(this::end);
+            List.copyOf(working.keySet()).forEach(this::end);
             consumer.close();
         }
     }
 
-    private void remember(Iterable<ConsumerRecord<byte[], byte[]>> records) {
-        for (ConsumerRecord<byte[], byte[]> each : records) {
-            if (each.key() != null && each.value() != null) {
-                positions.put(
-                        new String(each.key(), StandardCharsets.UTF_8),
-                        new String(each.value(), StandardCharsets.UTF_8));
+    /** Reads saved progress. A partition without a leader ends this with an exception, and is tried again. */
+    private void read() {
+        for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+            if (record.key() != null) {
+                progress.compute(SavedProgress.text(record.key()), (_, _) -> SavedProgress.read(record));
+            }
+        }
+        if (!assigned.isEmpty()) {
+            unread.putAll(consumer.endOffsets(assigned, ANSWER));
+            assigned.clear();
+        }
+        for (TopicPartition partition : List.copyOf(unread.keySet())) {
+            if (consumer.position(partition, ANSWER) >= unread.getOrDefault(partition, 0L)) {
+                unread.remove(partition);
+                mine.add(partition.partition());
             }
         }
     }
 
-    /** Begins and ends the work for shards that have come or gone. */
-    private void look() {
-        Map<String, Node> shards;
-        try {
-            shards = home.shards();
-            isFailing = false;
-        } catch (IOException e) {
-            if (!isFailing) {
-                LOG.warn("The cluster does not say which shards it has: {}", e.getMessage());
-                isFailing = true;
-            }
-            return;
-        }
+    /** Begins and ends the work for shards that have come or gone, or that belong to another partition now. */
+    private void look() throws IOException {
+        Map<String, ShardLayout.Shard> shards = ShardLayout.ask(nodes).shards();
         known = Set.copyOf(shards.keySet());
-        shards.forEach((shard, primary) -> {
-            if (working.contains(shard)) {
-                work.goOn(shard, primary);
-            } else if (mine.contains(partition(shard))) {
-                working.add(shard);
-                work.begin(shard, primary, positions.getOrDefault(shard, Home.NOWHERE));
+        int partitions = consumer.partitionsFor(saved.topic(), ANSWER).size();
+        if (partitions == 0) {
+            throw new IOException("Kafka does not know the topic " + saved.topic());
+        }
+        Set<String> first = founders != null ? founders : isEmpty(partitions) ? known : Set.of();
+        founders = first;
+        Set<String> names = new HashSet<>(known);
+        names.addAll(progress.keySet());
+        names.addAll(working.keySet());
+        for (String name : names) {
+            ShardLayout.Shard shard = shards.get(name);
+            Node primary = shard == null ? null : shard.primary();
+            int partition = SavedProgress.partition(name, partitions);
+            if (!mine.contains(partition)) {
+                end(name);
+            } else if (working.put(name, partition) == null) {
+                work.begin(name, primary, progress.getOrDefault(name, ShardProgress.NONE), first.contains(name));
+            } else if (!work.goOn(name, primary)) {
+                end(name);
+                progress.remove(name);
+                saved.save(name, null);
             }
-        });
-        List.copyOf(working).stream()
-                .filter(shard -> !shards.containsKey(shard))
-                .forEach(this::end);
+        }
+    }
+
+    private boolean isEmpty(int partitions) {
+        List<TopicPartition> all = IntStream.range(0, partitions)
+                .mapToObj(partition -> new TopicPartition(saved.topic(), partition))
+                .toList();
+        return consumer.endOffsets(all, ANSWER).values().stream().allMatch(end -> end == 0);
     }
 
     private void end(String shard) {
-        if (working.remove(shard)) {
+        if (working.remove(shard) != null) {
             work.end(shard);
         }
     }
 
     private final class Listener implements ConsumerRebalanceListener {
         @Override
-        public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
-            consumer.seekToBeginning(assigned);
-            unread.putAll(consumer.endOffsets(assigned));
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            if (!partitions.isEmpty()) { // Kafka takes none for all
+                consumer.seekToBeginning(partitions);
+                assigned.addAll(partitions);
+            }
         }
 
         @Override
-        public void onPartitionsRevoked(Collection<TopicPartition> revoked) {
-            revoked.forEach(partition -> {
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+            for (TopicPartition partition : partitions) {
+                assigned.remove(partition);
                 unread.remove(partition);
                 mine.remove(partition.partition());
-                List.copyOf(working).stream()
-                        .filter(shard -> partition(shard) == partition.partition())
-                        .forEach(ShardShares.this::end);
+            }
+            Map.copyOf(working).forEach((shard, partition) -> {
+                if (!mine.contains(partition)) {
+                    end(shard);
+                }
             });
         }
     }

@@ -11,7 +11,8 @@ final class Traffic {
     private static final Logger LOG = LoggerFactory.getLogger(Traffic.class);
     private static final long LOG_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final AtomicLong loggedNs = new AtomicLong(System.nanoTime() - LOG_NS - 1);
+    private final AtomicLong refusedLoggedNs = new AtomicLong(System.nanoTime() - LOG_NS - 1);
+    private final AtomicLong tooLargeLoggedNs = new AtomicLong(System.nanoTime() - LOG_NS - 1);
     private final LongAdder told = new LongAdder();
     private final LongAdder merged = new LongAdder();
     private final LongAdder refused = new LongAdder();
@@ -25,24 +26,32 @@ final class Traffic {
         merged.increment();
     }
 
-    /** Counts an event that the cluster does not give or take, and logs the first one of a while. */
+    /** Counts an event that the cluster does not take, and logs the first one of a while. */
     void refused(String why) {
         refused.increment();
-        long nowNs = System.nanoTime();
-        long lastNs = loggedNs.get();
-        if (nowNs - lastNs > LOG_NS && loggedNs.compareAndSet(lastNs, nowNs)) {
+        if (isDue(refusedLoggedNs)) {
             LOG.warn("The cluster refuses an event: {}", why);
         }
     }
 
+    private static boolean isDue(AtomicLong loggedNs) {
+        long nowNs = System.nanoTime();
+        long lastNs = loggedNs.get();
+        return nowNs - lastNs > LOG_NS && loggedNs.compareAndSet(lastNs, nowNs);
+    }
+
+    /** Counts an event that is too large for Kafka, and logs the first one of a while. */
     void tooLarge() {
         tooLarge.increment();
+        if (isDue(tooLargeLoggedNs)) {
+            LOG.warn("A value is larger than Kafka's topic allows. Other regions forget their value instead");
+        }
     }
 
     /** Returns a line with the totals. */
     String line() {
         String problems = (refused.sum() == 0 ? "" : ", " + refused.sum() + " refused by the cluster")
-                + (tooLarge.sum() == 0 ? "" : ", " + tooLarge.sum() + " too large");
+                + (tooLarge.sum() == 0 ? "" : ", " + tooLarge.sum() + " too large and invalidated");
         return told.sum() + " events sent, " + merged.sum() + " received" + problems;
     }
 }

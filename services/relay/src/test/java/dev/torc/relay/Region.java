@@ -73,7 +73,12 @@ final class Region implements AutoCloseable {
     }
 
     Relay startRelay(long mendRate) throws IOException {
-        Relay relay = new Relay(new Topics(name), home(), new KafkaAccess(brokers, new Properties()), 4, mendRate);
+        Relay relay = new Relay(
+                new Topics(name),
+                home(),
+                new KafkaAccess(brokers, new Properties()),
+                new TopicSetup.Shape(4, 0),
+                mendRate);
         relays.add(relay);
         return relay;
     }

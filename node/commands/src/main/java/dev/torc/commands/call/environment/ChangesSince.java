@@ -2,6 +2,7 @@ package dev.torc.commands.call.environment;
 
 import dev.torc.commands.call.client.Client;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ public interface ChangesSince {
 
         @Override
         public Own own(Client client, String position, int keysMax) {
-            return new Own("0-0-0", 0, null, List.of(), false);
+            return Own.unknown("0-0-0");
         }
     };
 
@@ -50,8 +51,23 @@ public interface ChangesSince {
      * @param keys the changed keys of database 0, each once; null if the journal does not have them any more
      * @param tags hashes of the tags that were invalidated
      * @param emptied whether database 0 was emptied or swapped
+     * @param patterns of INVALIDATE MATCH in database 0, in Latin-1, each with its time
      */
-    record Own(String position, long asOfMs, @Nullable List<byte[]> keys, List<Integer> tags, boolean emptied) {}
+    record Own(
+            String position,
+            long asOfMs,
+            @Nullable List<byte[]> keys,
+            List<Integer> tags,
+            boolean emptied,
+            Map<String, Long> patterns) {
+        public static Own unknown(String end) {
+            return new Own(end, 0, null, List.of(), false, Map.of());
+        }
+
+        public static Own nothing(String position, long asOfMs) {
+            return new Own(position, asOfMs, List.of(), List.of(), false, Map.of());
+        }
+    }
 
     /** Whether this server is the first to know of changes: a primary that may answer reads. */
     boolean isKnownHere(long nowMs);

@@ -59,14 +59,19 @@ public final class PatternInvalidations {
         }
     }
 
-    /** Deletes a key that matches. */
+    /** Deletes the keys that match. */
     @FunctionalInterface
     public interface Deletion {
-        /** Returns whether there was such a key. Its partition is locked. */
-        boolean delete(Partition partition, int db, Key key, long nowMs);
+        /** Called when a pattern comes. Returns its time: values that were written up to then are out of date. */
+        default long begin(long nowMs) {
+            return nowMs;
+        }
+
+        /** Returns whether a key was deleted. Its partition is locked. */
+        boolean delete(Partition partition, int db, Key key, long asOfMs, long nowMs);
     }
 
-    private volatile Deletion deletion = (partition, db, key, _) -> partition.delete(db, key);
+    private volatile Deletion deletion = (partition, db, key, _, _) -> partition.delete(db, key);
     private final Leases leases;
 
     /** The current walk. Only the thread that walks writes it. */
@@ -95,14 +100,14 @@ public final class PatternInvalidations {
         List<Notes.Note> waiting = keyspace.notes().of(WORD);
         for (Notes.Note note : waiting) {
             if (note.db() == db && note.text().equals(text)) {
-                return keyspace.note(
-                        db, text, Math.max(nowMs, note.number() + 1)); // the current walk may have passed new keys
+                // The current walk may have passed new keys, so the note gets another number.
+                return keyspace.note(db, text, deletion.begin(Math.max(nowMs, note.number() + 1)));
             }
         }
-        return waiting.size() < PATTERNS_MAX && keyspace.note(db, text, nowMs);
+        return waiting.size() < PATTERNS_MAX && keyspace.note(db, text, deletion.begin(nowMs));
     }
 
-    /** Sets how keys are deleted. The thread of {@link #run} calls it. */
+    /** Sets how keys are deleted. Only the thread of {@link #run} calls {@link Deletion#delete}. */
     public void deletion(Deletion to) {
         deletion = to;
     }
@@ -174,7 +179,7 @@ public final class PatternInvalidations {
         long deleted = walk.deleted;
         Key key = new Key();
         for (byte[] name : found) {
-            deleted += delete(keyspace, db, key, name, nowMs) ? 1 : 0;
+            deleted += delete(keyspace, walk.note, key, name, nowMs) ? 1 : 0;
         }
         walk.deleted = deleted;
         walk.cursor = cursor;
@@ -211,13 +216,13 @@ public final class PatternInvalidations {
         }
     }
 
-    private boolean delete(Keyspace keyspace, int db, Key key, byte[] name, long nowMs) {
+    private boolean delete(Keyspace keyspace, Notes.Note note, Key key, byte[] name, long nowMs) {
         try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
             key.set(copy.address(), name.length, keyspace.hasher());
             Partition partition = keyspace.partitionOf(key);
             partition.lock();
             try {
-                return deletion.delete(partition, db, key, nowMs);
+                return deletion.delete(partition, note.db(), key, note.number(), nowMs);
             } finally {
                 partition.unlock();
             }

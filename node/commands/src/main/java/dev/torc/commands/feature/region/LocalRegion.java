@@ -32,7 +32,7 @@ public final class LocalRegion {
         this.settings = server.settings().regions;
         this.keyspace = server.keyspace();
         this.tidying = new StampTidying(this, keyspace);
-        PatternInvalidations.of(server).deletion(tidying::delete);
+        PatternInvalidations.of(server).deletion(new MatchedKeys(this, keyspace));
         use(RegionConfig.of(settings));
         Setting.Listener listener = this::settingsChanged;
         List.of(settings.region, settings.regions, settings.replicated, settings.homes)

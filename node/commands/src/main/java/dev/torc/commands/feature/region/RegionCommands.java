@@ -11,6 +11,7 @@ import dev.torc.commands.feature.region.state.StateFormat;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Key;
+import dev.torc.store.Partition;
 import org.jspecify.annotations.Nullable;
 
 /** REGION: events for other regions, and those of others. One object per event loop. */
@@ -23,16 +24,21 @@ public final class RegionCommands {
     private final LocalRegion regions;
     private final InvalidateMode invalidated = new InvalidateMode();
     private final ReplicateMode replicated;
+    private final OutdatedValues outdated;
     private final SlotStates slots;
 
     private RegionCommands(Call call) {
         this.regions = LocalRegion.of(call.server());
         this.replicated = new ReplicateMode(regions, call.keyspace());
+        this.outdated = new OutdatedValues(regions, replicated);
         this.slots = new SlotStates(regions, replicated);
     }
 
     public static void register(CommandRegistry.Builder commands) {
-        commands.on("region|changed", call -> of(call).changed(call))
+        commands.on("region|changed", call -> of(call).tell(call, false))
+                .on("region|outdated", call -> of(call).tell(call, true))
+                .on("region|shards", Locking.NONE, ShardsCommand::shards)
+                .on("region|match", Locking.NONE, MatchCommand::match)
                 .on("region|merge", RegionCommands::memoryToMerge, call -> of(call).merge(call))
                 .on("region|marks", Locking.ALL, MarksCommand::marks)
                 .onAllShards("region|forget", Locking.ALL, ForgetCommand::forget)
@@ -45,7 +51,8 @@ public final class RegionCommands {
         return call.states().get(KEY);
     }
 
-    private void changed(Call call) {
+    /** @param isShort whether events must do without values */
+    private void tell(Call call, boolean isShort) {
         if (!regions.config().isOn()) {
             call.reply().error(RegionErrors.NO_REGION);
             return;
@@ -54,24 +61,32 @@ public final class RegionCommands {
         for (int i = 2; i < call.count(); i++) {
             Key key = call.key(i);
             if (regions.config().isReplicated(key.address(), key.length())) {
-                replyState(call, key);
+                byte[] event = isShort ? outdated.instead(call.partition(key), key, call.nowMs()) : state(call, key);
+                if (event == null) {
+                    call.reply().nullValue();
+                } else {
+                    call.reply().bulk(event);
+                }
             } else {
                 call.reply().bulk(invalidated.event(call.partition(key), key, call.nowMs()));
             }
         }
     }
 
-    /** Replies with a key's state, if this region has contributed to it. */
-    private void replyState(Call call, Key key) {
+    /** Returns the event with a key's state, or null if this region has not contributed to it. */
+    private byte @Nullable [] state(Call call, Key key) {
+        byte[] lost = outdated.ifLost(call.partition(key), key, call.nowMs());
+        if (lost != null) {
+            return lost;
+        }
         StateEvent told = replicated.toTell(call.partition(key), key, call.nowMs(), ReplicateMode.WHOLE_BYTES);
         if (told == null) {
             told = replicated.lostToTell(call.partition(key), key, call.nowMs());
         }
-        if (told == null || !told.state().isPartlyOf(regions.config().number())) {
-            call.reply().nullValue();
-        } else {
-            call.reply().bulk(told.toEvent());
-        }
+        return told != null
+                        && (told.state().isPartlyOf(regions.config().number()) || MatchedKeys.hasDeleted(told.state()))
+                ? told.toEvent()
+                : null;
     }
 
     /** An invalidation stores nothing, so it passes a server whose memory is full. */
@@ -131,7 +146,8 @@ public final class RegionCommands {
     }
 
     private @Nullable String mergeState(Call call, Key key, byte[] bytes) {
-        StateEvent event = isState(bytes) ? StateEvent.read(bytes) : null;
+        boolean isOutdated = OutdatedValues.isEvent(bytes);
+        StateEvent event = StateEvent.read(isOutdated ? OutdatedValues.inner(bytes) : bytes);
         if (event == null) {
             return InvalidateMode.isEvent(bytes) ? RegionErrors.OTHER_MODE : RegionErrors.BAD_EVENT;
         }
@@ -143,7 +159,12 @@ public final class RegionCommands {
         }
         regions.clock.saw(newest);
         try {
-            reply(call, replicated.merge(call.partition(key), key, event, call.nowMs()));
+            Partition partition = call.partition(key);
+            reply(
+                    call,
+                    isOutdated
+                            ? outdated.merge(partition, key, event, call.nowMs())
+                            : replicated.merge(partition, key, event, call.nowMs()));
         } catch (RdbFormatException e) {
             return RegionErrors.BAD_EVENT;
         }

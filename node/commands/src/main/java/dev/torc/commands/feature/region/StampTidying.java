@@ -1,13 +1,11 @@
 package dev.torc.commands.feature.region;
 
-import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import java.util.ArrayDeque;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,18 +89,6 @@ public final class StampTidying {
             endRound();
         }
         return inRound;
-    }
-
-    /** Deletes a key for INVALIDATE MATCH, which works in all regions. */
-    boolean delete(Partition partition, int db, Key deleted, long nowMs) {
-        boolean wasThere = partition.delete(db, deleted);
-        if (wasThere && db == RegionCommands.DB && regions.config().isReplicated(deleted.address(), deleted.length())) {
-            KeyState known = stamps().read(partition, deleted, nowMs, Set.of());
-            long newest = known == null ? Stamp.NONE : known.newest();
-            long stamp = regions.clock.next(nowMs, regions.config().number(), newest);
-            stamps().write(partition, deleted, KeyState.deleted(stamp), nowMs + regions.keptMs(), nowMs);
-        }
-        return wasThere;
     }
 
     private void look(long record, long nowMs) {

@@ -7,9 +7,12 @@
  *
  * <pre>
  * REGION CHANGED key [key …]               for each key its event, or nil if this region has nothing to tell of it
+ * REGION OUTDATED key [key …]              for each key a short event that makes others forget their older value
  * REGION MERGE key event [key event …]     for each key 1 changed, 0 older or equal, or an error
  * REGION FORGET TAG hash [hash …]          another region invalidated these tags; on all shards; OK
  * REGION FORGET SLOTS first last           forgets all keys in invalidate mode; on all shards; OK
+ * REGION MATCH pattern time slot cursor    follows another region's INVALIDATE MATCH; next cursor (0: the end)
+ * REGION SHARDS                            for each shard: name, host and port of its primary, slots
  * REGION DIGEST first last                 for each slot a digest of its replicated keys: equal if these are equal
  * REGION EVENTS slot cursor                next cursor (0: the end), and a list: key, event, key, event …
  * REGION INFO                              a map: region, number, clock, counters

@@ -9,6 +9,7 @@ import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Marks;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +24,8 @@ final class RelayCommands {
     /**
      * TORC CHANGES position count: replies with the shard's name, the position up to which the reply is complete, the
      * time before which all writes are complete there (0: ask on), the changed keys (nil: unknown), the hashes of
-     * invalidated tags, and 1 if a database was emptied.
+     * invalidated tags, 1 if database 0 was emptied or swapped, the patterns of INVALIDATE MATCH with their times, and
+     * a number that changes with the cluster's topology.
      */
     static void changes(Call call) {
         if (!call.isInteger(3) || call.integer(3) < 1 || call.integer(3) > KEYS_MAX) {
@@ -46,7 +48,7 @@ final class RelayCommands {
             return;
         }
         Reply reply = call.reply();
-        reply.array(6);
+        reply.array(8);
         reply.bulk(shard(call));
         reply.bulk(own.position());
         reply.integer(own.asOfMs());
@@ -60,6 +62,14 @@ final class RelayCommands {
         reply.array(own.tags().size());
         own.tags().forEach(reply::integer);
         reply.integer(own.emptied() ? 1 : 0);
+        reply.array(own.patterns().size());
+        own.patterns().forEach((pattern, asOfMs) -> {
+            reply.array(2);
+            reply.bulk(pattern.getBytes(StandardCharsets.ISO_8859_1));
+            reply.integer(asOfMs);
+        });
+        Cluster cluster = call.server().cluster();
+        reply.integer(cluster == null ? 0 : cluster.view().epoch());
     }
 
     /**

@@ -1,0 +1,105 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.region.state.KeyState;
+import dev.torc.commands.feature.region.state.Stamp;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import dev.torc.store.Record;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the keys of an INVALIDATE MATCH, of this region or of another one. For one thread.
+ *
+ * <p>For a replicated key the pattern is a DEL at the time of the command, however late the walk reaches the key. All
+ * regions give it the same stamp, which has no region's number. So a value that was written afterwards stays.
+ */
+final class MatchedKeys implements PatternInvalidations.Deletion {
+    private static final int DB = RegionCommands.DB;
+
+    private final LocalRegion regions;
+    private final Keyspace keyspace;
+    private @Nullable ReplicateMode mode;
+
+    MatchedKeys(LocalRegion regions, Keyspace keyspace) {
+        this.regions = regions;
+        this.keyspace = keyspace;
+    }
+
+    /** Returns the stamp that is higher than all stamps up to a time, and lower than all later ones. */
+    static long stampBehind(long asOfMs) {
+        return Stamp.of(asOfMs + 1, 0);
+    }
+
+    /** Returns whether a pattern has deleted a key. Whichever region has found the key tells the others. */
+    static boolean hasDeleted(KeyState state) {
+        return state.type() == KeyState.DELETED && state.base() != Stamp.NONE && Stamp.region(state.base()) == 0;
+    }
+
+    /** Stamps run ahead of the wall clock if another region's clock does, so the time may be later than now. */
+    @Override
+    public long begin(long nowMs) {
+        long last = regions.clock.last();
+        boolean isAhead = last >= stampBehind(nowMs) && !RegionClock.isTooFarAhead(last, nowMs);
+        long asOfMs = isAhead ? Stamp.ms(last - 1) : nowMs;
+        if (regions.config().isOn()) {
+            regions.clock.saw(stampBehind(asOfMs));
+        }
+        return asOfMs;
+    }
+
+    @Override
+    public boolean delete(Partition partition, int db, Key key, long asOfMs, long nowMs) {
+        return db == DB && regions.config().isReplicated(key.address(), key.length())
+                ? deleteReplicated(partition, key, stampBehind(asOfMs), nowMs)
+                : partition.delete(db, key);
+    }
+
+    /** Follows another region's pattern. The key may have only stamps here. Its partition is locked. */
+    void follow(Partition partition, Key key, long asOfMs, long nowMs) {
+        if (regions.config().isReplicated(key.address(), key.length())) {
+            regions.writes.ofThread().ignoring(() -> deleteReplicated(partition, key, stampBehind(asOfMs), nowMs));
+        } else {
+            partition.forget(DB, key);
+        }
+    }
+
+    private boolean deleteReplicated(Partition partition, Key key, long stamp, long nowMs) {
+        if (!isOlder(partition, key, stamp, nowMs)) {
+            return false;
+        }
+        boolean wasThere = partition.delete(DB, key);
+        if (!wasThere) { // relays must find the key
+            partition.declareChange(DB, key, nowMs);
+        }
+        mode().stamps().write(partition, key, KeyState.deleted(stamp), nowMs + regions.keptMs(), nowMs);
+        return wasThere;
+    }
+
+    /** Returns whether a key's value, which may be evicted here, was begun before a stamp. */
+    private boolean isOlder(Partition partition, Key key, long stamp, long nowMs) {
+        long record = partition.find(DB, key, nowMs, Partition.Access.OBSERVE);
+        KeyState head = mode().stamps().read(partition, key, nowMs, Set.of());
+        if (head == null || head.base() >= stamp || head.type() == KeyState.DELETED) {
+            return record != 0 && (head == null || head.base() < stamp);
+        }
+        KeyState all = StampRecords.hasElements(head.type()) ? mode().stamps().read(partition, key, nowMs, null) : null;
+        if (all == null) {
+            return true;
+        }
+        long younger = all.elements().values().stream()
+                .filter(element -> element.isThere() && element.stamp() > stamp)
+                .count();
+        return record == 0 || !StampRecords.hasElements(Record.plainType(record))
+                ? younger == 0
+                : younger < mode().values().count(partition, record);
+    }
+
+    private ReplicateMode mode() {
+        ReplicateMode made = mode == null ? new ReplicateMode(regions, keyspace) : mode;
+        mode = made;
+        return made;
+    }
+}

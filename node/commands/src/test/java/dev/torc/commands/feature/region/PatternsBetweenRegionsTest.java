@@ -1,0 +1,162 @@
+package dev.torc.commands.feature.region;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.store.Notes;
+import dev.torc.store.Slots;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** INVALIDATE MATCH in eu, and REGION MATCH, by which us follows it. */
+class PatternsBetweenRegionsTest {
+    private static final String GONE = ":0\r\n";
+    private static final String THERE = ":1\r\n";
+    private static final int SLOT = Slots.of("a".getBytes(StandardCharsets.US_ASCII));
+
+    private final Region eu = new Region("eu", "region-replicate", "*:r*");
+    private final Region us = new Region("us", "region-replicate", "*:r*");
+
+    @AfterEach
+    void close() {
+        eu.close();
+        us.close();
+    }
+
+    /** Returns the pattern's time, as a relay finds it in the journal. */
+    private long invalidate(String pattern) {
+        eu.run("invalidate match " + pattern);
+        return eu.commands.keyspace().notes().of(Notes.MATCH).getFirst().number();
+    }
+
+    private void walk() {
+        PatternInvalidations patterns = PatternInvalidations.of(eu.commands.server());
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = patterns.run(eu.commands.keyspace(), eu.commands.nowMs());
+        }
+    }
+
+    /** Returns the number of slices. */
+    private int follow(String pattern, long asOfMs) {
+        int slices = 0;
+        String cursor = "0";
+        do {
+            cursor = us.run("region match " + pattern + " " + asOfMs + " " + SLOT + " " + cursor)
+                    .strip();
+            assertThat(cursor).startsWith(":");
+            cursor = cursor.substring(1);
+            slices++;
+        } while (!cursor.equals("0"));
+        return slices;
+    }
+
+    @Test
+    void keysThatOnlyTheOtherRegionHasAreGoneInSlices() {
+        for (int i = 0; i < 3_000; i++) {
+            us.run("set {a}p" + i + " " + "v".repeat(100));
+        }
+        us.run("set {a}other v");
+
+        assertThat(follow("{a}p*", invalidate("{a}p*"))).isGreaterThan(1);
+
+        assertThat(us.run("keys *")).isEqualTo("*1\r\n$8\r\n{a}other\r\n");
+    }
+
+    @Test
+    void aCursorOfAnotherProcessBeginsAnew() {
+        us.run("set {a}p v");
+
+        assertThat(us.run("region match * 1 " + SLOT + " " + Long.MAX_VALUE)).isEqualTo(":0\r\n");
+
+        assertThat(us.run("exists {a}p")).isEqualTo(GONE);
+    }
+
+    @Test
+    void aValueThatIsBeingLoadedIsOutOfDate() {
+        String token = us.run("fetch {a}p").lines().toList().getLast();
+
+        follow("{a}p*", invalidate("{a}p*"));
+
+        assertThat(us.run("set {a}p old lease " + token)).isEqualTo("$-1\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set {a}:r v", "hset {a}:r f v", "incr {a}:r"})
+    void anOlderReplicatedValueIsGoneEverywhereEvenIfItWasOnItsWay(String write) {
+        us.run(write);
+        String late = us.event("{a}:r");
+
+        long asOfMs = invalidate("*");
+        walk();
+        eu.merge("{a}:r", late);
+        follow("*", asOfMs);
+        us.tell(eu, "{a}:r");
+
+        assertThat(us.run("exists {a}:r")).isEqualTo(GONE);
+        assertThat(eu.run("exists {a}:r")).isEqualTo(GONE);
+    }
+
+    @Test
+    void aValueFromARegionWhoseClockIsAheadIsOlderToo() {
+        us.commands.advance(5_000);
+        us.run("set {a}:r old");
+        us.tell(eu, "{a}:r");
+
+        follow("*", invalidate("*"));
+        walk();
+
+        assertThat(eu.run("exists {a}:r")).isEqualTo(GONE);
+        assertThat(us.run("exists {a}:r")).isEqualTo(GONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set {a}:r v", "hset {a}:r f v"})
+    void aReplicatedValueThatIsWrittenInTheSameMillisecondAfterwardsLives(String write) {
+        long asOfMs = invalidate("*");
+        eu.run(write);
+        eu.tell(us, "{a}:r");
+
+        walk();
+        follow("*", asOfMs);
+
+        assertThat(eu.run("exists {a}:r")).isEqualTo(THERE);
+        assertThat(us.run("exists {a}:r")).isEqualTo(THERE);
+    }
+
+    @Test
+    void aLateWalkDoesNotDeleteWhatAnotherRegionHasWrittenMeanwhile() {
+        eu.run("set {a}:r old");
+        long asOfMs = invalidate("*");
+        us.commands.advance(10);
+        us.run("set {a}:r new");
+        eu.commands.advance(20);
+
+        walk();
+        eu.tell(us, "{a}:r");
+        follow("*", asOfMs);
+        us.tell(eu, "{a}:r");
+
+        assertThat(us.run("get {a}:r")).contains("new");
+        assertThat(eu.run("get {a}:r")).contains("new");
+    }
+
+    @Test
+    void aCountThatOnlyTheStampsHaveIsGoneToo() {
+        us.run("incrby {a}:r 5");
+        us.run("flushall");
+
+        follow("*", invalidate("*"));
+
+        assertThat(us.run("incr {a}:r")).isEqualTo(":1\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"* soon 0 0", "* -1 0 0", "* 1 16384 0", "* 1 0 -1"})
+    void wrongArgumentsAreRefused(String arguments) {
+        assertThat(us.run("region match " + arguments)).startsWith("-ERR");
+    }
+}

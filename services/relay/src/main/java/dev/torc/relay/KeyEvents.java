@@ -1,0 +1,82 @@
+package dev.torc.relay;
+
+import dev.torc.nodes.ClusterClient;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.Slots;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Asks the cluster for the events of keys, and sends them. No key is dropped: if its event is too large for the topic,
+ * other regions are told to forget their value. For one thread.
+ */
+final class KeyEvents {
+    /**
+     * The keys whose events the cluster did not give.
+     *
+     * @param error one of its replies
+     */
+    record Refused(List<byte[]> keys, String error) {}
+
+    private final Nodes nodes;
+    private final OwnTopic topic;
+    private final Traffic traffic;
+
+    KeyEvents(Nodes nodes, OwnTopic topic, Traffic traffic) {
+        this.nodes = nodes;
+        this.topic = topic;
+        this.traffic = traffic;
+    }
+
+    /** Adds the events of keys to a batch, and waits until the topic has the batch. */
+    Refused send(List<byte[]> keys, OwnTopic.Batch batch) throws IOException {
+        Refused refused = add("CHANGED", keys, batch);
+        await(batch);
+        return refused;
+    }
+
+    /** Waits until the topic has a batch, and an invalidation for each event that was too large. */
+    void await(OwnTopic.Batch batch) throws IOException {
+        List<byte[]> tooLarge = batch.await();
+        if (tooLarge.isEmpty()) {
+            return;
+        }
+        tooLarge.forEach(_ -> traffic.tooLarge());
+        OwnTopic.Batch invalidations = topic.batch();
+        Refused refused = add("OUTDATED", tooLarge, invalidations);
+        List<byte[]> left = new ArrayList<>(invalidations.await()); // their names alone are too large
+        if (!refused.keys.isEmpty() && !ShardLayout.isOfOlderNode(refused.error)) {
+            throw new IOException(refused.error);
+        }
+        left.addAll(refused.keys);
+        OwnTopic.Batch slots = topic.batch();
+        for (byte[] key : left) {
+            int slot = Slots.of(key);
+            slots.send(slot, new Event.Forget(slot, slot));
+        }
+        slots.await();
+    }
+
+    private Refused add(String subcommand, List<byte[]> keys, OwnTopic.Batch batch) throws IOException {
+        List<ClusterClient.Request> requests = keys.stream()
+                .map(key -> ClusterClient.Request.on(key, "REGION", subcommand, key))
+                .toList();
+        List<byte[]> refused = new ArrayList<>();
+        String[] error = {""};
+        nodes.call(requests, (index, reply) -> {
+            RespValue event = reply.isError() ? reply : reply.item(0);
+            if (event.isError()) {
+                refused.add(keys.get(index));
+                error[0] = event.text();
+                return;
+            }
+            byte[] state = event.bytes();
+            if (state != null) {
+                batch.send(requests.get(index).slot(), new Event.Key(keys.get(index), state));
+                traffic.told();
+            }
+        });
+        return new Refused(refused, error[0]);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.torc.relay;
+
+import dev.torc.store.SlotSet;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The publishers of the shards that this relay tells, and where their progress goes. */
+final class Publishers implements ShardShares.Work, ShardChanges.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(Publishers.class);
+
+    private final Map<String, ShardPublisher> byShard = new ConcurrentHashMap<>();
+    private final Home home;
+    private final OwnTopic topic;
+    private final Traffic traffic;
+    private final ClockSender clock;
+    private final Repair repair;
+    private final BiConsumer<String, ShardProgress> saving;
+
+    Publishers(
+            Home home,
+            OwnTopic topic,
+            Traffic traffic,
+            ClockSender clock,
+            Repair repair,
+            BiConsumer<String, ShardProgress> saving) {
+        this.home = home;
+        this.topic = topic;
+        this.traffic = traffic;
+        this.clock = clock;
+        this.repair = repair;
+        this.saving = saving;
+    }
+
+    Set<String> shards() {
+        return byShard.keySet();
+    }
+
+    /** @throws IOException if a publisher has ended by an error */
+    void checkWorking() throws IOException {
+        for (Worker publisher : byShard.values()) {
+            publisher.checkWorking();
+        }
+    }
+
+    @Override
+    public void begin(String shard, @Nullable Node primary, ShardProgress start, boolean isFounding) {
+        ShardPublisher publisher = new ShardPublisher(shard, start, isFounding, home, topic, traffic, this);
+        publisher.primary(primary);
+        byShard.put(shard, publisher);
+        clock.reached(shard, 0, Set.of()); // a shard that has left holds up the region's time too
+        publisher.start();
+        LOG.info("Shard {} is told to other regions from position {} on", shard, start.position());
+    }
+
+    @Override
+    public boolean goOn(String shard, @Nullable Node primary) {
+        ShardPublisher publisher = byShard.get(shard);
+        if (publisher == null) {
+            return false;
+        }
+        publisher.primary(primary);
+        return primary != null || !publisher.isDone();
+    }
+
+    @Override
+    public void end(String shard) {
+        ShardPublisher publisher = byShard.remove(shard);
+        if (publisher != null) {
+            publisher.close();
+        }
+        clock.forget(shard);
+    }
+
+    @Override
+    public void reached(String shard, long timeMs, Set<String> shards) {
+        clock.reached(shard, timeMs, shards);
+    }
+
+    @Override
+    public void save(String shard, ShardProgress progress) {
+        saving.accept(shard, progress);
+    }
+
+    @Override
+    public void forgetting(String shard, SlotSet slots, String reason) {
+        LOG.warn("Other regions forget {} slots of shard {}. {}", slots.count(), shard, reason);
+    }
+
+    @Override
+    public void resend(SlotSet slots) {
+        slots.forEachRange(repair::resend);
+    }
+
+    @Override
+    public boolean hasResent() {
+        return repair.hasResent();
+    }
+}

@@ -1,0 +1,82 @@
+package dev.torc.relay;
+
+import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.SlotMap;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.SlotSet;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The shards of the own cluster, as one node knows them. Shards without slots count too: one is about to get slots, and
+ * another may have changes to tell of those that it had.
+ */
+record ShardLayout(Map<String, Shard> shards) {
+    record Shard(Node primary, SlotSet slots) {}
+
+    static ShardLayout ask(Nodes nodes, Node asked) throws IOException {
+        RespValue reply = nodes.callAt(asked, "REGION", "SHARDS");
+        if (reply.isError() && isOfOlderNode(reply.text())) {
+            return ofOlderNodes(nodes);
+        }
+        Map<String, Shard> shards = new LinkedHashMap<>();
+        for (RespValue shard : checked(asked, reply).items()) {
+            String host = shard.item(1).text();
+            long port = shard.item(2).integer();
+            Node primary =
+                    port == 0 ? asked : NodeAccess.node(host.isEmpty() ? asked.host() : host, port, asked.port() == 0);
+            try {
+                shards.put(
+                        shard.item(0).text(),
+                        new Shard(primary, SlotSet.parse(shard.item(3).text())));
+            } catch (IllegalArgumentException e) {
+                throw new IOException(NodeAccess.address(asked) + ": " + e.getMessage(), e);
+            }
+        }
+        return new ShardLayout(shards);
+    }
+
+    /** Asks the primaries in turn, until one answers. */
+    static ShardLayout ask(Nodes nodes) throws IOException {
+        IOException failure = new IOException("the cluster has no primary");
+        for (Node primary : nodes.slots().primaries()) {
+            try {
+                return ask(nodes, primary);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw failure;
+    }
+
+    /** Released nodes name only the shards that have slots, and each primary only its own. */
+    private static ShardLayout ofOlderNodes(Nodes nodes) throws IOException {
+        SlotMap map = nodes.slots();
+        Map<String, Shard> shards = new LinkedHashMap<>();
+        for (Node primary : map.primaries()) {
+            RespValue reply = checked(primary, nodes.callAt(primary, "TORC", "CHANGES", Home.NOWHERE, 1));
+            shards.put(reply.item(0).text(), new Shard(primary, SlotSet.of(map.slotsOf(primary))));
+        }
+        return new ShardLayout(shards);
+    }
+
+    /** Returns whether an error says that the node is too old for a subcommand. */
+    static boolean isOfOlderNode(String error) {
+        return error.startsWith("ERR unknown subcommand");
+    }
+
+    static RespValue checked(Node node, RespValue reply) throws IOException {
+        if (reply.isError()) {
+            throw new RefusedException(NodeAccess.address(node), reply.text());
+        }
+        return reply;
+    }
+
+    SlotSet slotsOf(String name) {
+        Shard shard = shards.get(name);
+        return shard == null ? SlotSet.NONE : shard.slots;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.torc.relay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.torc.store.SlotSet;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.clients.producer.MockProducer;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class ShardSharesTest implements ShardShares.Work {
+    private static final TopicPartition PARTITION = new TopicPartition("positions", 0);
+
+    private record Begun(boolean hasPrimary, ShardProgress start, boolean isFounding) {}
+
+    private final Map<String, Begun> begun = new ConcurrentHashMap<>();
+
+    /** Its partition has no leader for the first question after it is assigned, and for the first at all. */
+    private static final class Leaderless extends MockConsumer<byte[], byte[]> {
+        private final AtomicInteger questions = new AtomicInteger();
+
+        Leaderless(long end) {
+            super("earliest");
+            updatePartitions(PARTITION.topic(), List.of(new PartitionInfo(PARTITION.topic(), 0, null, null, null)));
+            updateBeginningOffsets(Map.of(PARTITION, 0L));
+            updateEndOffsets(Map.of(PARTITION, end));
+            schedulePollTask(() -> rebalance(List.of(PARTITION)));
+        }
+
+        @Override
+        public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+            if (questions.getAndIncrement() % 2 == 0) {
+                throw new TimeoutException("no leader");
+            }
+            return endOffsets(partitions);
+        }
+
+        @Override
+        public synchronized ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+            LockSupport.parkNanos(timeout.toNanos() / 10);
+            return super.poll(timeout);
+        }
+    }
+
+    private void run(Path directory, Leaderless consumer, int shards) throws IOException {
+        try (Region eu = new Region("eu", directory, "");
+                ShardShares shares = new ShardShares(
+                        consumer, new SavedProgress(new MockProducer<>(), PARTITION.topic()), eu.home(), this)) {
+            shares.start();
+            await().atMost(Duration.ofSeconds(60)).until(() -> begun.size() == shards);
+            shares.checkWorking();
+        }
+    }
+
+    @Test
+    void aPartitionWithoutALeaderIsAskedAgain(@TempDir Path directory) throws IOException {
+        run(directory, new Leaderless(0), 1);
+
+        assertThat(begun).containsEntry("server", new Begun(true, ShardProgress.NONE, true));
+    }
+
+    @Test
+    void aShardThatLeftWhileNoRelayRanIsFinished(@TempDir Path directory) throws IOException {
+        Leaderless consumer = new Leaderless(1);
+        ConsumerRecord<byte[], byte[]> record =
+                new ConsumerRecord<>(PARTITION.topic(), 0, 0, bytes("left"), bytes("1-64-a"));
+        record.headers().add("slots", bytes("5-9"));
+        consumer.schedulePollTask(() -> consumer.addRecord(record));
+
+        run(directory, consumer, 2);
+
+        assertThat(begun)
+                .containsEntry("left", new Begun(false, new ShardProgress("1-64-a", SlotSet.range(5, 9)), false))
+                .containsEntry("server", new Begun(true, ShardProgress.NONE, false));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void begin(String shard, @Nullable Node primary, ShardProgress start, boolean isFounding) {
+        begun.put(shard, new Begun(primary != null, start, isFounding));
+    }
+
+    @Override
+    public boolean goOn(String shard, @Nullable Node primary) {
+        return true;
+    }
+
+    @Override
+    public void end(String shard) {}
+}
