@@ -81,10 +81,17 @@ final class ChangeReporter {
         }
     }
 
-    /** Reports invalidated tags to the observer. */
-    void invalidated(long tags, int count) {
+    /** Reports an invalidated tag that keys of this partition may have. */
+    void invalidated(int tag) {
         if (observer != null) {
-            observer.invalidated(tags, count);
+            observer.invalidated(tag);
+        }
+    }
+
+    /** Reports which keys of all partitions an invalidation may have ended. */
+    void invalidatedWithin(int reach) {
+        if (observer != null) {
+            observer.invalidatedWithin(reach);
         }
     }
 

@@ -51,7 +51,7 @@ final class Invalidator {
         for (int p = 0; p < keyspace.partitions(); p++) {
             keyspace.partition(p).tags().dead().addAll(effect.number());
         }
-        keyspace.partition(0).reporter().invalidated(0, 0);
+        keyspace.partition(0).reporter().invalidatedWithin(TagReach.ALL);
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
             sink.changed(effect);
@@ -117,26 +117,20 @@ final class Invalidator {
         }
         invalidations.sweeps().hit();
         int inArea = keyspace.partitions() / TagReach.AREAS;
-        int hit = 0;
         for (int i = 0; i < count; i++) {
-            long told = (long) hit * Integer.BYTES;
-            value.putInt(told, (int) tags[i]);
             for (int areas = TagReach.areas(reaches[i]); areas != 0; areas &= areas - 1) {
                 int first = Integer.numberOfTrailingZeros(areas) * inArea;
                 for (int p = first; p < first + inArea; p++) {
                     keyspace.partition(p).tags().dead().add(tags[i], number);
-                    if (p > 0) {
-                        keyspace.partition(p).reporter().invalidated(value.address() + told, 1);
-                    }
+                    keyspace.partition(p).reporter().invalidated((int) tags[i]);
                 }
             }
             if (reaches[i] != 0) {
                 invalidations.recent().add(tags[i], number, true);
                 hits.incrementAndGet();
-                hit++;
             }
         }
-        keyspace.partition(0).reporter().invalidated(value.address(), hit); // once: it speaks for all partitions
+        keyspace.partition(0).reporter().invalidatedWithin(union);
     }
 
     private void report(long number, int reach, Cause cause) {

@@ -26,12 +26,18 @@ public interface KeyListener {
     default void outdated(int db, long hash, long key, int keyLength) {}
 
     /**
-     * Called when tags were invalidated, so that keys with these tags count as absent. All partitions are locked. Each
-     * key is reported separately when it is freed. Only observers receive this.
+     * Called when a tag was invalidated that keys of this partition may have, so that they count as absent. Each key is
+     * reported separately when it is freed. Only observers receive this.
      *
-     * @param tags address of the tags' hashes, four bytes each
+     * @param tag the lower half of its {@link TagHash}
      */
-    default void invalidated(long tags, int count) {}
+    default void invalidated(int tag) {}
+
+    /**
+     * Called when an invalidation may have ended keys within a {@link TagReach}, in any partition. Only the observer of
+     * the first partition receives this.
+     */
+    default void invalidatedWithin(int reach) {}
 
     /**
      * Called before {@code db} is emptied ({@code by} is the same) or swapped with {@code by}. All partitions are

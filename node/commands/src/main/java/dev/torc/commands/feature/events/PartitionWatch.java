@@ -91,14 +91,13 @@ final class PartitionWatch implements KeyListener {
     }
 
     @Override
-    public void invalidated(long tags, int count) {
-        Client by = ChangedKeys.ofThread().client();
-        for (int i = 0; i < count; i++) {
-            tracking.forget(tracked, Memory.getInt(tags + 4L * i), by);
-        }
-        if (first) {
-            tracking.invalidateAllBroadcast();
-        }
+    public void invalidated(int tag) {
+        tracking.forget(tracked, tag, ChangedKeys.ofThread().client());
+    }
+
+    @Override
+    public void invalidatedWithin(int reach) {
+        tracking.invalidateWithin(reach);
     }
 
     /**

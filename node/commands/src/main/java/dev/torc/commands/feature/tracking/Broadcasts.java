@@ -4,12 +4,14 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.protocol.reply.PushText;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The clients in broadcast mode, by prefix. Any thread. */
@@ -40,6 +42,17 @@ final class Broadcasts {
         if (clients != null && clients.remove(client.id()) != null && clients.isEmpty()) {
             prefixes.remove(prefix);
         }
+    }
+
+    /** Returns the clients that have one of some prefixes, each once. */
+    Collection<Client> clientsOf(Predicate<byte[]> wanted) {
+        Map<Long, Client> found = new TreeMap<>();
+        prefixes.forEach((prefix, clients) -> {
+            if (wanted.test(prefix)) {
+                found.putAll(clients);
+            }
+        });
+        return found.values();
     }
 
     /** Visits the known prefixes of a key, from the longest to the shortest. */

@@ -8,6 +8,7 @@ import dev.torc.protocol.reply.PushText;
 import dev.torc.settings.NumberSetting;
 import dev.torc.store.Extension;
 import dev.torc.store.SlotSet;
+import dev.torc.store.TagReach;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -203,22 +204,22 @@ public final class Tracking {
 
     /** Tells all clients to forget all keys. */
     public void invalidateAll() {
-        invalidateAll(false);
+        clients.all().forEach(this::invalidateAll);
     }
 
-    /** Tells clients in broadcast mode to forget all keys, because it is unknown which keys they have. */
-    public void invalidateAllBroadcast() {
+    /**
+     * Tells clients in broadcast mode to forget all keys if one of their prefixes lies within a {@link TagReach}. The
+     * names of the invalidated keys are unknown.
+     */
+    public void invalidateWithin(int reach) {
         if (isBroadcasting()) {
-            invalidateAll(true);
+            broadcasts.clientsOf(prefix -> TagReach.mayBeginWith(reach, prefix)).forEach(this::invalidateAll);
         }
     }
 
-    private void invalidateAll(boolean broadcastOnly) {
-        for (Client client : clients.all()) {
-            ClientTracking how = ClientTracking.of(client);
-            if (how != null && (how.broadcast || !broadcastOnly)) {
-                send(client, new PushText().nullValue(client.protocol()).toBytes());
-            }
+    private void invalidateAll(Client client) {
+        if (ClientTracking.of(client) != null) {
+            send(client, new PushText().nullValue(client.protocol()).toBytes());
         }
     }
 

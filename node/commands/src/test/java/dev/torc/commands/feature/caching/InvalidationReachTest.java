@@ -73,13 +73,23 @@ class InvalidationReachTest {
     }
 
     @Test
-    void aTagThatNoKeyHasEmptiesNoNearCache() {
+    void onlyNearCachesWhosePrefixMayHaveTheTagAreEmptied() {
         run("set user:1 v tags 1 team");
-        Client users = listener("user:");
+        run("set page:1 v tags 1 site");
+        run("set plain v tags 1 other");
+        List<Client> concerned = List.of(listener("user:"), listener("user:1"), listener("us"), listener(""));
+        Client pages = listener("page:");
 
         run("invalidate tag unused");
-        assertThat(news(users)).isEmpty();
+        assertThat(concerned).allSatisfy(client -> assertThat(news(client)).isEmpty());
         run("invalidate tag team");
-        assertThat(news(users)).isEqualTo(FORGET_ALL);
+        assertThat(concerned).allSatisfy(client -> assertThat(news(client)).isEqualTo(FORGET_ALL));
+        run("invalidate tag other");
+        assertThat(news(pages)).isEmpty();
+
+        run("rename page:1 user:2");
+        news(concerned.getFirst());
+        run("invalidate tag site");
+        assertThat(news(concerned.getFirst())).isEqualTo(FORGET_ALL);
     }
 }
