@@ -297,6 +297,7 @@ final class SlotFetch implements Runnable {
             case FLUSH -> to.delete(what.slots()); // other data on this server does not come from the source
             case SWAP -> throw new IllegalStateException("databases change places in no cluster");
             case NOTE -> note(change);
+            // What clients have written here since has a higher number: all shards learn it before the reply.
             case INVALIDATE -> ChangeReplay.apply(keyspace, change, new Key(), nowMs);
             default -> to.make(change, nowMs);
         }

@@ -11,13 +11,48 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An invalidation reaches the target of a move twice, and still has one place in each key's history. */
 class InvalidationsDuringMoveTest {
     private static final SlotSet SLOT_OF_FOO = SlotSet.range(12182, 12182);
+    private static final SlotSet SLOT_OF_BAR = SlotSet.range(5061, 5061);
+    private static final long HOUR_MS = 3_600_000;
 
     @TempDir
     Path directory;
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void valuesThatAreWrittenAfterATagsInvalidationLiveWhicheverClockIsAhead(int ahead) throws IOException {
+        try (TwoShards shards = new TwoShards(directory, "appendonly yes");
+                TestClient source = shards.connect(0);
+                TestClient target = shards.connect(1)) {
+            shards.move(SLOT_OF_BAR, 1);
+            String move = shards.begin(SLOT_OF_FOO, 1);
+            shards.catchUp(0);
+            for (int i = 1; i <= 100; i++) {
+                (ahead == 0 ? source : target).ask("torc saw " + (System.currentTimeMillis() + i * HOUR_MS << 16));
+                source.ask("set {foo}old" + i + " v tags 1 t" + i);
+                target.ask("set {bar}old" + i + " v tags 1 t" + i);
+                assertThat(source.ask("invalidate tag t" + i)).isEqualTo("+OK");
+                target.ask("set {bar}new" + i + " v tags 1 t" + i);
+                source.ask("set {foo}new" + i + " v tags 1 t" + i);
+            }
+            shards.sealInTheEnd(move, SLOT_OF_FOO, 1);
+            shards.commit(move, SLOT_OF_FOO, 1);
+
+            for (int i = 1; i <= 100; i++) {
+                for (String slot : new String[] {"{foo}", "{bar}"}) {
+                    assertThat(target.ask("exists " + slot + "old" + i)).isEqualTo(":0");
+                    assertThat(target.ask("exists " + slot + "new" + i))
+                            .as(slot + i)
+                            .isEqualTo(":1");
+                }
+            }
+        }
+    }
 
     @Test
     void aMoveFinishesThePatternsThatItsSourceHasNotAndRepeatsNoOthers() throws IOException {

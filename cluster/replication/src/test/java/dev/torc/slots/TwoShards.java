@@ -129,6 +129,12 @@ final class TwoShards implements AutoCloseable {
         return name;
     }
 
+    /** Lets a shard that fetches nothing have the other one's version of the topology. */
+    void catchUp(int shard) {
+        epoch--;
+        announce(shard, List.of());
+    }
+
     Stage stage(String move, int to) {
         return slots(1 - to).leaving().progress(move).stage();
     }

@@ -11,6 +11,8 @@ import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.reply.Errors;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Meanwhile slots may move and shards may fail over. A key could move from a shard that has not run the command yet
  * to one that already has. So all shards must run the command under the same version of the topology, which is also
  * this server's. Until that is so, the command is sent again.
+ *
+ * <p>Each shard gives an invalidation of tags its own number, and passes it on to the targets of its slot moves and to
+ * other regions. So all shards learn the highest number before the client gets its answer. Whatever the client writes
+ * afterwards outlives all these numbers, wherever it meets them.
  */
 public final class ShardCommands implements AllShards, AutoCloseable {
     /** How long a command is repeated. Most failovers take less. */
@@ -83,6 +89,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
         Cluster cluster = Objects.requireNonNull(server.cluster());
         Map<String, Long> confirmed =
                 new HashMap<>(); // for each shard, the version of the topology under which it ran the command
+        Map<String, Long> numbers = new HashMap<>(); // for each shard, its last invalidation
         String reply = "+OK";
         while (true) {
             ClusterView view = cluster.view();
@@ -97,19 +104,38 @@ public final class ShardCommands implements AllShards, AutoCloseable {
                 String problem = problem(each.getValue(), view.epoch(), endNs);
                 if (problem.isEmpty()) {
                     confirmed.put(each.getKey().id(), view.epoch());
-                    reply = larger(reply, each.getValue().join().line());
+                    ShardLink.Answer answer = each.getValue().join();
+                    reply = larger(reply, answer.line());
+                    numbers.put(each.getKey().id(), answer.number());
                 } else {
                     problems.put(each.getKey(), problem);
                 }
             }
             boolean isFormed = !view.shards().isEmpty();
             if (isFormed && problems.isEmpty() && cluster.view().epoch() == view.epoch()) {
+                tellHighest(numbers, view, endNs);
                 return reply;
             }
             if (server.nanoTime() - endNs >= 0 || !pause()) {
                 return error(view, problems);
             }
         }
+    }
+
+    /**
+     * Tells the highest number of an invalidation to the primaries that have a lower one. One that does not answer has
+     * run the command nevertheless, so the client gets no error.
+     */
+    private void tellHighest(Map<String, Long> numbers, ClusterView view, long endNs) {
+        long highest = Collections.max(numbers.values());
+        List<CompletableFuture<ShardLink.Answer>> told = new ArrayList<>();
+        for (ClusterView.Shard shard : view.shards()) {
+            long number = numbers.getOrDefault(shard.id(), -1L);
+            if (number >= 0 && number < highest) {
+                told.add(link(view, shard.primary()).send(ShardLink.saw(highest)));
+            }
+        }
+        told.forEach(answer -> problem(answer, view.epoch(), endNs));
     }
 
     /**

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardLink implements AutoCloseable {
     private static final byte[] ALONE = Login.command(List.of("TORC", "ALONE"));
+    private static final byte[] LAST_NUMBER = saw(0);
     private static final int REPLY_MS = 5_000;
     private static final int WAITING_MAX = 10_000;
     private static final int TOGETHER_MAX = 100;
@@ -32,8 +33,9 @@ final class ShardLink implements AutoCloseable {
      *
      * @param epoch version of the topology that was valid there during the whole command
      * @param line the reply, which is not an error
+     * @param number the primary's last invalidation of tags after the command; -1 if it is an earlier version
      */
-    record Answer(long epoch, String line) {}
+    record Answer(long epoch, String line, long number) {}
 
     private record Sent(byte[] command, CompletableFuture<Answer> answer) {}
 
@@ -65,6 +67,11 @@ final class ShardLink implements AutoCloseable {
             sent.answer.completeExceptionally(new IOException(WAITING_MAX + " commands wait for it"));
         }
         return sent.answer;
+    }
+
+    /** Returns the command that tells a primary the number of an invalidation. */
+    static byte[] saw(long number) {
+        return Login.command(List.of("TORC", "SAW", Long.toString(number)));
     }
 
     private void run() {
@@ -102,6 +109,7 @@ final class ShardLink implements AutoCloseable {
         all.writeBytes(ALONE);
         together.forEach(sent -> all.writeBytes(sent.command));
         all.writeBytes(ALONE);
+        all.writeBytes(LAST_NUMBER);
         OutputStream out = open.getOutputStream();
         out.write(all.toByteArray());
         String before = Login.line(replies);
@@ -110,6 +118,8 @@ final class ShardLink implements AutoCloseable {
             answers.add(Login.line(replies));
         }
         String after = Login.line(replies);
+        String last = Login.line(replies);
+        long number = last.startsWith(":") ? Long.parseLong(last.substring(1)) : -1;
         for (int i = 0; i < together.size(); i++) {
             String answer = answers.get(i);
             String wrong = !before.startsWith(":") ? before : answer.startsWith("-") ? answer : "";
@@ -118,7 +128,7 @@ final class ShardLink implements AutoCloseable {
             } else if (!before.equals(after)) {
                 together.get(i).answer.completeExceptionally(new IOException("slots or roles have just changed"));
             } else {
-                together.get(i).answer.complete(new Answer(Long.parseLong(before.substring(1)), answer));
+                together.get(i).answer.complete(new Answer(Long.parseLong(before.substring(1)), answer, number));
             }
         }
     }

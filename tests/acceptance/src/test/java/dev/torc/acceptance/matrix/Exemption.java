@@ -51,7 +51,7 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
             new Exemption("cas|all of a string", "regions", WITHOUT_CAS, "each region numbers its values itself"),
             new Exemption(
                     "tag that was invalidated earlier",
-                    "slot move|regions",
+                    "regions",
                     MAY_BE_DROPPED,
                     "the other side hears of the invalidation by itself, and cannot tell whether the key is older"),
             new Exemption("database", "regions", LEFT_BEHIND, "only database 0 is kept in step"));

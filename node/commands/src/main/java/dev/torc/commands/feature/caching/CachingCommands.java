@@ -9,6 +9,7 @@ public final class CachingCommands {
     public static void register(CommandRegistry.Builder commands) {
         commands.on("tag", Tags::tag)
                 .on("torc|tags", Tags::count)
+                .on("torc|saw", Invalidate::saw)
                 .on("fetch", Fetch::fetch)
                 .on("mfetch", MultiFetch::run)
                 .on("release", Fetch::release)

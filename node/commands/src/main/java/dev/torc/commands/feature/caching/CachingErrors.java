@@ -6,6 +6,7 @@ import dev.torc.protocol.reply.ErrorReply;
 final class CachingErrors {
     private CachingErrors() {}
 
+    static final ErrorReply BAD_NUMBER = ErrorReply.of("ERR number of an invalidation (expected: from 0 to 2^60 - 1)");
     static final ErrorReply BAD_TAG_COUNT =
             ErrorReply.of("ERR number of tags (expected: 1 to 50, and as many tags behind it)");
 

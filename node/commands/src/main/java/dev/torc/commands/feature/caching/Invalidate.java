@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.stats.RegionWait;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Change.Cause;
+import dev.torc.store.Invalidations;
 import java.util.List;
 
 /** INVALIDATE: makes keys miss by a tag or by a pattern of their names. */
@@ -31,6 +32,17 @@ final class Invalidate {
         call.keyspace()
                 .invalidations()
                 .invalidate(i -> Tags.hash(call, 2 + i), call.count() - 2, Cause.COMMAND, call.nowMs());
+    }
+
+    /** TORC SAW number: learns the number of an invalidation on another shard, and replies with the last one here. */
+    static void saw(Call call) {
+        if (!call.isInteger(2) || !Invalidations.isNumber(call.integer(2))) {
+            call.reply().error(CachingErrors.BAD_NUMBER);
+            return;
+        }
+        Invalidations invalidations = call.keyspace().invalidations();
+        invalidations.saw(call.integer(2));
+        call.reply().integer(invalidations.last());
     }
 
     /** INVALIDATE MATCH. Deletes keys in the background. All partitions are locked. */
