@@ -5,8 +5,8 @@ import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.store.Change;
 import dev.torc.store.Notes;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * The patterns of INVALIDATE MATCH whose keys the source of a slot move has yet to delete. While the source walks, its
@@ -16,7 +16,8 @@ import java.util.Set;
 final class SourcePatterns {
     private record Pattern(int db, String text) {}
 
-    private final Set<Pattern> unfinished = new LinkedHashSet<>();
+    /** The time of each unfinished pattern, in Unix milliseconds. */
+    private final Map<Pattern, Long> unfinished = new LinkedHashMap<>();
 
     /** Takes note of a change of one of the source's notes. */
     void follow(Change note) {
@@ -28,7 +29,7 @@ final class SourcePatterns {
         if (note.number() == 0) {
             unfinished.remove(pattern);
         } else {
-            unfinished.add(pattern);
+            unfinished.put(pattern, note.number());
         }
     }
 
@@ -44,8 +45,11 @@ final class SourcePatterns {
     /** Lets this server walk for the unfinished patterns. Returns false if too many wait. All partitions are locked. */
     boolean takeOver(ServerState server) {
         PatternInvalidations own = PatternInvalidations.of(server);
-        return unfinished.stream()
-                .allMatch(each -> own.add(
-                        server.keyspace(), each.db, each.text.getBytes(StandardCharsets.ISO_8859_1), server.wallMs()));
+        return unfinished.entrySet().stream()
+                .allMatch(each -> own.takeOver(
+                        server.keyspace(),
+                        each.getKey().db,
+                        each.getKey().text.getBytes(StandardCharsets.ISO_8859_1),
+                        each.getValue()));
     }
 }

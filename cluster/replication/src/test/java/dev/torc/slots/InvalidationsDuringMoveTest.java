@@ -76,6 +76,26 @@ class InvalidationsDuringMoveTest {
         }
     }
 
+    @Test
+    void aPatternThatIsTakenOverSparesLaterReplicatedValues(@TempDir Path directory) throws Exception {
+        try (TwoShards shards = new TwoShards(directory, "regions eu=1 us=2", "region eu", "region-replicate *");
+                TestClient source = shards.connect(0);
+                TestClient target = shards.connect(1)) {
+            source.ask("torc alone");
+            source.ask("set {foo}earlier v");
+            String move = shards.begin(SLOT_OF_FOO, 1);
+            shards.server(0).state().keyspace().hold(Keyspace.Hold.PAUSE, true); // no walk goes on
+            source.ask("invalidate match *");
+            source.ask("set {foo}later v");
+            shards.sealInTheEnd(move, SLOT_OF_FOO, 1);
+            shards.commit(move, SLOT_OF_FOO, 1);
+
+            awaitTrue(() -> hasNoPatterns(shards, 1));
+            assertThat(target.ask("exists {foo}earlier")).isEqualTo(":0");
+            assertThat(target.ask("exists {foo}later")).isEqualTo(":1");
+        }
+    }
+
     private static boolean hasNoPatterns(TwoShards shards, int shard) {
         return shards.server(shard).state().keyspace().notes().of(Notes.MATCH).isEmpty();
     }

@@ -53,6 +53,9 @@ public final class PatternInvalidations {
         volatile long cursor;
         volatile long deleted;
 
+        /** Whether keys have come that this walk may have passed. */
+        volatile boolean isIncomplete;
+
         Walk(Notes.Note note) {
             this.note = note;
             this.pattern = pattern(note);
@@ -66,6 +69,9 @@ public final class PatternInvalidations {
         default long begin(long nowMs) {
             return nowMs;
         }
+
+        /** Called when a pattern comes that has a time already. */
+        default void resume(long asOfMs) {}
 
         /** Returns whether a key was deleted. Its partition is locked. */
         boolean delete(Partition partition, int db, Key key, long asOfMs, long nowMs);
@@ -97,14 +103,41 @@ public final class PatternInvalidations {
      */
     public boolean add(Keyspace keyspace, int db, byte[] pattern, long nowMs) {
         String text = WORD + new String(pattern, StandardCharsets.ISO_8859_1);
-        List<Notes.Note> waiting = keyspace.notes().of(WORD);
-        for (Notes.Note note : waiting) {
-            if (note.db() == db && note.text().equals(text)) {
-                // The current walk may have passed new keys, so the note gets another number.
-                return keyspace.note(db, text, deletion.begin(Math.max(nowMs, note.number() + 1)));
-            }
+        long waitingMs = timeOf(keyspace, db, text);
+        // The current walk may have passed new keys, so a waiting note gets another number.
+        return (waitingMs != 0 || hasRoom(keyspace))
+                && keyspace.note(db, text, deletion.begin(Math.max(nowMs, waitingMs + 1)));
+    }
+
+    /**
+     * Like {@link #add}, for a pattern that comes with the keys of another shard. It keeps its time, so replicated
+     * values that were written afterwards stay.
+     */
+    public boolean takeOver(Keyspace keyspace, int db, byte[] pattern, long asOfMs) {
+        String text = WORD + new String(pattern, StandardCharsets.ISO_8859_1);
+        long waitingMs = timeOf(keyspace, db, text);
+        deletion.resume(asOfMs);
+        if (waitingMs < asOfMs) {
+            return (waitingMs != 0 || hasRoom(keyspace)) && keyspace.note(db, text, asOfMs);
         }
-        return waiting.size() < PATTERNS_MAX && keyspace.note(db, text, deletion.begin(nowMs));
+        Walk at = walk;
+        if (at != null && at.note.db() == db && at.note.text().equals(text)) {
+            at.isIncomplete = true;
+        }
+        return true;
+    }
+
+    /** Returns the time of a waiting pattern, or 0. */
+    private static long timeOf(Keyspace keyspace, int db, String text) {
+        return keyspace.notes().of(WORD).stream()
+                .filter(note -> note.db() == db && note.text().equals(text))
+                .mapToLong(Notes.Note::number)
+                .findAny()
+                .orElse(0);
+    }
+
+    private static boolean hasRoom(Keyspace keyspace) {
+        return keyspace.notes().of(WORD).size() < PATTERNS_MAX;
     }
 
     /** Sets how keys are deleted. Only the thread of {@link #run} calls {@link Deletion#delete}. */
@@ -160,8 +193,8 @@ public final class PatternInvalidations {
         }
         slice(keyspace, at, nowMs);
         if (at.cursor == 0) {
-            walk = null;
             end(keyspace, at, nowMs);
+            walk = null;
         }
         return true;
     }
@@ -188,7 +221,7 @@ public final class PatternInvalidations {
     private void end(Keyspace keyspace, Walk walk, long nowMs) {
         keyspace.lockAll();
         try {
-            if (!keyspace.notes().all().contains(walk.note)) {
+            if (walk.isIncomplete || !keyspace.notes().all().contains(walk.note)) {
                 return; // the pattern came again, so it needs another walk
             }
             keyspace.note(walk.note.db(), walk.note.text(), 0);

@@ -44,10 +44,15 @@ final class MatchedKeys implements PatternInvalidations.Deletion {
         long last = regions.clock.last();
         boolean isAhead = last >= stampBehind(nowMs) && !RegionClock.isTooFarAhead(last, nowMs);
         long asOfMs = isAhead ? Stamp.ms(last - 1) : nowMs;
+        resume(asOfMs);
+        return asOfMs;
+    }
+
+    @Override
+    public void resume(long asOfMs) {
         if (regions.config().isOn()) {
             regions.clock.saw(stampBehind(asOfMs));
         }
-        return asOfMs;
     }
 
     @Override
