@@ -2,14 +2,13 @@ package dev.torc.nearcache;
 
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
+import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Notes;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +24,7 @@ final class OwnNames {
     private final Effects effects = new Effects();
     private final List<byte[]> keys = new ArrayList<>();
     private final Set<ByteBuffer> seen = new HashSet<>();
-    private final Set<Integer> tags = new LinkedHashSet<>();
+    private final Map<Long, Long> tags = new LinkedHashMap<>();
     private final Map<String, Long> patterns = new LinkedHashMap<>();
     private long bytes;
     private boolean emptied;
@@ -61,9 +60,8 @@ final class OwnNames {
             case FLUSH -> emptied |= change.db() == 0;
             case SWAP -> emptied |= (change.db() == 0) != (change.offset() == 0);
             case INVALIDATE -> {
-                ByteBuffer hashes = ByteBuffer.wrap(change.valueToArray()).order(ByteOrder.LITTLE_ENDIAN);
-                while (hashes.hasRemaining()) {
-                    tags.add(hashes.getInt());
+                for (int i = 0; i < InvalidatedTags.count(change); i++) {
+                    tags.merge(InvalidatedTags.tag(change, i), change.number(), Math::max);
                 }
             }
             case NOTE -> addNote(change);
@@ -93,8 +91,8 @@ final class OwnNames {
         return keys;
     }
 
-    List<Integer> tags() {
-        return List.copyOf(tags);
+    Map<Long, Long> tags() {
+        return tags;
     }
 
     Map<String, Long> patterns() {

@@ -44,7 +44,7 @@ class OwnChangesTest {
 
     private static Own since(Node node, String position, int count) throws IOException {
         try (TestClient client = node.connect()) {
-            assertThat(client.ask("torc changes " + position + " " + count)).isEqualTo("*8");
+            assertThat(client.ask("torc changes " + position + " " + count)).isEqualTo("*9");
             assertThat(client.reply()).isEqualTo("server");
             String end = client.reply();
             long asOfMs = number(client.reply());

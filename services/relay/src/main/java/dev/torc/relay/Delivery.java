@@ -6,9 +6,10 @@ import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the events of other regions into commands, and runs these in the own cluster. */
 final class Delivery {
@@ -20,57 +21,86 @@ final class Delivery {
     private final Nodes nodes;
     private final Traffic traffic;
 
+    /** Whether a primary did not know REGION INVALIDATE when it was last asked. */
+    private boolean hasOlderNode;
+
     Delivery(Nodes nodes, Traffic traffic) {
         this.nodes = nodes;
         this.traffic = traffic;
     }
 
-    /** Returns the commands for an event without a key. Any node has all shards run them. */
-    private static List<List<Object>> forAllShards(Event event) {
-        return switch (event) {
-            case Event.Tags tags ->
-                List.of(Stream.<Object>concat(Stream.of("REGION", "FORGET", "TAG"), tags.hashes().stream())
-                        .toList());
-            case Event.Forget slots -> forget(slots);
-            case Event.Key _, Event.Match _, Event.Clock _, Event.Digests _ -> List.of();
-        };
-    }
-
-    private static List<List<Object>> forget(Event.Forget slots) {
-        List<List<Object>> commands = new ArrayList<>();
-        for (int first = slots.firstSlot(); first <= slots.lastSlot(); first += SLOTS_AT_ONCE) {
-            int last = Math.min(slots.lastSlot(), first + SLOTS_AT_ONCE - 1);
-            commands.add(List.of("REGION", "FORGET", "SLOTS", first, last));
-        }
-        return commands;
-    }
-
     /**
-     * Applies events. No event overtakes one without a key, or is overtaken by it.
+     * Applies the events of some entries. No event overtakes one without a key, or is overtaken by it.
      *
      * @return the errors for the events that must come again, by their index
      * @throws IOException if a node does not answer; some events may be applied
      */
-    Map<Integer, String> apply(List<Event> events) throws IOException {
+    Map<Integer, String> apply(List<EventLog.Entry> entries) throws IOException {
         Map<Integer, String> refusals = new HashMap<>();
-        List<Integer> keys = new ArrayList<>();
-        for (int i = 0; i < events.size(); i++) {
-            if (events.get(i) instanceof Event.Key) {
-                keys.add(i);
-            }
-            if (events.get(i) instanceof Event.Match match) {
-                merge(events, keys, refusals);
-                follow(match);
-            }
-            for (List<Object> command : forAllShards(events.get(i))) {
-                merge(events, keys, refusals);
-                if (!refusals.containsKey(i)) {
-                    count(i, runAnywhere(command), refusals);
+        Map<Integer, Event.Key> keys = new LinkedHashMap<>();
+        for (int i = 0; i < entries.size(); i++) {
+            switch (entries.get(i).event()) {
+                case Event.Key key -> keys.put(i, key);
+                case Event.Match match -> {
+                    merge(keys, refusals);
+                    follow(match);
                 }
+                case Event.Tags tags -> {
+                    merge(keys, refusals);
+                    note(i, refusal(invalidate(entries.get(i).partition().source(), tags)), refusals);
+                }
+                case Event.Forget slots -> {
+                    merge(keys, refusals);
+                    note(i, forget(slots), refusals);
+                }
+                case Event.Clock _, Event.Digests _ -> {}
+                case null -> {}
             }
         }
-        merge(events, keys, refusals);
+        merge(keys, refusals);
         return refusals;
+    }
+
+    /** Has all shards forget slots. Returns the error if they must be asked again. */
+    @Nullable String forget(Event.Forget slots) throws IOException {
+        String refusal = null;
+        for (int first = slots.firstSlot(); first <= slots.lastSlot() && refusal == null; first += SLOTS_AT_ONCE) {
+            int last = Math.min(slots.lastSlot(), first + SLOTS_AT_ONCE - 1);
+            refusal = refusal(runAnywhere(List.of("REGION", "FORGET", "SLOTS", first, last)));
+        }
+        return refusal;
+    }
+
+    /** Has all shards invalidate tags. With a released node among them, later values with these tags end too. */
+    private RespValue invalidate(String origin, Event.Tags event) throws IOException {
+        hasOlderNode = hasOlderNode && findsOlderNode();
+        if (!hasOlderNode) {
+            List<Object> command = new ArrayList<>(List.of("REGION", "INVALIDATE", origin));
+            event.tags().forEach(tag -> command.addAll(List.of(tag.hash(), tag.number())));
+            RespValue reply = runAnywhere(command);
+            hasOlderNode = reply.isError() && ShardLayout.isOfOlderNode(reply.text());
+            if (!hasOlderNode) {
+                return reply;
+            }
+        }
+        List<Object> command = new ArrayList<>(List.of("REGION", "FORGET", "TAG"));
+        event.tags().forEach(tag -> command.add((int) tag.hash()));
+        return runAnywhere(command);
+    }
+
+    /** Asks each primary itself, because a command for all shards takes seconds to fail. */
+    private boolean findsOlderNode() throws IOException {
+        for (Node primary : nodes.slots().primaries()) {
+            try {
+                RespValue reply = nodes.callAt(primary, "REGION", "SHARDS");
+                if (reply.isError() && ShardLayout.isOfOlderNode(reply.text())) {
+                    return true;
+                }
+            } catch (IOException e) {
+                return false; // the command for all shards reports this one
+            }
+        }
+        return false;
     }
 
     private void follow(Event.Match match) throws IOException {
@@ -81,7 +111,7 @@ final class Delivery {
         }
     }
 
-    /** Runs a command at the first primary that is reached. */
+    /** Runs a command for all shards at the first primary that is reached. */
     private RespValue runAnywhere(List<Object> command) throws IOException {
         IOException problem = new IOException("the cluster has no primary");
         for (Node primary : nodes.slots().primaries()) {
@@ -94,28 +124,34 @@ final class Delivery {
         throw problem;
     }
 
-    /** Applies the events with these indexes, and empties the list. */
-    private void merge(List<Event> events, List<Integer> indexes, Map<Integer, String> refusals) throws IOException {
-        if (indexes.isEmpty()) {
+    /** Applies events, which are given by their index, and empties the map. */
+    private void merge(Map<Integer, Event.Key> keys, Map<Integer, String> refusals) throws IOException {
+        if (keys.isEmpty()) {
             return;
         }
-        List<ClusterClient.Request> requests = new ArrayList<>();
-        for (int index : indexes) {
-            Event.Key key = (Event.Key) events.get(index);
-            requests.add(ClusterClient.Request.on(key.key(), "REGION", "MERGE", key.key(), key.state()));
-        }
-        nodes.call(requests, (i, reply) -> count(indexes.get(i), reply.isError() ? reply : reply.item(0), refusals));
-        indexes.clear();
+        List<Integer> indexes = List.copyOf(keys.keySet());
+        List<ClusterClient.Request> requests = keys.values().stream()
+                .map(key -> ClusterClient.Request.on(key.key(), "REGION", "MERGE", key.key(), key.state()))
+                .toList();
+        nodes.call(
+                requests,
+                (i, reply) -> note(indexes.get(i), refusal(reply.isError() ? reply : reply.item(0)), refusals));
+        keys.clear();
     }
 
-    private void count(int index, RespValue reply, Map<Integer, String> refusals) throws IOException {
+    /** Counts a reply. Returns its error if the event must come again. */
+    private @Nullable String refusal(RespValue reply) throws IOException {
         if (!reply.isError()) {
             traffic.merged();
-            return;
+            return null;
         }
         traffic.refused(reply.text());
-        if (!reply.text().startsWith(FORGOTTEN)) {
-            refusals.put(index, reply.text());
+        return reply.text().startsWith(FORGOTTEN) ? null : reply.text();
+    }
+
+    private static void note(int index, @Nullable String refusal, Map<Integer, String> refusals) {
+        if (refusal != null) {
+            refusals.put(index, refusal);
         }
     }
 }

@@ -44,23 +44,46 @@ sealed interface Event {
         }
     }
 
-    /** Tags were invalidated; these are the hashes of their names. */
-    record Tags(List<Integer> hashes) implements Event {
+    /**
+     * The invalidation of one tag.
+     *
+     * @param hash of the tag's name. Released versions know only its lower half, and leave the upper half 0
+     * @param number of the invalidation at its origin; 0 if that is unknown
+     */
+    record Tag(long hash, long number) {
+        static Tag ofReleasedVersion(int lowerHalf) {
+            return new Tag(Integer.toUnsignedLong(lowerHalf), 0);
+        }
+    }
+
+    /** Tags were invalidated. The record's key has what released relays do not know, because they ignore it. */
+    record Tags(List<Tag> tags) implements Event {
         private static final char TYPE = 'T';
+        private static final int KEY_BYTES = Integer.BYTES + Long.BYTES;
+
+        @Override
+        public byte[] recordKey() {
+            ByteBuffer bytes = ByteBuffer.allocate(tags.size() * KEY_BYTES);
+            tags.forEach(tag -> bytes.putInt((int) (tag.hash >>> 32)).putLong(tag.number));
+            return bytes.array();
+        }
 
         @Override
         public byte[] recordValue() {
-            ByteBuffer bytes = ByteBuffer.allocate(hashes.size() * Integer.BYTES);
-            hashes.forEach(bytes::putInt);
+            ByteBuffer bytes = ByteBuffer.allocate(tags.size() * Integer.BYTES);
+            tags.forEach(tag -> bytes.putInt((int) tag.hash));
             return concat(TYPE, bytes.array());
         }
 
-        static Tags read(ByteBuffer bytes) {
-            List<Integer> hashes = new ArrayList<>();
-            while (bytes.remaining() >= Integer.BYTES) {
-                hashes.add(bytes.getInt());
+        static Tags read(byte @Nullable [] key, ByteBuffer value) {
+            int count = value.remaining() / Integer.BYTES;
+            ByteBuffer rest = key != null && key.length == count * KEY_BYTES ? ByteBuffer.wrap(key) : null;
+            List<Tag> tags = new ArrayList<>();
+            for (int i = 0; i < count; i++) {
+                Tag half = Tag.ofReleasedVersion(value.getInt());
+                tags.add(rest == null ? half : new Tag((long) rest.getInt() << 32 | half.hash, rest.getLong()));
             }
-            return new Tags(hashes);
+            return new Tags(tags);
         }
     }
 
@@ -212,7 +235,7 @@ sealed interface Event {
         try {
             return switch (value[0]) {
                 case Key.TYPE -> key == null ? null : new Key(key, body);
-                case Tags.TYPE -> Tags.read(ByteBuffer.wrap(body));
+                case Tags.TYPE -> Tags.read(key, ByteBuffer.wrap(body));
                 case Clock.TYPE -> Clock.read(body);
                 case Forget.TYPE -> Forget.read(new String(body, StandardCharsets.US_ASCII));
                 case Match.TYPE -> key == null ? null : Match.read(key, new String(body, StandardCharsets.US_ASCII));

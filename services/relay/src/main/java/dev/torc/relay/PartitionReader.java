@@ -147,8 +147,7 @@ final class PartitionReader {
     boolean retry(Delivery delivery) throws IOException {
         boolean isTaken = false;
         for (EventLog.Entry entry : refused.values().stream().distinct().toList()) {
-            Event event = entry.event();
-            if (event != null && delivery.apply(List.of(event)).isEmpty()) {
+            if (delivery.apply(List.of(entry)).isEmpty()) {
                 LOG.info("The cluster has taken the event at offset {} of {}", entry.offset(), partition.source());
                 refused.keySet().stream()
                         .filter(shard -> entry.equals(refused.get(shard)))

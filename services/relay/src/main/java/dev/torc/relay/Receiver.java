@@ -141,15 +141,14 @@ final class Receiver {
     }
 
     private void apply(List<EventLog.Entry> entries) throws IOException {
-        List<Event> needed = new ArrayList<>();
+        List<EventLog.Entry> needed = new ArrayList<>();
         int[] indexes = new int[entries.size()];
         for (int i = 0; i < indexes.length; i++) {
             EventLog.Entry entry = entries.get(i);
-            Event event = entry.event();
             indexes[i] = -1;
-            if (event != null && reader(entry).isNeeded(entry)) {
+            if (entry.event() != null && reader(entry).isNeeded(entry)) {
                 indexes[i] = needed.size();
-                needed.add(event);
+                needed.add(entry);
             }
         }
         Map<Integer, String> refusals = delivery.apply(needed);

@@ -29,6 +29,10 @@ final class ShardChanges {
     static final long PAUSE_MS = 20;
 
     private static final int KEYS_AT_ONCE = 10_000;
+
+    /** Tags in one event, which then has 16 KB and fits into any topic. */
+    private static final int TAGS_AT_ONCE = 1_000;
+
     private static final int FEW_KEYS = 100;
     private static final long SAVE_MS = 500;
 
@@ -73,7 +77,7 @@ final class ShardChanges {
         SlotSet toResend = SlotSet.NONE;
         final Deque<Event.Forget> toForget = new ArrayDeque<>();
         final List<Event.Match> patterns = new ArrayList<>();
-        final List<Integer> tags = new ArrayList<>();
+        final List<Event.Tag> tags = new ArrayList<>();
         List<byte[]> keys = List.of();
     }
 
@@ -145,11 +149,11 @@ final class ShardChanges {
             forgetSome(now.toForget);
             return PAUSE_MS;
         }
-        int keys = now.keys.size();
+        int changes = now.keys.size() + now.tags.size();
         send(now);
         stretch = null;
         finish(now);
-        return keys < FEW_KEYS ? PAUSE_MS : 0;
+        return changes < FEW_KEYS ? PAUSE_MS : 0;
     }
 
     /** Returns whether the shard can have nothing more to tell, unless it gets slots. */
@@ -193,9 +197,7 @@ final class ShardChanges {
             for (RespValue key : reply.item(3).items()) {
                 next.keys.add(bytes(key));
             }
-            for (RespValue hash : reply.item(4).items()) {
-                next.tags.add((int) hash.integer());
-            }
+            next.tags.addAll(tags(reply));
             for (RespValue match :
                     isOlder ? List.<RespValue>of() : reply.item(6).items()) {
                 for (SlotSet slots : Topics.byPartition(progress.slots(), topic.partitions())) {
@@ -205,6 +207,21 @@ final class ShardChanges {
             }
         }
         return next;
+    }
+
+    private static List<Event.Tag> tags(RespValue reply) throws IOException {
+        List<Event.Tag> tags = new ArrayList<>();
+        if (reply.items().size() < 9) {
+            for (RespValue half : reply.item(4).items()) {
+                tags.add(Event.Tag.ofReleasedVersion((int) half.integer()));
+            }
+            return tags;
+        }
+        List<RespValue> pairs = reply.item(8).items();
+        for (int i = 0; i + 1 < pairs.size(); i += 2) {
+            tags.add(new Event.Tag(pairs.get(i).integer(), pairs.get(i + 1).integer()));
+        }
+        return tags;
     }
 
     private static byte[] bytes(RespValue text) throws IOException {
@@ -283,8 +300,9 @@ final class ShardChanges {
             batch.send(pattern.firstSlot(), pattern);
             traffic.told();
         }
-        if (!now.tags.isEmpty()) {
-            batch.send(0, new Event.Tags(List.copyOf(now.tags)));
+        for (int first = 0; first < now.tags.size(); first += TAGS_AT_ONCE) {
+            int end = Math.min(now.tags.size(), first + TAGS_AT_ONCE);
+            batch.send(0, new Event.Tags(List.copyOf(now.tags.subList(first, end))));
             traffic.told();
         }
         KeyEvents.Refused refused = keyEvents.send(now.keys, batch);

@@ -63,9 +63,9 @@ record ShardLayout(Map<String, Shard> shards) {
         return new ShardLayout(shards);
     }
 
-    /** Returns whether an error says that the node is too old for a subcommand. */
+    /** Returns whether an error says that the node, or a shard that it has asked, is too old for a subcommand. */
     static boolean isOfOlderNode(String error) {
-        return error.startsWith("ERR unknown subcommand");
+        return error.contains("ERR unknown subcommand");
     }
 
     static RespValue checked(Node node, RespValue reply) throws IOException {

@@ -114,10 +114,10 @@ final class SourceReader {
 
     /** Forgets all slots, because a partition has had other ones if the number of partitions has changed. */
     private void forget(HearingShard shard) throws IOException {
-        List<Event> ranges = new ArrayList<>();
+        List<Event.Forget> ranges = new ArrayList<>();
         shard.slots().forEachRange((first, last) -> ranges.add(new Event.Forget(first, last)));
-        for (Event range : ranges) {
-            String refusal = delivery.apply(List.of(range)).get(0);
+        for (Event.Forget range : ranges) {
+            String refusal = delivery.forget(range);
             if (refusal != null) {
                 throw new RefusedException(shard.toString(), refusal);
             }

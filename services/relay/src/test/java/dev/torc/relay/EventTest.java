@@ -18,7 +18,7 @@ class EventTest {
 
     static List<Event> events() {
         return List.of(
-                new Event.Tags(List.of(1, -5)),
+                new Event.Tags(List.of(new Event.Tag(1, 0), new Event.Tag(-5, 1L << 59))),
                 new Event.Forget(0, 16_383),
                 new Event.Digests(2, 16_382, List.of("a1", "b2")),
                 new Event.Clock(4, Map.of("shard-1", 17L), Map.of("us", 5L)));
@@ -28,6 +28,14 @@ class EventTest {
     @MethodSource("events")
     void aRecordHasTheWholeEvent(Event event) {
         assertThat(Event.read(event.recordKey(), event.recordValue())).isEqualTo(event);
+    }
+
+    @Test
+    void theValueOfTagsIsThatOfVersion1() {
+        byte[] value = new Event.Tags(List.of(new Event.Tag(7L << 40 | 0xFFFFFFFEL, 9))).recordValue();
+
+        assertThat(value).containsExactly('T', -1, -1, -1, -2);
+        assertThat(Event.read(null, value)).isEqualTo(new Event.Tags(List.of(new Event.Tag(0xFFFFFFFEL, 0))));
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -496,6 +497,48 @@ class ReceiverTest {
         run();
 
         assertThat(us.ask("set " + HIGH + " old lease " + token)).isEqualTo(MISSING);
+    }
+
+    /** Returns the event of the tags that a command invalidates in eu. */
+    private Event.Tags invalidate(String command) throws IOException {
+        String position = eu.ask("client position");
+        eu.ask(command);
+        RespValue pair = ofEu.callAt(ofEu.slots().primary(0), "TORC", "CHANGES", position, 9)
+                .item(8);
+        return new Event.Tags(
+                List.of(new Event.Tag(pair.item(0).integer(), pair.item(1).integer())));
+    }
+
+    @Test
+    void aTagThatArrivesLateOrTwiceEndsNoLaterValue() throws IOException {
+        us.ask("set old v tags 1 t");
+        change("r:old", "v tags 1 t");
+        Event.Tags tags = invalidate("invalidate tag t");
+        change("r:new", "v tags 1 t");
+        run();
+        log.append(0, tags);
+        run();
+        us.ask("set new v tags 1 t");
+        log.append(0, tags);
+        run();
+
+        assertThat(us.ask("exists old r:old")).isEqualTo(":0");
+        assertThat(us.ask("exists new r:new")).isEqualTo(":2");
+    }
+
+    @Test
+    void theTagsOfAReleasedRelayEndAllValuesAtTheirArrival() throws IOException {
+        us.ask("set old v tags 1 t");
+        us.ask("set r:old v tags 1 t");
+        us.ask("set other v tags 1 u");
+        log.append(
+                0,
+                Objects.requireNonNull(
+                        Event.read(null, invalidate("invalidate tag t").recordValue())));
+        run();
+
+        assertThat(us.ask("exists old r:old")).isEqualTo(":0");
+        assertThat(us.ask("exists other")).isEqualTo(":1");
     }
 
     @Test

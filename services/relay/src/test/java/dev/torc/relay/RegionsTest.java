@@ -221,4 +221,17 @@ class RegionsTest {
 
         awaitReply("$-1", () -> us.ask("get tagged"));
     }
+
+    @Test
+    void aReplicatedValueOutlivesAnEarlierInvalidationOfItsTag() throws IOException {
+        eu.ask("set r:before 1 tags 1 product:18");
+        awaitReply("1", () -> us.ask("get r:before"));
+        eu.ask("invalidate tag product:18");
+        eu.ask("set r:after 1 tags 1 product:18");
+        long writtenMs = System.currentTimeMillis() + 1;
+
+        awaitReply("+OK", () -> us.ask("region fresh " + (System.currentTimeMillis() - writtenMs) + " eu"));
+        assertThat(us.ask("get r:before")).isEqualTo("$-1");
+        assertThat(us.ask("get r:after")).isEqualTo("1");
+    }
 }

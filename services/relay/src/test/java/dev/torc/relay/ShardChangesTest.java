@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,7 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
     private int position;
     private @Nullable List<String> changed = List.of();
     private List<String> patterns = List.of();
+    private List<Integer> tags = List.of();
     private SlotSet slots = SlotSet.range(0, 99);
     private int topology = 1;
     private boolean isOlder;
@@ -126,6 +128,16 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
         step();
 
         assertThat(sent).containsExactly("p* 0-99", "p* 9000-9001", "k CHANGED");
+    }
+
+    @Test
+    void theTagsOfAReleasedNodeHaveNoNumbersAndManyComeInSeveralEvents() throws IOException {
+        isOlder = true;
+        tags = IntStream.rangeClosed(-1, 999).boxed().toList();
+
+        step();
+
+        assertThat(sent).containsExactly("1000 tags from ffffffff 0", "1 tags from 3e7 0");
     }
 
     @Test
@@ -230,7 +242,7 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
                 Integer.toString(++position),
                 isLost ? 0 : nowMs,
                 isLost || changed == null ? "*-1" : changed,
-                List.of(),
+                tags,
                 0,
                 patterns.stream().map(pattern -> List.of(pattern, nowMs)).toList(),
                 topology);
@@ -306,6 +318,9 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
             }
         } else if (event instanceof Event.Match match) {
             sent.add(new String(match.pattern(), ISO_8859_1) + " " + match.slots());
+        } else if (event instanceof Event.Tags(List<Event.Tag> all)) {
+            sent.add("%d tags from %x %d"
+                    .formatted(all.size(), all.getFirst().hash(), all.getFirst().number()));
         } else if (event instanceof Event.Forget range) {
             forgotten = forgotten.with(SlotSet.range(range.firstSlot(), range.lastSlot()));
         }

@@ -49,7 +49,7 @@ public interface ChangesSince {
      * @param position up to where it is complete
      * @param asOfMs all writes that were acknowledged before this Unix time are complete; 0 if there is more to read
      * @param keys the changed keys of database 0, each once; null if the journal does not have them any more
-     * @param tags hashes of the tags that were invalidated
+     * @param tags hashes of the tags that were invalidated, each with the number of its last invalidation
      * @param emptied whether database 0 was emptied or swapped
      * @param patterns of INVALIDATE MATCH in database 0, in Latin-1, each with its time
      */
@@ -57,15 +57,15 @@ public interface ChangesSince {
             String position,
             long asOfMs,
             @Nullable List<byte[]> keys,
-            List<Integer> tags,
+            Map<Long, Long> tags,
             boolean emptied,
             Map<String, Long> patterns) {
         public static Own unknown(String end) {
-            return new Own(end, 0, null, List.of(), false, Map.of());
+            return new Own(end, 0, null, Map.of(), false, Map.of());
         }
 
         public static Own nothing(String position, long asOfMs) {
-            return new Own(position, asOfMs, List.of(), List.of(), false, Map.of());
+            return new Own(position, asOfMs, List.of(), Map.of(), false, Map.of());
         }
     }
 

@@ -42,6 +42,7 @@ public final class RegionCommands {
                 .on("region|merge", RegionCommands::memoryToMerge, call -> of(call).merge(call))
                 .on("region|marks", Locking.ALL, MarksCommand::marks)
                 .onAllShards("region|forget", Locking.ALL, ForgetCommand::forget)
+                .onAllShards("region|invalidate", Locking.NONE, HeardTagsCommand::run)
                 .on("region|digest", Locking.NONE, call -> of(call).slots.digest(call))
                 .on("region|events", Locking.NONE, call -> of(call).slots.events(call))
                 .on("region|info", Locking.NONE, call -> of(call).info(call));

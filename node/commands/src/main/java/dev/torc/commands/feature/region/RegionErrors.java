@@ -18,6 +18,8 @@ final class RegionErrors {
             ErrorReply.of("ERR a key without its event (expected: key event, and as many more such pairs as you like)");
     static final ErrorReply BAD_FORGET = ErrorReply.of(
             "ERR what to forget (expected: TAG and hashes of tags, or SLOTS and the first and last slot)");
+    static final ErrorReply BAD_INVALIDATION =
+            ErrorReply.of("ERR hashes and numbers (expected: pairs of integers, each number from 0 to 2^60 - 1)");
     static final ErrorReply BAD_TAG = ErrorReply.of("ERR hash of a tag (expected: a number of 32 bits)");
     static final ErrorReply BAD_SLOTS =
             ErrorReply.of("ERR hash slots (expected: the first and the last of at most 256 slots, 0 to 16383)");

@@ -13,6 +13,7 @@
  * REGION FORGET SLOTS first last           forgets all keys in invalidate mode; on all shards; OK
  * REGION MATCH pattern time slot cursor    follows another region's INVALIDATE MATCH; next cursor (0: the end)
  * REGION SHARDS                            for each shard: name, host and port of its primary, slots
+ * REGION INVALIDATE origin hash number …   follows another region's INVALIDATE TAG
  * REGION DIGEST first last                 for each slot a digest of its replicated keys: equal if these are equal
  * REGION EVENTS slot cursor                next cursor (0: the end), and a list: key, event, key, event …
  * REGION INFO                              a map: region, number, clock, counters

@@ -23,9 +23,10 @@ final class RelayCommands {
 
     /**
      * TORC CHANGES position count: replies with the shard's name, the position up to which the reply is complete, the
-     * time before which all writes are complete there (0: ask on), the changed keys (nil: unknown), the hashes of
-     * invalidated tags, 1 if database 0 was emptied or swapped, the patterns of INVALIDATE MATCH with their times, and
-     * a number that changes with the cluster's topology.
+     * time before which all writes are complete there (0: ask on), the changed keys (nil: unknown), the lower halves of
+     * the invalidated tags' hashes (for released relays), 1 if database 0 was emptied or swapped, the patterns of
+     * INVALIDATE MATCH with their times, a number that changes with the cluster's topology, and the whole hash and the
+     * number of each invalidated tag.
      */
     static void changes(Call call) {
         if (!call.isInteger(3) || call.integer(3) < 1 || call.integer(3) > KEYS_MAX) {
@@ -48,7 +49,7 @@ final class RelayCommands {
             return;
         }
         Reply reply = call.reply();
-        reply.array(8);
+        reply.array(9);
         reply.bulk(shard(call));
         reply.bulk(own.position());
         reply.integer(own.asOfMs());
@@ -60,7 +61,7 @@ final class RelayCommands {
             keys.forEach(reply::bulk);
         }
         reply.array(own.tags().size());
-        own.tags().forEach(reply::integer);
+        own.tags().keySet().stream().map(Long::intValue).forEach(reply::integer);
         reply.integer(own.emptied() ? 1 : 0);
         reply.array(own.patterns().size());
         own.patterns().forEach((pattern, asOfMs) -> {
@@ -70,6 +71,11 @@ final class RelayCommands {
         });
         Cluster cluster = call.server().cluster();
         reply.integer(cluster == null ? 0 : cluster.view().epoch());
+        reply.array(2L * own.tags().size());
+        own.tags().forEach((hash, number) -> {
+            reply.integer(hash);
+            reply.integer(number);
+        });
     }
 
     /**

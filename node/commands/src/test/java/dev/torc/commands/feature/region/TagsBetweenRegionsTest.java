@@ -1,0 +1,102 @@
+package dev.torc.commands.feature.region;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.store.Change;
+import dev.torc.store.InvalidatedTags;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An invalidation of a tag and the values with that tag reach another region in any order. */
+class TagsBetweenRegionsTest {
+    private static final String THERE = ":1\r\n";
+    private static final String GONE = ":0\r\n";
+
+    private final Region eu = new Region("eu", "region-replicate", "r:*");
+    private final Region us = new Region("us", "region-replicate", "r:*");
+
+    @AfterEach
+    void close() {
+        eu.close();
+        us.close();
+    }
+
+    /** Invalidates the tag t in eu, and returns the command that a relay makes of it. */
+    private String invalidate() {
+        StringBuilder command = new StringBuilder("region invalidate eu");
+        eu.commands.keyspace().sink(change -> {
+            if (change.effect() == Change.Effect.INVALIDATE) {
+                command.append(" " + InvalidatedTags.tag(change, 0) + " " + change.number());
+            }
+        });
+        eu.run("invalidate tag t");
+        eu.commands.keyspace().sink(null);
+        return command.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, 5000", "true, 5000, 0", "false, 0, 5000", "false, 5000, 0"})
+    void replicatedValuesEndIfTheyAreOlderAtTheOrigin(boolean isTagFirst, long euAheadMs, long usAheadMs) {
+        eu.commands.advance(euAheadMs);
+        us.commands.advance(usAheadMs);
+        us.run("set local v tags 1 t");
+        eu.run("set r:old v tags 1 t");
+        String old = eu.event("r:old");
+        String invalidation = invalidate();
+        eu.run("set r:new v tags 1 t");
+
+        if (isTagFirst) {
+            us.run(invalidation);
+        }
+        us.merge("r:old", old);
+        eu.tell(us, "r:new");
+        us.run("set loaded v tags 1 t");
+        if (!isTagFirst) {
+            us.run(invalidation);
+        }
+
+        assertThat(us.run("exists r:old local")).isEqualTo(GONE);
+        assertThat(us.run("exists r:new")).isEqualTo(THERE);
+        assertThat(us.run("exists loaded")).isEqualTo(isTagFirst ? THERE : GONE);
+    }
+
+    @Test
+    void anEventThatComesAgainEndsNothing() {
+        String invalidation = invalidate();
+        us.run(invalidation);
+        us.run("set k v tags 1 t");
+        us.commands.advance(10_000);
+        assertThat(us.run(invalidation)).isEqualTo("+OK\r\n");
+        assertThat(us.run("exists k")).isEqualTo(THERE);
+
+        us.run(invalidation.replace(" eu ", " ap "));
+        assertThat(us.run("exists k")).isEqualTo(GONE);
+    }
+
+    @Test
+    void anEventEndsALeaseAndALateValueIsDroppedIfTooManyTagsCameBetween() {
+        String token = us.run("fetch r:loaded").split("\r\n", -1)[3];
+        us.run(invalidate());
+        assertThat(us.run("set r:loaded v tags 1 t lease " + token)).isEqualTo("$-1\r\n");
+
+        eu.run("set r:late v tags 1 u");
+        us.commands.keyspace().memory().maxmemory(4 << 20);
+        us.commands
+                .keyspace()
+                .invalidations()
+                .invalidate(i -> (i + 1) * 0x9E3779B97F4A7C15L, 100_000, Change.Cause.COMMAND, us.commands.nowMs());
+        eu.tell(us, "r:late");
+        assertThat(us.run("exists r:late")).isEqualTo(GONE);
+        assertThat(us.commands.keyspace().invalidations().figures().refusedValues())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void wrongArgumentsAreRefused() {
+        for (String pairs : new String[] {"1 2 3", "x 1", "1 -1", "1 9223372036854775807"}) {
+            assertThat(us.run("region invalidate eu " + pairs)).as(pairs).startsWith("-ERR hashes");
+        }
+    }
+}
