@@ -74,8 +74,19 @@ class AllocationTest {
         allocatesNothing(new String[] {"append", "a", "xyz".repeat(50)});
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"set k 0123456789", "incr n", "del missing", "mset k v l w"})
+    void writesOfARegionAllocateNothingUnlessTheyAreReplicated(String line) {
+        allocatesNothing("config set regions eu=1 region eu region-replicate r:*", line.split(" ", -1));
+    }
+
     private void allocatesNothing(String[]... lines) {
+        allocatesNothing("ping", lines);
+    }
+
+    private void allocatesNothing(String setup, String[]... lines) {
         try (CommandFixture commands = new CommandFixture()) {
+            assertThat(commands.run(setup.split(" ", -1))).startsWith("+");
             commands.run("mset", "k", "v", "n", "1");
             CommandFixture.Prepared[] prepared =
                     Stream.of(lines).map(commands::prepare).toArray(CommandFixture.Prepared[]::new);

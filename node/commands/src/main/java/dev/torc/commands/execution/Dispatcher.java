@@ -12,7 +12,6 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.interest.BlockedCommand;
 import dev.torc.commands.feature.interest.Outcome;
-import dev.torc.commands.feature.region.DeclaredChanges;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.protocol.reply.Reply;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,6 @@ public final class Dispatcher {
         this.reply = call.reply();
         Checks checks = new Checks(server, call);
         this.execution = new Execution(server, call, stats, log);
-        DeclaredChanges.of(call).errors(stats::errorsSoFar);
         this.transactions = new Transactions(server, call, log, execution, checks);
         this.admission = new Admission(server, call, stats, log, transactions, checks);
         this.waits = new KeyWaits(server, call, execution, admission);

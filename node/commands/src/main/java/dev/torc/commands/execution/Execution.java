@@ -16,6 +16,7 @@ import dev.torc.commands.feature.interest.BlockedCommand;
 import dev.torc.commands.feature.interest.LockSet;
 import dev.torc.commands.feature.interest.ValueFetches;
 import dev.torc.commands.feature.interest.WaitQueue;
+import dev.torc.commands.feature.region.DeclaredChanges;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.WriteStamps;
 import dev.torc.commands.feature.stats.CommandStats;
@@ -62,6 +63,7 @@ final class Execution {
     private final WriteLog log;
     private final KeyWatch watch;
     private final LocalRegion regions;
+    private final DeclaredChanges declared;
     private final LockSet locks;
     private final ReadAhead ahead;
     private final ReadyKeys ready;
@@ -84,6 +86,7 @@ final class Execution {
         this.log = log;
         this.watch = KeyWatch.of(server);
         this.regions = LocalRegion.of(server);
+        this.declared = new DeclaredChanges(call, stats::errorsSoFar);
         this.sampler = stats.keys();
         this.latencies = LatencyMonitor.of(server);
         this.slowLog = SlowLog.of(server);
@@ -325,7 +328,7 @@ final class Execution {
                 return;
             }
             if (!spec.isWrite()
-                    || !regions.needsWrites()
+                    || !regions.needsStamps(call)
                             && (partition.listener() == null || !WaitQueue.isAwaited(partition, call.db(), hash))) {
                 invoke(handler);
                 if (sampler.isDue(1)) {
@@ -440,8 +443,14 @@ final class Execution {
     }
 
     private void invokeObserved(CommandHandler handler) {
-        if (regions.needsWrites() && call.spec().isWrite()) {
-            WriteStamps.run(call, watch.isOn() ? observed -> watch.run(observed, handler) : handler);
+        if (regions.isOn() && call.spec().isWrite()) {
+            CommandHandler declaring =
+                    declared.around(watch.isOn() ? observed -> watch.run(observed, handler) : handler);
+            if (regions.needsStamps(call)) {
+                WriteStamps.run(call, declaring);
+            } else {
+                declaring.run(call);
+            }
         } else if (watch.isOn()) {
             watch.run(call, handler);
         } else {

@@ -7,7 +7,6 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
-import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
@@ -22,30 +21,21 @@ import java.util.function.LongSupplier;
  * versions carry it like any other. One per event loop.
  */
 public final class DeclaredChanges implements CommandHandler {
-    private static final StateKey<Call, DeclaredChanges> KEY = new StateKey<>(DeclaredChanges::new);
-
     private final LocalRegion regions;
     private final Declaration declaration;
     private final Key key = new Key();
-    private LongSupplier errors = () -> 0;
+    private final LongSupplier errors;
     private CommandHandler next = _ -> {};
 
-    private DeclaredChanges(Call call) {
+    /** @param errors counts the event loop's error replies. A command that fails declares nothing */
+    public DeclaredChanges(Call call, LongSupplier errors) {
         this.regions = LocalRegion.of(call.server());
         this.declaration = Declaration.of(call);
-    }
-
-    public static DeclaredChanges of(Call call) {
-        return call.states().get(KEY);
-    }
-
-    /** Sets what counts the event loop's error replies. A command that fails declares nothing. */
-    public void errors(LongSupplier count) {
-        errors = count;
+        this.errors = errors;
     }
 
     /** Returns a handler for one run of a command that writes. It is this object, so that nothing is allocated. */
-    CommandHandler around(CommandHandler handler) {
+    public CommandHandler around(CommandHandler handler) {
         next = handler;
         return this;
     }

@@ -1,6 +1,9 @@
 package dev.torc.commands.feature.region;
 
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.settings.RegionSettings;
@@ -62,9 +65,26 @@ public final class LocalRegion {
         keyspace.follower(next.replicated().isEmpty() ? null : writes);
     }
 
-    /** Whether {@link WriteStamps} runs the commands that write. */
-    public boolean needsWrites() {
+    /** Whether this server is in a region. */
+    public boolean isOn() {
         return config.isOn();
+    }
+
+    /** Whether {@link WriteStamps} must run a command that writes: it may touch a replicated key or one with a home. */
+    public boolean needsStamps(Call call) {
+        RegionConfig now = config;
+        if (now.replicated().isEmpty() && now.homes().isEmpty()) {
+            return false;
+        }
+        KeyPositions keys = call.keys();
+        for (int i = 0; i < keys.count(); i++) {
+            long key = call.address(keys.position(i));
+            int length = call.length(keys.position(i));
+            if (now.isReplicated(key, length) || now.home(key, length) != null) {
+                return true;
+            }
+        }
+        return keys.count() == 0 || call.server().commands().locking(call.spec(), call) == Locking.ALL;
     }
 
     /** Returns what is wrong with the settings that the server starts with, or null. */

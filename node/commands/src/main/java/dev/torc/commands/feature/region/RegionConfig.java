@@ -71,8 +71,8 @@ record RegionConfig(
     }
 
     boolean isReplicated(long key, int length) {
-        for (byte[] pattern : replicated) {
-            if (Glob.matches(pattern, key, length, false)) {
+        for (int i = 0; i < replicated.size(); i++) { // an iterator would be allocated for each write
+            if (Glob.matches(replicated.get(i), key, length, false)) {
                 return true;
             }
         }
@@ -81,7 +81,8 @@ record RegionConfig(
 
     /** Returns the only region that may write a key, or null if all may. */
     @Nullable String home(long key, int length) {
-        for (HomePattern home : homes) {
+        for (int i = 0; i < homes.size(); i++) {
+            HomePattern home = homes.get(i);
             if (Glob.matches(home.pattern, key, length, false)) {
                 return home.region;
             }

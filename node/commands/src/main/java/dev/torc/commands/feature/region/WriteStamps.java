@@ -32,7 +32,6 @@ public final class WriteStamps {
     private final ReplicateMode mode;
     private final HomeRegions homes;
     private final Increments increments;
-    private final DeclaredChanges declared;
     private final NativeText name = new NativeText();
     private final Key key = new Key();
 
@@ -41,7 +40,6 @@ public final class WriteStamps {
         this.mode = new ReplicateMode(regions, call.keyspace());
         this.homes = new HomeRegions(regions);
         this.increments = new Increments(regions, mode);
-        this.declared = DeclaredChanges.of(call);
     }
 
     /** Runs a command that writes, under its locks. */
@@ -60,7 +58,7 @@ public final class WriteStamps {
         boolean isInner = noted.isOpen;
         noted.isOpen = true;
         try {
-            declared.around(handler).run(call);
+            handler.run(call);
         } finally {
             noted.isOpen = false; // what follows are no commands
             try {
