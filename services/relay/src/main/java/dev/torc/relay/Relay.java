@@ -42,7 +42,8 @@ public final class Relay implements AutoCloseable {
         receiver = new ReceiverThread(others, topics.region(), home, sender, repair, traffic);
         clock = new ClockSender(sender, this::allShards, receiver::heard);
         publishers = new Publishers(home, sender, traffic, clock, repair, saved::save);
-        shares = new ShardShares(kafka.consumer(topics.publishers(), "earliest"), saved, home, publishers);
+        SavedShards ofAllRelays = new SavedShards(kafka.consumer(topics.publishers(), "earliest"));
+        shares = new ShardShares(kafka.consumer(topics.publishers(), "earliest"), saved, ofAllRelays, home, publishers);
         repair.start();
         receiver.start();
         shares.start();

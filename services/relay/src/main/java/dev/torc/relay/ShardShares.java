@@ -46,6 +46,7 @@ final class ShardShares extends Worker {
 
     private final Consumer<byte[], byte[]> consumer;
     private final SavedProgress saved;
+    private final SavedShards ofAllRelays;
     private final ConnectedNodes nodes;
     private final Work work;
     private final Map<String, ShardProgress> progress = new HashMap<>();
@@ -69,15 +70,16 @@ final class ShardShares extends Worker {
     private boolean isFailing;
 
     /** @param consumer that no other thread uses */
-    ShardShares(Consumer<byte[], byte[]> consumer, SavedProgress saved, Home home, Work work) {
+    ShardShares(Consumer<byte[], byte[]> consumer, SavedProgress saved, SavedShards ofAllRelays, Home home, Work work) {
         super(Thread.ofPlatform().name("shares").daemon());
         this.consumer = consumer;
         this.saved = saved;
+        this.ofAllRelays = ofAllRelays;
         this.nodes = new ConnectedNodes(home, 0);
         this.work = work;
     }
 
-    /** Returns the names of all shards of the cluster, as seen last. */
+    /** Returns the names of all shards of the cluster, and of those that have left with untold changes. */
     Set<String> shards() {
         return known;
     }
@@ -110,6 +112,7 @@ final class ShardShares extends Worker {
         } finally {
             List.copyOf(working.keySet()).forEach(this::end);
             consumer.close();
+            ofAllRelays.close();
         }
     }
 
@@ -135,14 +138,18 @@ final class ShardShares extends Worker {
     /** Begins and ends the work for shards that have come or gone, or that belong to another partition now. */
     private void look() throws IOException {
         Map<String, ShardLayout.Shard> shards = ShardLayout.ask(nodes).shards();
-        known = Set.copyOf(shards.keySet());
         int partitions = consumer.partitionsFor(saved.topic(), ANSWER).size();
         if (partitions == 0) {
             throw new IOException("Kafka does not know the topic " + saved.topic());
         }
-        Set<String> first = founders != null ? founders : isEmpty(partitions) ? known : Set.of();
+        List<TopicPartition> all = IntStream.range(0, partitions)
+                .mapToObj(partition -> new TopicPartition(saved.topic(), partition))
+                .toList();
+        Set<String> names = new HashSet<>(ofAllRelays.read(all));
+        names.addAll(shards.keySet());
+        known = Set.copyOf(names);
+        Set<String> first = founders != null ? founders : isEmpty(all) ? known : Set.of();
         founders = first;
-        Set<String> names = new HashSet<>(known);
         names.addAll(progress.keySet());
         names.addAll(working.keySet());
         for (String name : names) {
@@ -161,10 +168,7 @@ final class ShardShares extends Worker {
         }
     }
 
-    private boolean isEmpty(int partitions) {
-        List<TopicPartition> all = IntStream.range(0, partitions)
-                .mapToObj(partition -> new TopicPartition(saved.topic(), partition))
-                .toList();
+    private boolean isEmpty(List<TopicPartition> all) {
         return consumer.endOffsets(all, ANSWER).values().stream().allMatch(end -> end == 0);
     }
 
@@ -201,5 +205,6 @@ final class ShardShares extends Worker {
     @Override
     void wake() {
         consumer.wakeup();
+        ofAllRelays.wake();
     }
 }

@@ -36,7 +36,7 @@ class ShardSharesTest implements ShardShares.Work {
     private final Map<String, Begun> begun = new ConcurrentHashMap<>();
 
     /** Its partition has no leader for the first question after it is assigned, and for the first at all. */
-    private static final class Leaderless extends MockConsumer<byte[], byte[]> {
+    private static class Leaderless extends MockConsumer<byte[], byte[]> {
         private final AtomicInteger questions = new AtomicInteger();
 
         Leaderless(long end) {
@@ -62,13 +62,58 @@ class ShardSharesTest implements ShardShares.Work {
         }
     }
 
+    /** Returns a reader of the whole topic, which has these records. */
+    private static SavedShards all(List<ConsumerRecord<byte[], byte[]>> records) {
+        MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("earliest") {
+            @Override
+            public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+                return endOffsets(partitions);
+            }
+        };
+        consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
+        consumer.updateEndOffsets(Map.of(PARTITION, (long) records.size()));
+        consumer.schedulePollTask(() -> records.forEach(consumer::addRecord));
+        return new SavedShards(consumer);
+    }
+
+    /** @param slots null if the shard is gone for good */
+    private static ConsumerRecord<byte[], byte[]> progress(int offset, String shard, @Nullable String slots) {
+        ConsumerRecord<byte[], byte[]> record = new ConsumerRecord<>(
+                PARTITION.topic(), 0, offset, bytes(shard), slots == null ? null : bytes("1-64-a"));
+        if (slots != null) {
+            record.headers().add("slots", bytes(slots));
+        }
+        return record;
+    }
+
+    private ShardShares shares(Region region, MockConsumer<byte[], byte[]> consumer, SavedShards all) {
+        return new ShardShares(
+                consumer, new SavedProgress(new MockProducer<>(), PARTITION.topic()), all, region.home(), this);
+    }
+
     private void run(Path directory, Leaderless consumer, int shards) throws IOException {
         try (Region eu = new Region("eu", directory, "");
-                ShardShares shares = new ShardShares(
-                        consumer, new SavedProgress(new MockProducer<>(), PARTITION.topic()), eu.home(), this)) {
+                ShardShares shares = shares(eu, consumer, all(List.of()))) {
             shares.start();
             await().atMost(Duration.ofSeconds(60)).until(() -> begun.size() == shards);
             shares.checkWorking();
+        }
+    }
+
+    @Test
+    void theClockNamesAShardThatAnotherRelayHasYetToFinish(@TempDir Path directory) throws IOException {
+        Leaderless withoutShare = new Leaderless(3) {
+            @Override
+            public synchronized void rebalance(Collection<TopicPartition> share) {}
+        };
+        SavedShards all = all(List.of(progress(0, "left", "5-9"), progress(1, "told", "1"), progress(2, "told", null)));
+        try (Region eu = new Region("eu", directory, "");
+                ShardShares shares = shares(eu, withoutShare, all)) {
+            shares.start();
+            await().atMost(Duration.ofSeconds(60)).until(() -> !shares.shards().isEmpty());
+
+            assertThat(shares.shards()).containsExactlyInAnyOrder("server", "left");
+            assertThat(begun).isEmpty();
         }
     }
 
@@ -82,10 +127,7 @@ class ShardSharesTest implements ShardShares.Work {
     @Test
     void aShardThatLeftWhileNoRelayRanIsFinished(@TempDir Path directory) throws IOException {
         Leaderless consumer = new Leaderless(1);
-        ConsumerRecord<byte[], byte[]> record =
-                new ConsumerRecord<>(PARTITION.topic(), 0, 0, bytes("left"), bytes("1-64-a"));
-        record.headers().add("slots", bytes("5-9"));
-        consumer.schedulePollTask(() -> consumer.addRecord(record));
+        consumer.schedulePollTask(() -> consumer.addRecord(progress(0, "left", "5-9")));
 
         run(directory, consumer, 2);
 
