@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 public record Marks(String log, int partitions, SortedMap<Integer, Mark> byPartition) {
     public static final int PARTITIONS_MAX = 10_000;
 
+    /** The source whose marks say that a restore is writing old values. Meanwhile no source counts as heard. */
+    public static final String RESTORE = "restore:backup";
+
     /** The marks of data that has heard nothing. They fit every log. */
     public static final Marks NONE = new Marks("-", 0, new TreeMap<>());
 

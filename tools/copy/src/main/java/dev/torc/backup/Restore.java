@@ -8,8 +8,10 @@ import dev.torc.copy.Losses;
 import dev.torc.copy.Watch;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.objects.ObjectStore;
+import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.text.Glob;
 import dev.torc.snapshot.HeldValue;
 import dev.torc.snapshot.rdb.DumpPayload;
@@ -92,12 +94,16 @@ public final class Restore {
             Watch watch = new Watch(client);
             Definitions definitions = new Definitions(client, losses);
             definitions.carryLibraries(ShardNotes.libraries(notes), true, false);
+            Map<String, Marks> marks = marks(notes);
+            if (!marks.isEmpty()) {
+                changeMarks(client, remarks, "REGION FRESH may have vouched for old values", Restore::beginRestore);
+            }
             List<Long> written = manifest.readAll(folder, progress, "writing", (file, passed) -> {
                 try (Copier copier = new Copier(target, true, losses)) {
                     return copy(file, notes.get(manifest.files().indexOf(file.entry())), copier, passed);
                 }
             });
-            lowerMarks(notes, client, remarks);
+            lowerMarks(marks, client, remarks);
             Map<String, String> users = ShardNotes.users(notes);
             if (options.leavesUsers) {
                 remark(remarks, "Users left out", users.keySet());
@@ -117,8 +123,8 @@ public final class Restore {
         }
     }
 
-    /** Has the target hear again what other regions have changed since the backup. */
-    private void lowerMarks(List<ShardNotes> notes, ClusterClient client, List<String> remarks) throws IOException {
+    /** Returns how far the whole backup has heard each source. */
+    private Map<String, Marks> marks(List<ShardNotes> notes) {
         List<Map<String, Marks>> ofFiles = new ArrayList<>();
         for (int i = 0; i < notes.size(); i++) {
             SlotSet slots = manifest.files().get(i).slots();
@@ -126,14 +132,43 @@ public final class Restore {
                 ofFiles.add(notes.get(i).marks(slots));
             }
         }
-        for (Map.Entry<String, Marks> source : MarkNotes.lowest(ofFiles).entrySet()) {
-            try {
-                client.atAll(node -> node.ask("REGION", "MARKS", source.getKey(), "LOWER", source.getValue()));
-            } catch (RefusedException e) {
-                if (!e.error().startsWith("ERR unknown")) { // Redis and older releases keep no marks
-                    remarks.add(VisibleText.of("Values that region " + source.getKey()
-                            + " has changed since the backup stay old: " + e.getMessage()));
-                }
+        return MarkNotes.lowest(ofFiles);
+    }
+
+    /** Keeps a shard from vouching for its values until {@link #lowerMarks}, also if the restore breaks off. */
+    private static RespValue beginRestore(NodeClient node) throws IOException {
+        String token = node.ask("REGION", "MARKS", Marks.RESTORE).item(0).text();
+        return node.ask("REGION", "MARKS", Marks.RESTORE, "RAISE", token, "backup 1");
+    }
+
+    /** Has the target hear again what other regions have changed since the backup. */
+    private static void lowerMarks(Map<String, Marks> marks, ClusterClient client, List<String> remarks)
+            throws IOException {
+        for (Map.Entry<String, Marks> source : marks.entrySet()) {
+            changeMarks(
+                    client,
+                    remarks,
+                    "Values that region " + source.getKey() + " has changed since the backup stay old",
+                    node -> node.ask("REGION", "MARKS", source.getKey(), "LOWER", source.getValue()));
+        }
+        if (!marks.isEmpty()) {
+            changeMarks(
+                    client,
+                    remarks,
+                    "REGION FRESH may fail until REGION MARKS " + Marks.RESTORE + " DROP",
+                    node -> node.ask("REGION", "MARKS", Marks.RESTORE, "DROP"));
+        }
+    }
+
+    /** @param consequence what the user must know if a shard refuses */
+    private static void changeMarks(
+            ClusterClient client, List<String> remarks, String consequence, ClusterClient.Dialogue<RespValue> change)
+            throws IOException {
+        try {
+            client.atAll(change);
+        } catch (RefusedException e) {
+            if (!e.error().startsWith("ERR unknown")) { // Redis and older releases keep no marks
+                remarks.add(VisibleText.of(consequence + ": " + e.getMessage()));
             }
         }
     }

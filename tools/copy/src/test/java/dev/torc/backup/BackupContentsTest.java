@@ -6,19 +6,29 @@ import static dev.torc.nodes.NodeAccess.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.RefusedException;
+import dev.torc.objects.FolderStore;
+import dev.torc.objects.ObjectStore;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RedisServer;
+import dev.torc.store.SlotSet;
 import dev.torc.terminal.CommandRunner;
+import dev.torc.terminal.ProgressLine;
 import dev.torc.topology.Node;
 import dev.torc.transport.TestCertificates;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -238,6 +248,43 @@ class BackupContentsTest {
 
             assertThat(restore("--replace").exitCode()).isZero();
             assertThat(node.call("REGION", "MARKS", "eu").item(2).text()).isEqualTo("log 1 0:10:1000");
+        }
+    }
+
+    @Test
+    void theTargetDoesNotVouchForKeysWhileTheyAreRestored() throws IOException {
+        source = servers.start("regions eu=1 us=2", "region us");
+        try (NodeClient node = ACCESS.connect(source)) {
+            run(source, "SET k old");
+            raiseMarks(node, "log 1 0:10:" + System.currentTimeMillis());
+            ProgressLine quiet = new ProgressLine(new PrintWriter(Writer.nullWriter()), false);
+            ObjectStore saved = new FolderStore(directory.resolve("saved"));
+            new Backup(ACCESS, saved, false)
+                    .take("test", () -> List.of(new Sources.Source("a", source, SlotSet.ALL)), quiet);
+            List<String> atReads = new CopyOnWriteArrayList<>();
+            ObjectStore watched = (ObjectStore) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, (_, method, arguments) -> {
+                        if (method.getName().equals("read")) {
+                            atReads.add(freshness());
+                        }
+                        return method.invoke(saved, arguments);
+                    });
+            RestoreOptions options = new RestoreOptions();
+            options.replaces = true;
+
+            new Restore(watched, quiet).into(LocalServers.cluster(_ -> source), options);
+
+            assertThat(atReads).startsWith("OK").endsWith("STALE");
+            assertThat(freshness()).isEqualTo("OK");
+        }
+    }
+
+    /** Returns the first word of the source's reply to REGION FRESH. */
+    private String freshness() throws IOException {
+        try (NodeClient node = ACCESS.connect(source)) {
+            return node.call("REGION", "FRESH", "3600000", "eu").text();
+        } catch (RefusedException e) {
+            return e.error().split(" ", -1)[0];
         }
     }
 

@@ -126,7 +126,8 @@ public final class RegionClocks {
 
     /** Returns the time before which everything that a source wrote is here; 0 if that is not known yet. */
     public long heardMs(String source) {
-        if (marks.areOfNewerSlots() && server.replication().primary() != null) {
+        if (marks.all().containsKey(Marks.RESTORE)
+                || marks.areOfNewerSlots() && server.replication().primary() != null) {
             return 0;
         }
         Marks marked = marks.all().getOrDefault(source, Marks.NONE);
