@@ -109,22 +109,28 @@ final class ReplicateMode {
         if (told.isPart()) {
             KeyState head = read(partition, key, nowMs, Set.of());
             int order = Merge.compareBases(head, event);
-            if (order > 0 || order == 0 && values.find(partition, key, nowMs) == 0) {
+            if (order >= 0 && values.find(partition, key, nowMs) == 0) {
                 return false;
             }
             // Without the other elements, this region can only forget what it has.
-            event = order == 0 ? event : event.withoutElements();
+            event = order >= 0 ? event : event.withoutElements();
         }
         return merge(partition, key, event, nowMs);
     }
 
     private boolean merge(Partition partition, Key key, KeyState event, long nowMs) {
         KeyState known = read(partition, key, nowMs, event.elements().keySet()).since(oldestKept(nowMs));
-        KeyState merged = Merge.of(known, event);
+        Map<String, Element> redone =
+                Merge.toRedo(known, event, regions.config().number());
+        KeyState joined = Merge.of(known, event);
+        KeyState merged = redone.isEmpty() ? joined : joined.changed(joined.type(), redone);
         if (merged.equals(known) || isGoneHere(known, event)) {
             return false;
         }
         partition.follow(() -> write(partition, key, known, merged, nowMs));
+        if (!redone.isEmpty()) {
+            regions.writes.ofThread().ignoring(() -> partition.declareChange(RegionCommands.DB, key, nowMs));
+        }
         return true;
     }
 

@@ -39,6 +39,31 @@ public final class Merge {
         return byStamp != 0 ? byStamp : Integer.compare(a.type(), b.type());
     }
 
+    /**
+     * Returns the changes of elements that {@link #of} drops with the lower base, although they are later than the
+     * elements that stay. Their region had not heard of the new value. The merging region makes them again as its own
+     * writes of the same time, and tells them. As a part of the merge they would make its result depend on the order.
+     */
+    public static Map<String, Element> toRedo(KeyState a, KeyState b, int region) {
+        if (a.base() == b.base() || a.type() != b.type()) {
+            return Map.of();
+        }
+        KeyState kept = a.base() > b.base() ? a : b;
+        KeyState dropped = a.base() > b.base() ? b : a;
+        Map<String, Element> redone = new HashMap<>();
+        dropped.elements().forEach((name, change) -> {
+            Element staying = kept.elements().get(name);
+            long stamp = Stamp.inRegion(change.stamp(), region);
+            if (staying != null
+                    && change.count() == null
+                    && (staying.isThere() || change.isThere())
+                    && Math.min(stamp, change.stamp()) > Math.max(kept.base(), staying.newest())) {
+                redone.put(name, new Element(stamp, change.isThere(), change.score(), change.value()));
+            }
+        });
+        return redone;
+    }
+
     /** Returns the value for both states. That of a counter counts first, because only a number can have parts. */
     private static @Nullable String start(KeyState a, KeyState b) {
         if (a.parts().isEmpty() != b.parts().isEmpty()) {

@@ -34,4 +34,9 @@ public final class Stamp {
         long next = stamp & -STEP | region;
         return next > stamp ? next : next + STEP;
     }
+
+    /** Returns the stamp with the same time and counter that another region would give. */
+    public static long inRegion(long stamp, int region) {
+        return stamp - region(stamp) + region;
+    }
 }
