@@ -270,7 +270,27 @@ final class ReplicateMode {
                 || StampRecords.hasElements(state.type()) && !state.elements().isEmpty();
         // Of an evicted collection, only the elements that count are left.
         boolean isPart = record == 0 && StampRecords.hasElements(state.type()) && state.exists(nowMs);
-        return isHere ? new StateEvent(state, isPart) : null;
+        return isHere ? new StateEvent(hasElements ? withLost(partition, key, state, nowMs) : state, isPart) : null;
+    }
+
+    /**
+     * Adds the elements that this region has written and then evicted, perhaps before it told them. A set's member is
+     * its name. Any other is told as removed with its own stamp: that ends an older one, but not the element itself.
+     */
+    private KeyState withLost(Partition partition, Key key, KeyState state, long nowMs) {
+        KeyState stamped = stamps.read(partition, key, nowMs, null);
+        if (stamped == null || stamped.type() != state.type()) {
+            return state;
+        }
+        Map<String, Element> lost = new HashMap<>();
+        stamped.elements().forEach((name, element) -> {
+            if (!state.elements().containsKey(name)
+                    && element.stamp() >= oldestKept(nowMs)
+                    && Stamp.region(element.stamp()) == regions.config().number()) {
+                lost.put(name, new Element(element.stamp(), state.type() == Record.SET, 0, ""));
+            }
+        });
+        return lost.isEmpty() ? state : state.changed(state.type(), lost);
     }
 
     /**
@@ -292,6 +312,6 @@ final class ReplicateMode {
                 stamped.elements().get(name) instanceof Element element && element.newest() < oldestKept(nowMs));
         KeyState state = read(partition, key, nowMs, late);
         long there = state.elements().values().stream().filter(Element::isThere).count();
-        return new StateEvent(state, there < values.count(partition, record));
+        return new StateEvent(withLost(partition, key, state, nowMs), there < values.count(partition, record));
     }
 }
