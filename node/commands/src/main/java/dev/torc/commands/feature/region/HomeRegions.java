@@ -27,6 +27,9 @@ final class HomeRegions {
     /** Returns the error to reply to a command that writes, or null if it may run. */
     @Nullable String refusal(Call call) {
         RegionConfig config = regions.config();
+        if (SwappedKeys.areAskedFor(call)) {
+            return refusalOfSwap(config);
+        }
         CommandSpec spec = call.spec();
         boolean needsHome = spec.group().equals("list")
                 || spec.group().equals("stream")
@@ -52,6 +55,16 @@ final class HomeRegions {
             if (home != null && !home.equals(config.name())) {
                 return "HOME " + home + " is the only region that may write " + shown(call.bytes(keys.position(i)))
                         + " (this is " + config.name() + ")";
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable String refusalOfSwap(RegionConfig config) {
+        for (RegionConfig.HomePattern home : config.homes()) {
+            if (!config.replicated().isEmpty() && !home.region().equals(config.name())) {
+                return "HOME " + home.region() + " is the only region that may write " + shown(home.pattern())
+                        + ", which SWAPDB would replace (this is " + config.name() + ")";
             }
         }
         return null;

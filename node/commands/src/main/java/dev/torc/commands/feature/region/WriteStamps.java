@@ -55,6 +55,7 @@ public final class WriteStamps {
         }
         Increments.Found found = increments.prepare(call);
         OwnWrites.OfThread noted = regions.writes.ofThread();
+        int swaps = call.keyspace().swaps();
         boolean isInner = noted.isOpen;
         noted.isOpen = true;
         try {
@@ -63,6 +64,9 @@ public final class WriteStamps {
             noted.isOpen = false; // what follows are no commands
             try {
                 noted.take().forEach(write -> stamp(call, write, found));
+                if (call.keyspace().swaps() != swaps && SwappedKeys.areAskedFor(call)) {
+                    SwappedKeys.forEach(call, regions.config(), write -> stamp(call, write, null));
+                }
             } finally {
                 noted.isOpen = isInner;
             }
