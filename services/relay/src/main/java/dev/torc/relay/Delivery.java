@@ -63,10 +63,15 @@ final class Delivery {
 
     /** Has all shards forget slots. Returns the error if they must be asked again. */
     @Nullable String forget(Event.Forget slots) throws IOException {
+        boolean alsoTagged = slots.hasLostTags() && !findsOlderNode();
         String refusal = null;
         for (int first = slots.firstSlot(); first <= slots.lastSlot() && refusal == null; first += SLOTS_AT_ONCE) {
             int last = Math.min(slots.lastSlot(), first + SLOTS_AT_ONCE - 1);
-            refusal = refusal(runAnywhere(List.of("REGION", "FORGET", "SLOTS", first, last)));
+            List<Object> command = new ArrayList<>(List.of("REGION", "FORGET", "SLOTS", first, last));
+            if (alsoTagged) {
+                command.add("TAGGED");
+            }
+            refusal = refusal(runAnywhere(command));
         }
         return refusal;
     }

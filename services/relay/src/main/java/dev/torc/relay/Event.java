@@ -134,19 +134,35 @@ sealed interface Event {
     /**
      * The region cannot know which keys have changed in some slots. Others forget what they have there, unless it is
      * replicated.
+     *
+     * @param hasLostTags whether invalidations of tags may be lost too. Then replicated values with tags go as well
      */
-    record Forget(int firstSlot, int lastSlot) implements Event {
+    record Forget(int firstSlot, int lastSlot, boolean hasLostTags) implements Event {
         private static final char TYPE = 'F';
+
+        Forget(int firstSlot, int lastSlot) {
+            this(firstSlot, lastSlot, false);
+        }
+
+        /** Returns the same event for other slots. */
+        Forget of(int first, int last) {
+            return new Forget(first, last, hasLostTags);
+        }
+
+        @Override
+        public byte @Nullable [] recordKey() {
+            return hasLostTags ? "tags".getBytes(StandardCharsets.US_ASCII) : null;
+        }
 
         @Override
         public byte[] recordValue() {
             return concat(TYPE, (firstSlot + " " + lastSlot).getBytes(StandardCharsets.US_ASCII));
         }
 
-        static Forget read(String text) {
+        static Forget read(String text, boolean hasLostTags) {
             String[] words = text.split(" ", 2);
             int first = slot(words[0]);
-            return new Forget(first, Math.max(first, slot(words[words.length - 1])));
+            return new Forget(first, Math.max(first, slot(words[words.length - 1])), hasLostTags);
         }
     }
 
@@ -237,7 +253,7 @@ sealed interface Event {
                 case Key.TYPE -> key == null ? null : new Key(key, body);
                 case Tags.TYPE -> Tags.read(key, ByteBuffer.wrap(body));
                 case Clock.TYPE -> Clock.read(body);
-                case Forget.TYPE -> Forget.read(new String(body, StandardCharsets.US_ASCII));
+                case Forget.TYPE -> Forget.read(new String(body, StandardCharsets.US_ASCII), key != null);
                 case Match.TYPE -> key == null ? null : Match.read(key, new String(body, StandardCharsets.US_ASCII));
                 case Digests.TYPE -> Digests.read(new String(body, StandardCharsets.US_ASCII));
                 default -> null;

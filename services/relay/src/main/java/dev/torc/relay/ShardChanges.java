@@ -190,7 +190,10 @@ final class ShardChanges {
         if (isLost && isFounding) {
             next.toResend = progress.slots();
         } else if (isLost || isEmptied) {
-            gap(next, isLost ? "Some of its changes are not known any more" : "Database 0 was emptied or swapped");
+            gap(
+                    next,
+                    isLost,
+                    isLost ? "Some of its changes are not known any more" : "Database 0 was emptied or swapped");
         }
         if (!isLost) {
             next.keys = new ArrayList<>();
@@ -255,16 +258,17 @@ final class ShardChanges {
     private Stretch rest() {
         Stretch rest = new Stretch();
         rest.end = progress.position();
-        gap(rest, "It has left the cluster before all of its changes were told");
+        gap(rest, false, "It has left the cluster before all of its changes were told");
         return rest;
     }
 
-    private void gap(Stretch in, String reason) {
+    /** @param hasLostTags false if the shard's tags are known, or other shards have told them */
+    private void gap(Stretch in, boolean hasLostTags, String reason) {
         SlotSet slots = progress.slots();
         if (!slots.isEmpty()) {
             listener.forgetting(shard, slots, reason);
         }
-        slots.forEachRange((first, last) -> in.toForget.add(new Event.Forget(first, last)));
+        slots.forEachRange((first, last) -> in.toForget.add(new Event.Forget(first, last, hasLostTags)));
         in.toResend = slots;
     }
 
@@ -279,9 +283,9 @@ final class ShardChanges {
             int first = range.firstSlot();
             int last =
                     Math.min(Math.min(range.lastSlot(), first + room - 1), Topics.lastOfPartition(first, partitions));
-            batch.send(first, new Event.Forget(first, last));
+            batch.send(first, range.of(first, last));
             if (last < range.lastSlot()) {
-                left.addFirst(new Event.Forget(last + 1, range.lastSlot()));
+                left.addFirst(range.of(last + 1, range.lastSlot()));
             }
             room -= last - first + 1;
         }

@@ -115,7 +115,7 @@ final class SourceReader {
     /** Forgets all slots, because a partition has had other ones if the number of partitions has changed. */
     private void forget(HearingShard shard) throws IOException {
         List<Event.Forget> ranges = new ArrayList<>();
-        shard.slots().forEachRange((first, last) -> ranges.add(new Event.Forget(first, last)));
+        shard.slots().forEachRange((first, last) -> ranges.add(new Event.Forget(first, last, true)));
         for (Event.Forget range : ranges) {
             String refusal = delivery.forget(range);
             if (refusal != null) {

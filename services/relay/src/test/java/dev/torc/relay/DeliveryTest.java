@@ -46,6 +46,15 @@ class DeliveryTest implements Nodes {
                         "REGION INVALIDATE eu -2 7");
     }
 
+    @Test
+    void releasedNodesForgetSlotsWithoutTheirTaggedValues() throws IOException {
+        deliver(new Event.Forget(1, 2, true));
+        isOlder = false;
+        deliver(new Event.Forget(1, 2, true));
+
+        assertThat(commands).containsSubsequence("REGION FORGET SLOTS 1 2", "REGION FORGET SLOTS 1 2 TAGGED");
+    }
+
     @Override
     public SlotMap slots() {
         return SlotMap.alone(new Node("a", 1, "127.0.0.1", 1, 0, "", ""));

@@ -20,6 +20,7 @@ class EventTest {
         return List.of(
                 new Event.Tags(List.of(new Event.Tag(1, 0), new Event.Tag(-5, 1L << 59))),
                 new Event.Forget(0, 16_383),
+                new Event.Forget(1, 2, true),
                 new Event.Digests(2, 16_382, List.of("a1", "b2")),
                 new Event.Clock(4, Map.of("shard-1", 17L), Map.of("us", 5L)));
     }

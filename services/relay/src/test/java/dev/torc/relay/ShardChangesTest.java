@@ -40,6 +40,7 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
     private SlotSet slots = SlotSet.range(0, 99);
     private int topology = 1;
     private boolean isOlder;
+    private boolean keptTagged;
     private boolean isKafkaAway;
     private SlotSet forgotten = SlotSet.NONE;
     private SlotSet owed = SlotSet.NONE;
@@ -159,6 +160,7 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
         steps(PRIMARY, 10);
 
         assertThat(forgotten).isEqualTo(SlotSet.parse("0-99,200-299")).isEqualTo(owed);
+        assertThat(keptTagged).isFalse();
         assertThat(reachedMs).isZero();
         assertThat(saved).isEmpty();
         owed = SlotSet.NONE;
@@ -322,6 +324,7 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
             sent.add("%d tags from %x %d"
                     .formatted(all.size(), all.getFirst().hash(), all.getFirst().number()));
         } else if (event instanceof Event.Forget range) {
+            keptTagged |= !range.hasLostTags();
             forgotten = forgotten.with(SlotSet.range(range.firstSlot(), range.lastSlot()));
         }
     }

@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
+import dev.torc.store.Extension;
 import dev.torc.store.Invalidations;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
@@ -25,7 +26,7 @@ final class ForgetCommand {
     static void forget(Call call) {
         if (call.is(2, "tag")) {
             tags(call);
-        } else if (call.is(2, "slots") && call.count() == 5) {
+        } else if (call.is(2, "slots") && (call.count() == 5 || call.count() == 6 && call.is(5, "tagged"))) {
             slots(call);
         } else {
             call.reply().error(RegionErrors.BAD_FORGET);
@@ -59,22 +60,32 @@ final class ForgetCommand {
             call.reply().error(RegionErrors.BAD_SLOTS);
             return;
         }
-        RegionConfig config = LocalRegion.of(call.server()).config();
+        LocalRegion regions = LocalRegion.of(call.server());
+        RegionConfig config = regions.config();
+        boolean alsoTagged = call.count() == 6;
+        Extension extension = new Extension();
         List<byte[]> names = new ArrayList<>();
         Keyspace keyspace = call.keyspace();
         forEach(keyspace, (int) call.integer(3), (int) call.integer(4), (db, hash, record) -> {
             long layout = Record.layout(record);
             long name = Record.keyAddress(record, layout);
             int length = Record.keyLength(layout);
-            if (db == RegionCommands.DB && !config.isReplicated(name, length)) {
+            boolean mayBeInvalidated = alsoTagged
+                    && extension.read(Record.extension(record, layout)).tagCount() > 0;
+            if (db == RegionCommands.DB && (mayBeInvalidated || !config.isReplicated(name, length))) {
                 names.add(Record.keyToArray(record));
             }
         });
         Key key = new Key();
+        ReplicateMode mode = new ReplicateMode(regions, keyspace);
         for (byte[] name : names) {
             try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
                 key.set(copy.address(), name.length, keyspace.hasher());
-                keyspace.partitionOf(key).forget(RegionCommands.DB, key);
+                if (config.isReplicated(key.address(), key.length())) {
+                    mode.forget(keyspace.partitionOf(key), key, call.nowMs());
+                } else {
+                    keyspace.partitionOf(key).forget(RegionCommands.DB, key);
+                }
             }
         }
         for (int i = 0; i < keyspace.partitions(); i++) { // clients may be loading old values, of missing keys too

@@ -17,7 +17,7 @@ final class RegionErrors {
     static final ErrorReply BAD_PAIRS =
             ErrorReply.of("ERR a key without its event (expected: key event, and as many more such pairs as you like)");
     static final ErrorReply BAD_FORGET = ErrorReply.of(
-            "ERR what to forget (expected: TAG and hashes of tags, or SLOTS and the first and last slot)");
+            "ERR what to forget (expected: TAG and hashes of tags, or SLOTS, the first and last slot, and perhaps TAGGED)");
     static final ErrorReply BAD_INVALIDATION =
             ErrorReply.of("ERR hashes and numbers (expected: pairs of integers, each number from 0 to 2^60 - 1)");
     static final ErrorReply BAD_TAG = ErrorReply.of("ERR hash of a tag (expected: a number of 32 bits)");

@@ -236,6 +236,22 @@ final class ReplicateMode {
         }
     }
 
+    /**
+     * Forgets a value that may be out of date. Another region's value comes back if that region sends it again, but no
+     * older one does. The stamps of own writes stay, because they may have yet to be told.
+     */
+    void forget(Partition partition, Key key, long nowMs) {
+        partition.forget(RegionCommands.DB, key);
+        KeyState known = stamps.read(partition, key, nowMs, Set.of());
+        if (known != null
+                && known.base() != Stamp.NONE
+                && !StampRecords.hasElements(known.type())
+                && !known.isPartlyOf(regions.config().number())) {
+            KeyState justBefore = KeyState.deleted(known.base() - 1);
+            partition.follow(() -> stamps.write(partition, key, justBefore, nowMs + regions.keptMs(), nowMs));
+        }
+    }
+
     /** Returns when a key's stamps may be forgotten: some time after the key is gone. */
     long forgetAtMs(Partition partition, Key key, KeyState state, long nowMs) {
         boolean isHere = values.find(partition, key, nowMs) != 0;

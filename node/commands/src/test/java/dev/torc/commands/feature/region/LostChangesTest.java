@@ -88,6 +88,36 @@ class LostChangesTest {
     }
 
     @Test
+    void afterLostTagsOnlyTheTaggedValuesComeBackThatLiveAtTheirOrigin() {
+        for (String write : new String[] {"r:{a}dead 1 tags 1 t", "r:{a}alive 1 tags 1 u", "r:{a}plain 1"}) {
+            eu.run("set " + write);
+        }
+        eu.tellSlot(us, 15495);
+        eu.run("invalidate tag t");
+
+        us.run("region forget slots 15495 15495");
+        assertThat(us.run("dbsize")).isEqualTo(":3\r\n");
+        assertThat(us.run("region forget slots 15495 15495 tagged")).isEqualTo("+OK\r\n");
+        assertThat(us.run("keys *")).contains("plain").doesNotContain("alive");
+        eu.tellSlot(us, 15495);
+
+        assertThat(us.run("get r:{a}dead")).isEqualTo(NULL);
+        assertThat(us.run("get r:{a}alive")).isEqualTo(ONE);
+    }
+
+    @Test
+    void anOwnValueThatIsForgottenBeforeItIsToldEndsTheOlderOne() {
+        eu.run("set r:{a} 1");
+        eu.tell(us, "r:{a}");
+        us.run("set r:{a} 2 tags 1 t");
+        us.run("region forget slots 15495 15495 tagged");
+
+        us.tell(eu, "r:{a}");
+
+        assertThat(eu.run("get r:{a}")).isEqualTo(NULL);
+    }
+
+    @Test
     void swappedKeysAreWrittenAndDeleted() {
         us.run("mset r:{a}replaced 1 r:{a}gone 1");
         us.tell(eu, "r:{a}replaced");
