@@ -117,10 +117,12 @@ public final class ScriptCommand implements Callable<Integer> {
         request.addAll(keys);
         request.addAll(arguments);
         Cluster cluster = server.cluster();
-        Node node = keys.isEmpty() && cluster.address().group() == null
+        Node node = keys.isEmpty() && cluster.address().group() == null && cluster.database() == null
                 ? cluster.nodes().getFirst()
                 : cluster.now()
-                        .primary(keys.isEmpty() ? 0 : Slots.of(keys.getFirst().getBytes(UTF_8)));
+                        .primary(
+                                cluster.database(),
+                                keys.isEmpty() ? 0 : Slots.of(keys.getFirst().getBytes(UTF_8)));
         try (ClusterClient client = new ClusterClient(cluster, Duration.ZERO)) {
             return client.at(
                     node,

@@ -11,6 +11,7 @@ import dev.torc.store.Change;
 import dev.torc.store.Hasher;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
+import dev.torc.store.WholeDatabases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -132,16 +133,17 @@ public final class Feed implements AutoCloseable {
     /**
      * Hands out the keys of some ranges in slices, and the journal's frames between them.
      *
+     * @param slots the home slots whose keys are wanted
      * @param ranges in ascending order; the target has the keys before the first one already, or does not want them
      */
-    public void copy(Keyspace keyspace, List<HashRange> ranges, Frames frames, Slices slices)
+    public void copy(Keyspace keyspace, SlotSet slots, List<HashRange> ranges, Frames frames, Slices slices)
             throws IOException, PositionGoneException {
         if (ranges.isEmpty()) {
             return;
         }
         copyOrder = keyspace.hasher();
         uncopied = ranges.getFirst().first();
-        try (RangeSource source = new RangeSource(keyspace, ranges);
+        try (RangeSource source = new RangeSource(keyspace, slots, ranges);
                 Buffer slice = new Buffer(keyspace.pages())) {
             while (!source.isComplete()) {
                 slice.clear();
@@ -154,17 +156,18 @@ public final class Feed implements AutoCloseable {
     }
 
     /**
-     * Appends the effects of a frame that concern some slots, without those on keys that the copy has yet to bring.
+     * Appends the effects of a frame that concern some home slots, without those on keys that the copy has yet to
+     * bring.
      *
      * @param keyless says which effects without a key are wanted
      */
-    public void select(long frame, SlotSet slots, Predicate<Change> keyless, Buffer to) {
+    public void select(long frame, SlotSet slots, WholeDatabases whole, Predicate<Change> keyless, Buffer to) {
         for (effects.of(frame); effects.hasNext(); ) {
             long from = effects.address();
             boolean wanted;
             if (effects.concernsAllKeys()) {
                 wanted = keyless.test(effects.next());
-            } else if (slots.contains(effects.slot())) {
+            } else if (slots.contains(whole.home(effects.db(), effects.slot()))) {
                 wanted = isCopied(effects.next());
             } else {
                 wanted = false;

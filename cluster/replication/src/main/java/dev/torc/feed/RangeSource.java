@@ -11,6 +11,7 @@ import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
+import dev.torc.store.SlotSet;
 import dev.torc.store.SsdTier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ public final class RangeSource implements AutoCloseable {
     private record Partial(int db, byte[] key, int offset) {}
 
     private final Keyspace keyspace;
+    private final SlotSet slots;
     private final RangeWalk walk;
     private final ArrayDeque<HashRange> ranges;
     private final Key key = new Key();
@@ -60,7 +62,8 @@ public final class RangeSource implements AutoCloseable {
     private int swaps;
     private long keys;
 
-    RangeSource(Keyspace keyspace, List<HashRange> ranges) {
+    RangeSource(Keyspace keyspace, SlotSet slots, List<HashRange> ranges) {
+        this.slots = slots;
         this.keyspace = keyspace;
         this.walk = new RangeWalk(keyspace);
         this.ranges = new ArrayDeque<>(ranges);
@@ -143,7 +146,8 @@ public final class RangeSource implements AutoCloseable {
     }
 
     private long walk(HashRange range, RangeWalk.Visitor visitor) {
-        return walk.slice(range.first(), range.last(), SLICE, EntryPieces.WHOLE_MAX, visitor);
+        return walk.slice(
+                range.first(), range.last(), SLICE, EntryPieces.WHOLE_MAX, visitor.within(slots, keyspace.whole()));
     }
 
     /**

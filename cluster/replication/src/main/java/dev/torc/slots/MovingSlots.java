@@ -150,7 +150,7 @@ public final class MovingSlots implements AutoCloseable {
         SlotSet lost = owned.without(slots);
         if (!resting && !lost.isEmpty()) {
             submit(() -> {
-                KeyWatch.of(server).forget(lost);
+                KeyWatch.of(server).forget(server.keyspace().whole().hashSlots(lost));
                 Leases.of(server).forget(server.keyspace(), lost);
                 passPatternsOn();
             });

@@ -3,6 +3,9 @@ package dev.torc.slots;
 import dev.torc.persistence.LoopLog;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
+import dev.torc.store.WholeDatabases;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +15,9 @@ import org.slf4j.Logger;
 /**
  * Deletes keys of slots that a shard neither has nor fetches. It waits some seconds first, because a replica that does
  * not know the new owner yet may still answer reads.
+ *
+ * <p>A key may also seem foreign because {@code cluster-whole-databases} has changed. Such keys stay, and the log says
+ * so.
  */
 final class SlotCleaner implements AutoCloseable {
     private final Keyspace keyspace;
@@ -28,6 +34,9 @@ final class SlotCleaner implements AutoCloseable {
     /** Slots without any data left. Only the cleaner's thread uses it. */
     private SlotSet clean = SlotSet.NONE;
 
+    /** Slots that this server has ever been told to keep. Only the cleaner's thread uses it. */
+    private SlotSet once = SlotSet.NONE;
+
     SlotCleaner(Keyspace keyspace, LoopLog log, Logger logger, Consumer<String> steps, long delayMs) {
         this.keyspace = keyspace;
         this.log = log;
@@ -40,7 +49,10 @@ final class SlotCleaner implements AutoCloseable {
     void keep(SlotSet slots) {
         SlotSet others = SlotSet.ALL.without(slots);
         foreign = others;
-        thread.execute(() -> clean = clean.without(slots));
+        thread.execute(() -> {
+            clean = clean.without(slots);
+            once = once.with(slots);
+        });
         thread.schedule(() -> clean(others), delayMs, TimeUnit.MILLISECONDS);
     }
 
@@ -53,7 +65,21 @@ final class SlotCleaner implements AutoCloseable {
     private void clean(SlotSet slots) {
         SlotSet due = slots.without(clean);
         try (SlotWriter writer = new SlotWriter(keyspace, log, () -> foreign)) {
-            long deleted = writer.delete(due);
+            Set<Integer> misplaced = new TreeSet<>();
+            long deleted = writer.delete(due, (db, slot) -> {
+                boolean stays = isOfOtherSetting(db, slot, slots);
+                if (stays) {
+                    misplaced.add(db);
+                }
+                return !stays;
+            });
+            if (!misplaced.isEmpty()) {
+                logger.warn(
+                        "Databases {} have keys here that this shard does not serve. They stay until their slots move"
+                                + " here, or until FLUSHDB (expected: cluster-whole-databases as it was when they were"
+                                + " written)",
+                        misplaced);
+            }
             if (deleted > 0) {
                 steps.accept("source-cleaned");
                 logger.info("{} keys of slots that are another shard's are gone", deleted);
@@ -62,6 +88,13 @@ final class SlotCleaner implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             logger.error("Deleting the keys of slots that are another shard's failed", e);
         }
+    }
+
+    /** Whether a foreign key has not moved away in this process, and another setting would make it this shard's. */
+    private boolean isOfOtherSetting(int db, int hashSlot, SlotSet others) {
+        return WholeDatabases.canHave(db)
+                && !once.contains(keyspace.whole().home(db, hashSlot))
+                && !(others.contains(hashSlot) && others.contains(WholeDatabases.homeOf(db)));
     }
 
     @Override

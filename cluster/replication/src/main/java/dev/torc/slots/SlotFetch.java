@@ -277,7 +277,7 @@ final class SlotFetch implements Runnable {
         marks.clear();
         patterns.clear();
         noteMarks(); // a replica that lags may have only a part of the copy when the slots become this shard's
-        long deleted = to.delete(what.slots());
+        long deleted = to.delete(what.slots(), (_, _) -> true);
         server.log()
                 .info(
                         "Copying slots {}, {} keys, from {}:{}{}",
@@ -294,7 +294,8 @@ final class SlotFetch implements Runnable {
     private void make(Change change, long nowMs) {
         SlotWriter to = Objects.requireNonNull(writer);
         switch (change.effect()) {
-            case FLUSH -> to.delete(what.slots()); // other data on this server does not come from the source
+            // Other slots on this server do not come from the source.
+            case FLUSH -> to.delete(what.slots(), (db, _) -> db == change.db());
             case SWAP -> throw new IllegalStateException("databases change places in no cluster");
             case NOTE -> note(change);
             // What clients have written here since has a higher number: all shards learn it before the reply.

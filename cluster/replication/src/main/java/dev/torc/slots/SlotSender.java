@@ -19,6 +19,7 @@ import dev.torc.links.Outbox;
 import dev.torc.links.Start;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
+import dev.torc.store.RangeWalk;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.util.List;
@@ -75,7 +76,8 @@ final class SlotSender implements AutoCloseable {
         Rest rest = move.request.rest();
         // An older target copies anew, because the journal may have changes that it cannot hold, of keys that are gone.
         boolean resumes = rest != null && !downgrade.isNeeded() && Feed.canBeginAt(journal, rest.position());
-        List<HashRange> ranges = rest != null && resumes ? HashRange.after(rest.hash(), slots) : HashRange.of(slots);
+        SlotSet walked = keyspace.whole().hashSlots(slots);
+        List<HashRange> ranges = rest != null && resumes ? HashRange.after(rest.hash(), walked) : HashRange.of(walked);
         long keys = count(ranges);
         try (Feed feed = new Feed(journal, rest != null && resumes ? rest.position() : journal.endIfOpen())) {
             refuseWhatDoesNotFit(obstacles, ranges);
@@ -122,10 +124,11 @@ final class SlotSender implements AutoCloseable {
     /** Measures the data to copy, to show progress. Returns the number of keys. */
     private long count(List<HashRange> ranges) {
         long[] found = new long[2];
-        HashRange.visit(keyspace, ranges, () -> true, (_, hash, record) -> {
+        RangeWalk.Visitor counter = (_, hash, record) -> {
             found[0]++;
             found[1] += keyspace.partitionOf(hash).memory().chunkBytes(record);
-        });
+        };
+        HashRange.visit(keyspace, ranges, () -> true, counter.within(slots, keyspace.whole()));
         move.totalBytes = found[1];
         return found[0];
     }
@@ -134,7 +137,7 @@ final class SlotSender implements AutoCloseable {
 
     private void copy(List<HashRange> ranges, Feed feed) throws IOException, PositionGoneException {
         CopyRate rate = new CopyRate(move.request.maxRate());
-        feed.copy(keyspace, ranges, changesOf(feed), (slice, keys) -> {
+        feed.copy(keyspace, slots, ranges, changesOf(feed), (slice, keys) -> {
             if (changes.length() > Changes.HEADER || position != toldPosition) {
                 sendChanges(); // this also sends the slice's position, from which the copy may have to continue
             }
@@ -153,7 +156,7 @@ final class SlotSender implements AutoCloseable {
 
     private Feed.Frames changesOf(Feed feed) {
         return (frame, _, _, next) -> {
-            feed.select(frame, slots, _ -> true, changes);
+            feed.select(frame, slots, keyspace.whole(), _ -> true, changes);
             position = next;
             if (changes.length() >= Feed.MESSAGE) {
                 sendChanges();

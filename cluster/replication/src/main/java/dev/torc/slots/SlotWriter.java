@@ -27,6 +27,12 @@ final class SlotWriter implements AutoCloseable {
 
     private static final long ROOM_WAIT_NS = 100_000;
 
+    /** Chooses among the keys that are to be deleted. */
+    @FunctionalInterface
+    interface Choice {
+        boolean takes(int db, int hashSlot);
+    }
+
     private final Keyspace keyspace;
     private final LoopLog log;
     private final Supplier<SlotSet> slots;
@@ -62,7 +68,7 @@ final class SlotWriter implements AutoCloseable {
                 if (change.effect() == Change.Effect.EDIT) {
                     partition.letOthersIn(); // the pieces of a large collection follow each other closely
                 }
-                if (!log.isOn() || !slots.get().contains(change.slot())) {
+                if (!log.isOn() || !slots.get().contains(keyspace.whole().home(change.db(), change.slot()))) {
                     throw new CancellationException("slot " + change.slot() + " is not fetched any more");
                 }
                 // This must be checked under the lock, because the journal's memory is only freed after all partitions
@@ -101,15 +107,16 @@ final class SlotWriter implements AutoCloseable {
         }
     }
 
-    /** Deletes the keys of these slots that may be changed. Returns their number. */
-    long delete(SlotSet which) {
+    /** Deletes the chosen keys of these home slots, as far as they may be changed. Returns their number. */
+    long delete(SlotSet which, Choice choice) {
+        Choice chosen = (db, slot) -> which.contains(keyspace.whole().home(db, slot)) && choice.takes(db, slot);
         long[] deleted = new long[1];
-        which.forEachRange((first, last) -> {
+        keyspace.whole().hashSlots(which).forEachRange((first, last) -> {
             long end = SlotSet.lastHash(last);
             long next = SlotSet.firstHash(first);
             long done;
             do {
-                done = deleteSlice(next, end, deleted);
+                done = deleteSlice(next, end, chosen, deleted);
                 next = done + 1;
             } while (done != end);
         });
@@ -117,12 +124,12 @@ final class SlotWriter implements AutoCloseable {
     }
 
     /** Deletes a slice of keys. Returns the highest hash that is done. */
-    private long deleteSlice(long from, long end, long[] deleted) {
+    private long deleteSlice(long from, long end, Choice choice, long[] deleted) {
         Partition partition = keyspace.partitionOf(from);
         while (true) {
             partition.lock();
             try {
-                long done = gatherNames(from, end);
+                long done = gatherNames(from, end, choice);
                 if (names.length() == 0) {
                     return done;
                 }
@@ -137,11 +144,12 @@ final class SlotWriter implements AutoCloseable {
         }
     }
 
-    private long gatherNames(long from, long end) {
+    private long gatherNames(long from, long end, Choice choice) {
         SlotSet allowed = log.isOn() ? slots.get() : SlotSet.NONE;
         names.clear();
         return walk.slice(from, end, SLICE, (int) SLICE, (db, hash, record) -> {
-            if (allowed.contains(Hasher.slot(hash))) {
+            int slot = Hasher.slot(hash);
+            if (allowed.contains(keyspace.whole().home(db, slot)) && choice.takes(db, slot)) {
                 long layout = Record.layout(record);
                 int length = Record.keyLength(layout);
                 names.appendLong((long) db << 32 | length);

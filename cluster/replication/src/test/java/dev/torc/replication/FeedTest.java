@@ -43,6 +43,7 @@ class FeedTest {
                 };
                 feed.copy(
                         keyspace,
+                        SlotSet.ALL,
                         HashRange.of(SlotSet.range(slot, slot)),
                         frames,
                         (slice, _) -> copy.slice(slice.address(), slice.length(), 0));

@@ -39,11 +39,17 @@ final class TwoShards implements AutoCloseable {
     private final List<TorcServer> servers = new ArrayList<>();
     private static final long EPOCH = 5;
 
-    private SlotSet second = SlotSet.NONE;
+    private SlotSet second;
     private long epoch;
     private int moves;
 
     TwoShards(Path directory, String... lines) throws IOException {
+        this(directory, SlotSet.NONE, lines);
+    }
+
+    /** @param second the slots that the second shard has at first */
+    TwoShards(Path directory, SlotSet second, String... lines) throws IOException {
+        this.second = second;
         for (int i = 0; i < 2; i++) {
             Member member = new Member();
             Path home = Files.createDirectories(directory.resolve("shard" + i));

@@ -193,6 +193,11 @@ public final class Effects {
         return slot(at);
     }
 
+    /** Returns the database of the next effect. */
+    public int db() {
+        return Memory.getShort(at + 2) & 0xFFFF;
+    }
+
     /** Returns whether the next effect has no key: FLUSH, SWAP, INVALIDATE, NOTE. */
     public boolean concernsAllKeys() {
         return concernsAllKeys(Memory.getUnsignedByte(at));

@@ -48,8 +48,8 @@ final class AwayValues {
     }
 
     /** Returns whether a key must not be deleted now, for example on a replica or while its slot arrives. */
-    boolean mustStay(long record) {
-        return !keyspace.mayDelete() || !keyspace.mayDelete(record);
+    boolean mustStay(int db, long record) {
+        return !keyspace.mayDelete() || !keyspace.mayDelete(db, record);
     }
 
     /** Notes that a record is given up. */
@@ -65,7 +65,7 @@ final class AwayValues {
      * @param isProven whether the entry was used since it came
      * @return whether the value is away
      */
-    boolean leave(SsdTier tier, Index index, long slot, long hash, boolean isProven) {
+    boolean leave(SsdTier tier, int db, Index index, long slot, long hash, boolean isProven) {
         long record = Index.record(Memory.getLong(slot));
         long layout = Record.layout(record);
         int length = Record.valueLength(layout);
@@ -74,8 +74,8 @@ final class AwayValues {
         long position = ValueLog.NONE;
         if (isThere) {
             position = Record.ssdPosition(record);
-        } else if (isProven || mustStay(record) || log.isFilling() || tier.isMostlyDead()) {
-            position = log.append(hash, Record.valueAddress(record, layout), length, mustStay(record));
+        } else if (isProven || mustStay(db, record) || log.isFilling() || tier.isMostlyDead()) {
+            position = log.append(hash, Record.valueAddress(record, layout), length, mustStay(db, record));
         }
         if (position == ValueLog.NONE) {
             return false;
@@ -90,12 +90,12 @@ final class AwayValues {
     }
 
     /** Lets a value leave that has come back from this position and was not changed. Returns whether it has left. */
-    boolean leaveAgain(SsdTier tier, Index index, long hash, long position) {
+    boolean leaveAgain(SsdTier tier, int db, Index index, long hash, long position) {
         long slot = find(index, hash, position, false);
         boolean left = slot != 0
                 && !tier.log().isOver(position)
                 && keyspace.memory().mayChoose(Index.record(Memory.getLong(slot)))
-                && leave(tier, index, slot, hash, true);
+                && leave(tier, db, index, slot, hash, true);
         partition.memory().publishNow();
         return left;
     }
@@ -175,7 +175,7 @@ final class AwayValues {
      */
     boolean overwriting(SsdTier tier, int db, long slot, long hash, long value, int length) {
         long record = Index.record(Memory.getLong(slot));
-        boolean mayEvict = keyspace.memory().mayEvict(record);
+        boolean mayEvict = keyspace.memory().mayEvict(db, record);
         if (!keyspace.mayDelete() && tier.isCrowded()) {
             return false; // writing everything again would wear the drive and gain no room
         }

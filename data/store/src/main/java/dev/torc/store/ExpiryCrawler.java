@@ -134,7 +134,7 @@ final class ExpiryCrawler {
                 if (Record.hasExpiry(record)) {
                     long at = Record.expireAtMs(record, Record.layout(record));
                     boolean due = nowMs > at;
-                    boolean kept = due && !keyspace.mayDelete(record);
+                    boolean kept = due && !keyspace.mayDelete(db, record);
                     hasKept |= kept;
                     if (due && !kept) {
                         if (removed++ == most) {
@@ -153,7 +153,7 @@ final class ExpiryCrawler {
                         continue;
                     }
                     long at = partition.fields().earliestMs(record);
-                    if (at >= nowMs || !keyspace.mayDelete(record)) {
+                    if (at >= nowMs || !keyspace.mayDelete(db, record)) {
                         hasKept |= at < nowMs;
                         earliest = Math.min(earliest, at);
                     } else {
@@ -186,7 +186,7 @@ final class ExpiryCrawler {
     /** Removes expired entries that another walk has found. */
     void removeFound(int db, Index index, List<Long> records) {
         for (long record : records) {
-            if (!keyspace.mayDelete(record)) {
+            if (!keyspace.mayDelete(db, record)) {
                 continue;
             }
             long hash = index.hashOf(record);

@@ -44,6 +44,7 @@ public final class Keyspace {
     private volatile boolean reportsDeadKeys;
     private volatile @Nullable SsdTier ssd;
     private volatile @Nullable SlotSet keptSlots;
+    private WholeDatabases whole = WholeDatabases.NONE;
 
     /** Written only with all partitions locked. */
     private volatile int swaps;
@@ -79,6 +80,16 @@ public final class Keyspace {
     /** Returns the number of databases that commands can choose. */
     public int databases() {
         return databases;
+    }
+
+    /** Returns the databases whose keys stay on one shard of a cluster. */
+    public WholeDatabases whole() {
+        return whole;
+    }
+
+    /** Set once, before other threads use the keyspace. */
+    public void whole(WholeDatabases to) {
+        whole = to;
     }
 
     /**
@@ -549,10 +560,10 @@ public final class Keyspace {
         keptSlots = slots.isEmpty() ? null : slots;
     }
 
-    /** Returns whether the record's slot allows expiry and eviction. */
-    boolean mayDelete(long record) {
+    /** Returns whether the record's home slot allows expiry and eviction. */
+    boolean mayDelete(int db, long record) {
         SlotSet kept = keptSlots;
-        return kept == null || !kept.contains(Hasher.slot(hasher.hashOf(record)));
+        return kept == null || !kept.contains(whole.home(outer(db), Hasher.slot(hasher.hashOf(record))));
     }
 
     /**

@@ -201,8 +201,8 @@ public final class KeyspaceMemory {
     }
 
     /** Whether the policy allows to evict an entry now. */
-    boolean mayEvict(long record) {
-        return mayChoose(record) && keyspace.mayDelete() && keyspace.mayDelete(record);
+    boolean mayEvict(int db, long record) {
+        return mayChoose(record) && keyspace.mayDelete() && keyspace.mayDelete(db, record);
     }
 
     // ---- eviction

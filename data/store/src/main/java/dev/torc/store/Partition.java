@@ -360,7 +360,7 @@ public final class Partition extends PartitionLock {
         }
         SsdTier tier = keyspace.ssd();
         if (tier != null && tier.isLost(record)) {
-            if (keyspace.mayDelete() && keyspace.mayDelete(record)) {
+            if (keyspace.mayDelete() && keyspace.mayDelete(db, record)) {
                 away.evict(db, slot, key.hash());
             }
         } else if (keyspace.mayDelete()) {

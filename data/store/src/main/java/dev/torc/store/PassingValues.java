@@ -95,8 +95,9 @@ final class PassingValues {
         Partition partition = keyspace.partitionOf(passed.hash());
         partition.lock();
         try {
-            Index index = partition.index(partition.inner(passed.db()));
-            return index != null && partition.away().leaveAgain(tier, index, passed.hash(), passed.position());
+            int db = partition.inner(passed.db());
+            Index index = partition.index(db);
+            return index != null && partition.away().leaveAgain(tier, db, index, passed.hash(), passed.position());
         } finally {
             partition.unlock();
         }

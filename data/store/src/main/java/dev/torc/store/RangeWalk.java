@@ -28,6 +28,15 @@ public final class RangeWalk {
     @FunctionalInterface
     public interface Visitor {
         void visit(int db, long hash, long record);
+
+        /** Returns a visitor that passes on only the keys of some home slots. */
+        default Visitor within(SlotSet slots, WholeDatabases whole) {
+            return (db, hash, record) -> {
+                if (slots.contains(whole.home(db, Hasher.slot(hash)))) {
+                    visit(db, hash, record);
+                }
+            };
+        }
     }
 
     /**

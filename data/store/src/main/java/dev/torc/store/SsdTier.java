@@ -291,7 +291,7 @@ public final class SsdTier {
             return partition.away().bringBack(index, slot, value);
         }
         Record.lose(Index.record(Memory.getLong(slot)));
-        if (keyspace.mayDelete() && keyspace.mayDelete(Index.record(Memory.getLong(slot)))) {
+        if (keyspace.mayDelete() && keyspace.mayDelete(db, Index.record(Memory.getLong(slot)))) {
             partition.away().evict(db, slot, hash);
         }
         return 0;

@@ -83,8 +83,14 @@ final class VictimSearch {
                 && lost == 0
                 && partition
                         .away()
-                        .leave(tier, databases.indexForWriting(db), slot, hash, evictor.isProven(Index.state(value)));
-        if (!leaves && partition.away().mustStay(record)) {
+                        .leave(
+                                tier,
+                                db,
+                                databases.indexForWriting(db),
+                                slot,
+                                hash,
+                                evictor.isProven(Index.state(value)));
+        if (!leaves && partition.away().mustStay(db, record)) {
             return 0;
         }
         // TinyLFU remembers only keys that are gone. If such a key returns, its value is admitted to the SSD.
@@ -120,7 +126,7 @@ final class VictimSearch {
             Index index = databases.index(db);
             if (index != null && db != keyspace.hidden()) { // null if the database was emptied meanwhile
                 long before = victim();
-                offerBucket(index, hash);
+                offerBucket(db, index, hash);
                 victimDb = victim() == before ? victimDb : db;
             }
         }
@@ -135,14 +141,14 @@ final class VictimSearch {
         return victimDb;
     }
 
-    private void offerBucket(Index index, long hash) {
+    private void offerBucket(int db, Index index, long hash) {
         long segment = index.segmentAt(hash);
         if (segment != 0) {
-            offerBucket(segment, index.bucketOf(hash));
+            offerBucket(db, segment, index.bucketOf(hash));
         }
     }
 
-    private void offerBucket(long segment, long bucket) {
+    private void offerBucket(int db, long segment, long bucket) {
         int depth = Segment.depth(segment);
         long mask = -1L << (48 - depth);
         if (tier != null) {
@@ -151,7 +157,7 @@ final class VictimSearch {
         for (int i = 0; i < Segment.SLOTS; i++) {
             long slot = bucket + 8L * i;
             long value = Memory.getLong(slot);
-            if (value != 0 && isCandidate(slot, Index.record(value))) {
+            if (value != 0 && isCandidate(db, slot, Index.record(value))) {
                 long record = Index.record(value);
                 long known = Segment.prefix(segment) | (value >>> Segment.TAG_SHIFT) << (48 - depth);
                 long expireAtMs =
@@ -178,18 +184,18 @@ final class VictimSearch {
         read = sum;
     }
 
-    private boolean isCandidate(long slot, long record) {
+    private boolean isCandidate(int db, long slot, long record) {
         if (tier == null) {
-            return keyspace.mayDelete(record) && !keyspace.memory().isSpared(record);
+            return keyspace.mayDelete(db, record) && !keyspace.memory().isSpared(record);
         }
         boolean isAllowed =
                 !keyspace.memory().isSpared(record) && (!evictor.policy().volatileOnly() || Record.hasExpiry(record));
         boolean mayLeave = isAllowed && tier.takes(record);
         staying.sample(record, mayLeave);
-        if (tier.isLost(record) && !partition.away().mustStay(record)) {
+        if (tier.isLost(record) && !partition.away().mustStay(db, record)) {
             lost = slot;
         }
-        return wantsLeaving ? mayLeave : isAllowed && !mayLeave && keyspace.mayDelete(record);
+        return wantsLeaving ? mayLeave : isAllowed && !mayLeave && keyspace.mayDelete(db, record);
     }
 
     /**
@@ -208,7 +214,7 @@ final class VictimSearch {
                 long segment = index.segmentAt(hash);
                 if (segment != 0 && Segment.earliestExpiryMs(segment) != Long.MAX_VALUE) {
                     for (int b = 0; b < Segment.buckets(segment); b++) {
-                        offerBucket(segment, Segment.bucket(segment, b));
+                        offerBucket(db, segment, Segment.bucket(segment, b));
                     }
                     if (victim() != 0) {
                         return db;

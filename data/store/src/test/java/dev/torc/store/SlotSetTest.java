@@ -76,4 +76,32 @@ class SlotSetTest {
             keyspace.check();
         }
     }
+
+    @Test
+    void aWholeDatabaseIsKeptByItsHomeSlot() {
+        SplittableRandom random = new SplittableRandom(1);
+        try (StoreFixture store = new StoreFixture(1, 17)) {
+            Keyspace keyspace = store.keyspace;
+            keyspace.whole(new WholeDatabases(1));
+            keyspace.keepSlots(SlotSet.range(WholeDatabases.homeOf(16), WholeDatabases.homeOf(16)));
+            for (int i = 0; i < 200; i++) {
+                store.set(
+                        i % 2 * 16,
+                        StoreFixture.bytes("key:" + i),
+                        new byte[100],
+                        i % 4 < 2 ? Record.NEVER : NOW_MS,
+                        NOW_MS);
+            }
+            long later = NOW_MS + 10;
+            for (int p = 0; p < keyspace.partitions(); p++) {
+                keyspace.expireSome(p, later, 100_000);
+            }
+            keyspace.memory().evictionPolicy(EvictionPolicy.ALLKEYS_RANDOM, 5, 10, 1, later);
+            keyspace.memory().maxmemory(1);
+            keyspace.memory().evictSome(200, later, random::nextLong);
+
+            assertThat(keyspace.size(0)).isLessThan(50);
+            assertThat(keyspace.size(16)).isEqualTo(100);
+        }
+    }
 }

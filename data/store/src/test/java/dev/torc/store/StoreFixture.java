@@ -25,9 +25,13 @@ final class StoreFixture implements AutoCloseable {
     private final Key key = new Key();
 
     StoreFixture(long seed) {
+        this(seed, 16);
+    }
+
+    StoreFixture(long seed, int databases) {
         this.pages = new PageHeap(4L << 30);
         SplittableRandom random = new SplittableRandom(seed);
-        this.keyspace = new Keyspace(16, 16, pages, random::nextLong, 1_700_000_000_000L);
+        this.keyspace = new Keyspace(16, databases, pages, random::nextLong, 1_700_000_000_000L);
         this.editor = new CollectionEditor(keyspace);
     }
 

@@ -20,6 +20,7 @@ import dev.torc.storage.FileNames;
 import dev.torc.storage.FileStorage;
 import dev.torc.storage.Storage;
 import dev.torc.store.Keyspace;
+import dev.torc.store.WholeDatabases;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsTransport;
@@ -160,7 +161,10 @@ public final class TorcServer implements AutoCloseable {
         if (!settings.cluster.managers.value().isEmpty()) {
             databases = Math.max(databases, settings.cluster.databases.intValue());
         }
+        WholeDatabases whole = new WholeDatabases(settings.cluster.wholeDatabases.intValue());
+        databases = Math.max(databases, whole.databases());
         Keyspace keyspace = new Keyspace(partitions, databases, pages, seeds::nextLong, world.wallMs());
+        keyspace.whole(whole);
         this.state = new ServerState(keyspace, commands.renamed(settings.renamedCommands()), settings, world, LOG);
         NetworkMemory.Budget network = new NetworkMemory.Budget(settings.network.networkMemory.longValue());
         ClientEviction eviction = new ClientEviction(state, network);

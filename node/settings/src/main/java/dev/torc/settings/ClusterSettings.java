@@ -17,6 +17,7 @@ public final class ClusterSettings extends SettingGroup {
     public final TextSetting machine;
     public final NumberSetting nodeNumber;
     public final NumberSetting databases;
+    public final NumberSetting wholeDatabases;
     public final NumberSetting nodeTimeout;
     public final TextSetting announceIp;
     public final TextSetting announceHostname;
@@ -72,6 +73,14 @@ public final class ClusterSettings extends SettingGroup {
                 1,
                 1,
                 INT_MAX);
+        wholeDatabases = number(
+                own(
+                                "cluster-whole-databases",
+                                "Databases from number 16 on whose keys all stay on one shard, the same on all nodes")
+                        .asImmutable(),
+                0,
+                0,
+                256);
         nodeTimeout = number(
                 used(
                         "cluster-node-timeout",

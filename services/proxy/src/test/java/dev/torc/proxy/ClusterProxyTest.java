@@ -110,7 +110,8 @@ class ClusterProxyTest {
 
     @Test
     void refusesCommandsThatNeedSeveralSlotsAtOnce() {
-        assertThat(client.say("RENAME a b")).isEqualTo("-CROSSSLOT Keys in request don't hash to the same slot ");
+        assertThat(client.say("RENAME a b"))
+                .startsWith("-CROSSSLOT Keys in request don't hash to the same slot (expected: ");
         assertThat(client.say("MSETNX a 1 b 2")).startsWith("-CROSSSLOT");
         assertThat(client.say("MSETNX {a}1 1 {a}2 2")).isEqualTo(":1 ");
         assertThat(client.say("SHUTDOWN")).startsWith("-ERR 'shutdown' is not served by the proxy");

@@ -6,9 +6,12 @@ import dev.torc.nodes.FeedRequest;
 import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.SlotMap;
 import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
+import dev.torc.protocol.client.RespValue;
 import dev.torc.store.SlotSet;
+import dev.torc.store.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import java.io.EOFException;
@@ -42,6 +45,7 @@ public final class Backup {
     private final AtomicLong keys = new AtomicLong();
     private final AtomicLong saved = new AtomicLong();
     private final Set<String> omissions = new ConcurrentSkipListSet<>();
+    private volatile WholeDatabases whole = WholeDatabases.NONE;
 
     /**
      * @param wantsDumps whether servers with a feed are saved as dumps too
@@ -71,7 +75,7 @@ public final class Backup {
             if (!slots(sources.now()).equals(slots(first))) {
                 throw new IOException("slots have moved to other shards meanwhile: try again");
             }
-            Manifest manifest = new Manifest(cluster, Instant.now(), files);
+            Manifest manifest = new Manifest(cluster, Instant.now(), files, whole);
             manifest.readAll(folder, progress, "checking", (file, passed) -> file.check(_ -> {}, passed))
                     .forEach(notes -> keys.addAndGet(notes.dumpedKeys()));
             manifest.write(folder);
@@ -103,8 +107,22 @@ public final class Backup {
                 }
             }
             omissions.add("Not saved: users that are in no dump");
+            noteWholeDatabases(client);
             long length = client.snapshot();
             return save(source, Manifest.DUMP, out -> copyDump(client, length, out));
+        }
+    }
+
+    /** A dump also has keys that are moving, so a restore must know which slot each key belongs to. */
+    private void noteWholeDatabases(NodeClient client) throws IOException {
+        client.send(NodeClient.words("CLUSTER", "SLOTS"));
+        RespValue reply = client.receive();
+        WholeDatabases told = reply.isError() ? WholeDatabases.NONE : SlotMap.wholeDatabases(reply);
+        if (told.count() > 0) {
+            whole = told;
+        } else if (reply.isError() && reply.text().startsWith("NOPERM")) {
+            omissions.add("Not known: whether the cluster has whole databases. If so, a restore loses their keys"
+                    + " (expected: a user who may run CLUSTER SLOTS)");
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.torc.backup;
 
+import dev.torc.copy.DatabaseKey;
 import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
 import dev.torc.store.SlotSet;
+import dev.torc.store.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import java.io.IOException;
@@ -25,8 +27,10 @@ import java.util.function.LongConsumer;
  * taken 2026-12-17T11:09:00Z
  * file shard-1.entries 123456 SHA-256 0-5460,9000
  * </pre>
+ *
+ * @param whole the cluster's whole databases, if the backup has dumps
  */
-record Manifest(String cluster, Instant taken, List<Entry> files) {
+record Manifest(String cluster, Instant taken, List<Entry> files, WholeDatabases whole) {
     static final String NAME = "MANIFEST";
 
     /** The endings of a file of entries and of a dump. */
@@ -38,6 +42,8 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
 
     /** Version 1 has dumps alone. Such a backup keeps this version, so that releases can restore it. */
     private static final String FIRST_OF_DUMPS = "torc-backup 1";
+
+    private static final String WHOLE = WholeDatabases.FIELD + " ";
 
     /** Enough for 10,000 shards with scattered slots. */
     private static final int BYTES_MAX = 1 << 24;
@@ -52,6 +58,12 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
         boolean isDump() {
             return !file.endsWith(ENTRIES);
         }
+    }
+
+    /** Whether a key in a file was its shard's. If not, another file has the key. */
+    boolean counts(DatabaseKey key, Entry file) {
+        // A feed shows only its shard's keys, so a file of entries needs no word about whole databases.
+        return !file.isDump() && WholeDatabases.canHave(key.database()) || file.slots.contains(key.home(whole));
     }
 
     /** Reads a shard's file, and tells {@code passed} the number of bytes read, piece by piece. */
@@ -76,8 +88,11 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
     }
 
     void write(ObjectStore folder) throws IOException {
-        String first = files.stream().allMatch(Entry::isDump) ? FIRST_OF_DUMPS : FIRST;
+        String first = files.stream().allMatch(Entry::isDump) && whole.count() == 0 ? FIRST_OF_DUMPS : FIRST;
         StringBuilder text = new StringBuilder(first + "\ncluster " + cluster + "\ntaken " + taken + "\n");
+        if (whole.count() > 0) {
+            text.append(WHOLE + whole.count() + "\n");
+        }
         for (Entry entry : files) {
             text.append("file " + entry.file + " " + entry.bytes + " " + entry.sha256 + " " + entry.slots + "\n");
         }
@@ -100,7 +115,9 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
         }
         List<Entry> entries = new ArrayList<>();
         try {
-            for (String line : lines.subList(3, lines.size())) {
+            boolean hasWhole = lines.size() > 3 && lines.get(3).startsWith(WHOLE);
+            WholeDatabases whole = new WholeDatabases(hasWhole ? Long.parseLong(after(WHOLE, lines.get(3))) : 0);
+            for (String line : lines.subList(hasWhole ? 4 : 3, lines.size())) {
                 String[] words = line.split(" ", -1);
                 if (words.length != 5 || !words[0].equals("file") || !words[1].matches("[\\w.-]+")) {
                     throw new IllegalArgumentException("'" + line + "'");
@@ -111,7 +128,8 @@ record Manifest(String cluster, Instant taken, List<Entry> files) {
             if (!missing.isEmpty()) {
                 throw new IllegalArgumentException("no file has slots " + missing);
             }
-            return new Manifest(after("cluster ", lines.get(1)), Instant.parse(after("taken ", lines.get(2))), entries);
+            return new Manifest(
+                    after("cluster ", lines.get(1)), Instant.parse(after("taken ", lines.get(2))), entries, whole);
         } catch (IllegalArgumentException | DateTimeParseException e) {
             throw new IOException(name + " is damaged: " + e.getMessage(), e);
         }

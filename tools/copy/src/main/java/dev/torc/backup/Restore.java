@@ -181,7 +181,7 @@ public final class Restore {
 
     /** Returns how many keys were written. */
     private long copy(ShardFile file, ShardNotes notes, Copier copier, LongConsumer passed) throws IOException {
-        Keys keys = new Keys(copier, file.entry().slots(), notes.after(Notes.MATCH));
+        Keys keys = new Keys(copier, file.entry(), notes.after(Notes.MATCH));
         if (file.entry().isDump()) {
             try (HeldValue held = new HeldValue()) {
                 file.readDump(reader -> keys.restore(reader, held), passed);
@@ -197,16 +197,16 @@ public final class Restore {
     /** Hands the living keys of one file to a copier. */
     private final class Keys {
         private final Copier copier;
-        private final SlotSet slots;
+        private final Manifest.Entry file;
 
         /** The patterns whose keys INVALIDATE MATCH had yet to delete. */
         private final List<Notes.Note> invalidated;
 
         private boolean takesPieces;
 
-        Keys(Copier copier, SlotSet slots, List<Notes.Note> invalidated) {
+        Keys(Copier copier, Manifest.Entry file, List<Notes.Note> invalidated) {
             this.copier = copier;
-            this.slots = slots;
+            this.file = file;
             this.invalidated = invalidated;
         }
 
@@ -234,8 +234,8 @@ public final class Restore {
 
         /** @param expireAtMs Unix milliseconds; negative for never */
         private boolean lives(DatabaseKey key, long expireAtMs) {
-            if (!slots.contains(key.slot())) {
-                return false; // another shard's file has the key
+            if (!manifest.counts(key, file)) {
+                return false;
             }
             if (expireAtMs >= 0 && expireAtMs <= System.currentTimeMillis()) {
                 expired.incrementAndGet();

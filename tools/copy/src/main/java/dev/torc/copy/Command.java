@@ -1,6 +1,7 @@
 package dev.torc.copy;
 
 import dev.torc.store.Slots;
+import dev.torc.store.WholeDatabases;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -36,9 +37,9 @@ public record Command(int database, List<byte[]> words, List<DatabaseKey> keys) 
         return IntStream.range(first, words.size()).anyMatch(i -> word(words, i).equals(option));
     }
 
-    /** Returns the slot of the first key. A command without keys has that of its channel, if it publishes. */
-    int slot() {
-        return !keys.isEmpty() ? keys.getFirst().slot() : words.size() > 1 ? Slots.of(words.get(1)) : 0;
+    /** Returns the home slot of the first key. A command without keys has that of its channel, if it publishes. */
+    int slot(WholeDatabases whole) {
+        return !keys.isEmpty() ? keys.getFirst().home(whole) : words.size() > 1 ? Slots.of(words.get(1)) : 0;
     }
 
     public String name() {

@@ -3,6 +3,7 @@ package dev.torc.copy;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
+import dev.torc.store.WholeDatabases;
 import dev.torc.terminal.Problem;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -35,9 +36,13 @@ final class CommandWriter implements AutoCloseable {
         return map.isCluster();
     }
 
+    WholeDatabases whole() {
+        return map.whole();
+    }
+
     /** Sends a command, or several as one transaction. */
     void send(List<Command> commands) {
-        Node node = map.primary(commands.getFirst().slot());
+        Node node = map.primary(commands.getFirst().slot(map.whole()));
         try {
             CommandPipe pipe = pipes.get(node);
             if (pipe == null) {

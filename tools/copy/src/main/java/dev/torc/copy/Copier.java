@@ -8,6 +8,7 @@ import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Change;
 import dev.torc.store.MisfitException;
+import dev.torc.store.WholeDatabases;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;
@@ -113,7 +114,9 @@ public final class Copier implements AutoCloseable {
 
     /** Returns whether a command can run at the target, which needs its keys whole and at one node. */
     public boolean canRun(Command command) {
-        return command.keys().stream().noneMatch(key -> losses.has(key) || isCluster() && key.slot() != command.slot());
+        WholeDatabases whole = commands.whole();
+        return command.keys().stream()
+                .noneMatch(key -> losses.has(key) || isCluster() && key.home(whole) != command.slot(whole));
     }
 
     public boolean isCluster() {

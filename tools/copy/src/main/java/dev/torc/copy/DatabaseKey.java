@@ -1,6 +1,7 @@
 package dev.torc.copy;
 
 import dev.torc.store.Slots;
+import dev.torc.store.WholeDatabases;
 import dev.torc.terminal.VisibleText;
 import java.nio.charset.StandardCharsets;
 
@@ -16,6 +17,11 @@ public record DatabaseKey(int database, String name) {
 
     public int slot() {
         return Slots.of(bytes());
+    }
+
+    /** Returns the slot whose shard has the key. */
+    public int home(WholeDatabases whole) {
+        return whole.home(database, slot());
     }
 
     /** Returns the name for a terminal. */

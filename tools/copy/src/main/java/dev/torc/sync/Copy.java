@@ -10,6 +10,7 @@ import dev.torc.copy.scan.KeyFetch;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.store.Slots;
+import dev.torc.store.WholeDatabases;
 import dev.torc.sync.Progress.Phase;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class Copy implements AutoCloseable {
 
     private final Job job;
     private final BitSet slots;
+    private final WholeDatabases whole;
     private final Progress progress;
     private final int index;
     private final Set<DatabaseKey> stale = new LinkedHashSet<>();
@@ -50,6 +52,7 @@ final class Copy implements AutoCloseable {
             throws IOException {
         this.job = job;
         this.slots = slots;
+        this.whole = job.from().map().whole();
         this.progress = progress;
         this.index = index;
         this.position = since;
@@ -66,7 +69,7 @@ final class Copy implements AutoCloseable {
 
     /** Returns whether a key is selected and in this copy's slots. A key that has moved away is its new primary's. */
     boolean has(DatabaseKey key) {
-        return job.filter().has(key) && slots.get(key.slot());
+        return job.filter().has(key) && slots.get(key.home(whole));
     }
 
     Job job() {
@@ -166,7 +169,7 @@ final class Copy implements AutoCloseable {
     private void scanTarget(Filter.Taker taker) throws IOException {
         job.filter().scan(target, keys -> {
             List<DatabaseKey> own =
-                    keys.stream().filter(key -> slots.get(key.slot())).toList();
+                    keys.stream().filter(key -> slots.get(key.home(whole))).toList();
             if (!own.isEmpty()) {
                 taker.take(own);
             }
@@ -251,7 +254,7 @@ final class Copy implements AutoCloseable {
     }
 
     private void forgetLosses(int database) {
-        progress.losses().forget(key -> slots.get(key.slot()) && (database < 0 || key.database() == database));
+        progress.losses().forget(key -> slots.get(key.home(whole)) && (database < 0 || key.database() == database));
     }
 
     /**

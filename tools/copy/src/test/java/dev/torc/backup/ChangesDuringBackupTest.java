@@ -23,6 +23,7 @@ import dev.torc.store.Notes;
 import dev.torc.store.Record;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
+import dev.torc.store.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.topology.Node;
 import java.io.ByteArrayOutputStream;
@@ -93,7 +94,7 @@ class ChangesDuringBackupTest {
         folder.write("shard.entries", bytes::writeTo);
         String hash = HexFormat.of().formatHex(ShardFile.sha256().digest(bytes.toByteArray()));
         Manifest.Entry entry = new Manifest.Entry("shard.entries", bytes.size(), hash, SlotSet.ALL);
-        new Manifest("test", Instant.now(), List.of(entry)).write(folder);
+        new Manifest("test", Instant.now(), List.of(entry), WholeDatabases.NONE).write(folder);
         return new ShardFile(folder, entry);
     }
 

@@ -87,6 +87,10 @@ public final class ClusterClient implements AutoCloseable {
         return cluster;
     }
 
+    public int database() {
+        return database;
+    }
+
     /** Sets the database of all further commands. */
     public void select(int number) {
         database = number;
@@ -112,14 +116,14 @@ public final class ClusterClient implements AutoCloseable {
     public RespValue call(Request request) throws IOException {
         RespValue reply = call(List.of(request)).getFirst();
         if (reply.isError()) {
-            throw new RefusedException(NodeAccess.address(cluster.map().primary(request.slot)), reply.text());
+            throw new RefusedException(NodeAccess.address(cluster.map().primary(database, request.slot)), reply.text());
         }
         return reply;
     }
 
     /** Runs commands that belong together at the primary of a slot. */
     public <T> T atSlot(int slot, Dialogue<T> dialogue) throws IOException {
-        return retry(map -> at(map.primary(slot), dialogue));
+        return retry(map -> at(map.primary(database, slot), dialogue));
     }
 
     /** Runs commands at each primary, and returns the results in the order of {@link SlotMap#primaries}. */
@@ -164,7 +168,8 @@ public final class ClusterClient implements AutoCloseable {
             left.andNot(retry(map -> {
                 Node primary = map.primary(left.nextSetBit(0));
                 // The first visit takes keys of any slot, since Redis moves keys before their slot.
-                Predicate<byte[]> isWanted = done.contains(primary) ? key -> left.get(Slots.of(key)) : _ -> true;
+                Predicate<byte[]> isWanted =
+                        done.contains(primary) ? key -> left.get(map.whole().home(database, Slots.of(key))) : _ -> true;
                 BitSet listed = scan(
                         primary,
                         left,

@@ -48,7 +48,8 @@ final class Pipeline implements Cluster.Attempt<Boolean> {
     public Boolean run(SlotMap map) throws IOException {
         Map<Node, Queue<Integer>> waiting = new LinkedHashMap<>();
         for (int i = answered.nextClearBit(0); i < requests.size(); i = answered.nextClearBit(i + 1)) {
-            Node node = redirects.getOrDefault(i, map.primary(requests.get(i).slot()));
+            Node node = redirects.getOrDefault(
+                    i, map.primary(client.database(), requests.get(i).slot()));
             waiting.computeIfAbsent(node, _ -> new ArrayDeque<>()).add(i);
         }
         problem = null;

@@ -2,6 +2,7 @@ package dev.torc.nodes;
 
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
+import dev.torc.store.WholeDatabases;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,8 +22,11 @@ public final class SlotMap {
     private final Node[] bySlot;
     private final Map<Node, List<Node>> replicas = new LinkedHashMap<>();
     private final boolean isCluster;
+    private final WholeDatabases whole;
 
-    private SlotMap(IntFunction<Node> primary, Map<Node, List<Node>> replicasOf, boolean isCluster) {
+    private SlotMap(
+            IntFunction<Node> primary, Map<Node, List<Node>> replicasOf, boolean isCluster, WholeDatabases whole) {
+        this.whole = whole;
         this.bySlot = new Node[Slots.COUNT];
         this.isCluster = isCluster;
         Arrays.setAll(bySlot, primary);
@@ -38,12 +42,12 @@ public final class SlotMap {
 
     /** Creates the map of a cluster without replicas. */
     public static SlotMap of(IntFunction<Node> primary) {
-        return new SlotMap(primary, Map.of(), true);
+        return new SlotMap(primary, Map.of(), true, WholeDatabases.NONE);
     }
 
     /** Creates the map of a server without a cluster. */
     public static SlotMap alone(Node server) {
-        return new SlotMap(_ -> server, Map.of(), false);
+        return new SlotMap(_ -> server, Map.of(), false, WholeDatabases.NONE);
     }
 
     /**
@@ -62,7 +66,24 @@ public final class SlotMap {
         if (all.contains(null)) {
             throw new IOException(NodeAccess.address(asked) + ": its cluster has slots that nobody serves");
         }
-        return new SlotMap(slot -> Objects.requireNonNull(owners[slot]), replicas, true);
+        return new SlotMap(slot -> Objects.requireNonNull(owners[slot]), replicas, true, wholeDatabases(reply));
+    }
+
+    /** Reads a reply to CLUSTER SLOTS. The node that was asked tells its own setting for each node. */
+    public static WholeDatabases wholeDatabases(RespValue reply) throws IOException {
+        List<RespValue> node =
+                reply.items().isEmpty() ? List.of() : reply.item(0).item(2).items();
+        List<RespValue> facts = node.size() < 4 ? List.of() : node.get(3).items();
+        for (int i = 0; i + 1 < facts.size(); i += 2) {
+            if (facts.get(i).text().equals(WholeDatabases.FIELD)) {
+                try {
+                    return new WholeDatabases(Long.parseLong(facts.get(i + 1).text()));
+                } catch (IllegalArgumentException e) {
+                    throw new IOException(WholeDatabases.FIELD + ": " + e.getMessage(), e);
+                }
+            }
+        }
+        return WholeDatabases.NONE;
     }
 
     /** Reads a reply to CLUSTER SLOTS. A node names ports of the kind at which it is asked: with TLS or without. */
@@ -93,6 +114,15 @@ public final class SlotMap {
 
     public Node primary(int slot) {
         return bySlot[slot];
+    }
+
+    /** Returns the primary of the keys that have a hash slot in a database. */
+    public Node primary(@Nullable Integer database, int hashSlot) {
+        return bySlot[database == null ? hashSlot : whole.home(database, hashSlot)];
+    }
+
+    public WholeDatabases whole() {
+        return whole;
     }
 
     /** Returns the primaries in the order of their first slots. */

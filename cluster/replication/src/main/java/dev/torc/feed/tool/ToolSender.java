@@ -16,6 +16,7 @@ import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** Sends a feed to a tool. Each message is a line and a bulk string; docs/format/replication.md lists them. */
@@ -124,7 +125,8 @@ final class ToolSender implements AutoCloseable {
 
     private void copy() throws IOException, PositionGoneException {
         CopyRate rate = new CopyRate(request.maxRate());
-        feed.copy(keyspace, HashRange.of(scope.slots()), (frame, _, at, _) -> addToCopy(frame, at), (slice, _) -> {
+        List<HashRange> ranges = HashRange.of(keyspace.whole().hashSlots(scope.slots()));
+        feed.copy(keyspace, scope.slots(), ranges, (frame, _, at, _) -> addToCopy(frame, at), (slice, _) -> {
             sendChanges();
             addEntries(slice);
             long bytes = body.length();
@@ -163,7 +165,7 @@ final class ToolSender implements AutoCloseable {
     // ---- changes
 
     private void add(long frame, long position) throws Refusal {
-        feed.select(frame, scope.slots(), keyless -> !FedDefinitions.isDefinition(keyless), body);
+        feed.select(frame, scope.slots(), keyspace.whole(), keyless -> !FedDefinitions.isDefinition(keyless), body);
         if (request.deadKeys() && !invalidatesNothing(frame)) {
             if (scope.isOnReplica()) {
                 throw new Refusal(

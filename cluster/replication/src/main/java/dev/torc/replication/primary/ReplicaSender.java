@@ -190,7 +190,7 @@ final class ReplicaSender implements AutoCloseable {
                 : HashRange.of(SlotSet.ALL);
         long startNs = System.nanoTime();
         nextProgressNs = startNs + PROGRESS_NS;
-        feed.copy(keyspace, ranges, onFrame, (slice, keys) -> {
+        feed.copy(keyspace, SlotSet.ALL, ranges, onFrame, (slice, keys) -> {
             sendFrames();
             downgrade.effects(slice.address() + RangeSource.HEADER, slice.length() - RangeSource.HEADER);
             send(MessageType.SLICE, slice);

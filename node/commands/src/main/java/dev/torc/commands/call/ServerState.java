@@ -129,9 +129,17 @@ public final class ServerState {
         return cluster;
     }
 
-    /** Returns how many databases clients can use: {@code databases}, or {@code cluster-databases} in a cluster. */
+    /** Returns how many databases clients can use: {@code databases}, or in a cluster what its settings give. */
     public int databases() {
-        return cluster == null ? keyspace.databases() : settings.cluster.databases.intValue();
+        return cluster == null
+                ? keyspace.databases()
+                : Math.max(
+                        settings.cluster.databases.intValue(), keyspace.whole().databases());
+    }
+
+    /** Whether one command may not use both databases, because they may be on different shards. */
+    public boolean areApart(int db, int other) {
+        return cluster != null && keyspace.whole().areApart(db, other);
     }
 
     /** Set once, before the first client connects. */

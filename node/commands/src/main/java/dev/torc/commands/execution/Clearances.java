@@ -81,9 +81,14 @@ final class Clearances extends KeyGuard {
         if (!readsAnyKey && Arrays.binarySearch(hashes, 0, count, key.hash()) < 0) {
             throw unchecked("rights", key);
         }
-        if (call.server().cluster() != null && !slots.get(key.slot())) {
+        if (call.server().cluster() != null && !slots.get(key.slot()) && !isInWholeDatabase()) {
             throw unchecked("slot", key);
         }
+    }
+
+    /** Whether the command was cleared for a database whose keys are all at this node. */
+    private boolean isInWholeDatabase() {
+        return !slots.isEmpty() && call.keyspace().whole().has(call.db());
     }
 
     private AssertionError unchecked(String what, Key key) {

@@ -349,7 +349,8 @@ final class Execution {
     /** Samples the key in argument {@code i}, whose partition is locked. */
     private void look(int i, long hash) {
         call.placeKey(i, hash);
-        sampler.used(call.db(), hash, call.key().slot(), call.address(i), call.length(i));
+        int slot = call.keyspace().whole().home(call.db(), call.key().slot());
+        sampler.used(call.db(), hash, slot, call.address(i), call.length(i));
         noteSize(i, hash);
     }
 

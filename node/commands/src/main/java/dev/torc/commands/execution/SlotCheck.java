@@ -15,10 +15,12 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.ClusterSettings;
 import dev.torc.store.Hasher;
 import dev.torc.store.Slots;
+import dev.torc.store.WholeDatabases;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether this node of a cluster has the slots of all keys of a command. One per event loop.
+ * Checks whether this node of a cluster has the home slots of all keys of a command ({@link WholeDatabases}). One per
+ * event loop.
  *
  * <p>It is asked before a command runs and never after, because a client that gets MOVED sends the command again, to
  * another node.
@@ -26,11 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class SlotCheck {
     private final ClusterSettings settings;
     private final CommandRegistry registry;
+    private final WholeDatabases whole;
     private boolean waits;
 
     SlotCheck(ServerState server) {
         this.settings = server.settings().cluster;
         this.registry = server.commands();
+        this.whole = server.keyspace().whole();
     }
 
     /**
@@ -49,7 +53,7 @@ final class SlotCheck {
     private @Nullable String findRefusal(ClusterView view, Client client, CommandSpec spec, Call call, long hash) {
         waits = false;
         if (registry.locking(spec) == Locking.KEY) {
-            int slot = Hasher.slot(hash);
+            int slot = home(client, hash);
             return view.leads(slot) && view.isOk() ? null : refusalOf(slot, view, client, spec);
         }
         boolean keyless = spec.keySpecs().isEmpty() && !spec.hasMovableKeys();
@@ -64,16 +68,16 @@ final class SlotCheck {
             return call.is(1, "0") ? null : refusalOf(Slots.of(call.address(1), call.length(1)), view, client, spec);
         }
         KeyPositions keys = call.keys(spec);
-        if (keys.count() == 0) {
-            return null;
+        if (keys.count() == 0) { // a script may build the names of its keys
+            return whole.has(client.db()) ? refusalOf(home(client, 0), view, client, spec) : null;
         }
-        int slot = slotOfKey(keys, 0, call);
+        int slot = slotOfKey(client, keys, 0, call);
         for (int i = 0; view.hasFrozen() && i < keys.count(); i++) {
-            if (view.isFrozen(slotOfKey(keys, i, call))) {
+            if (view.isFrozen(slotOfKey(client, keys, i, call))) {
                 return refusalOfFrozen(view);
             }
         }
-        if (view.owner(slot) != null && !canServeTogether(spec, keys, slot, view, call)) {
+        if (view.owner(slot) != null && !canServeTogether(client, spec, keys, slot, view, call)) {
             return Errors.CROSS_SLOT.text();
         }
         return refusalOf(slot, view, client, spec);
@@ -88,7 +92,7 @@ final class SlotCheck {
     @Nullable String refusalAfterWrite(ClusterView view, Client client, CommandSpec spec, Call call, long written) {
         KeyPositions keys = call.keys(spec);
         for (int i = 0; i < keys.count(); i++) {
-            if (slotOfKey(keys, i, call) != Hasher.slot(written)) {
+            if (slotOfKey(client, keys, i, call) != home(client, written)) {
                 return refusalAtOnce(view, client, spec, call, written);
             }
         }
@@ -107,10 +111,10 @@ final class SlotCheck {
     /** Returns the slot of the command's first key, or -1. */
     int slot(CommandSpec spec, Call call, long hash) {
         if (registry.locking(spec) == Locking.KEY) {
-            return Hasher.slot(hash);
+            return home(call.client(), hash);
         }
         KeyPositions keys = call.keys(spec);
-        return keys.count() > 0 ? slotOfKey(keys, 0, call) : -1;
+        return keys.count() > 0 ? slotOfKey(call.client(), keys, 0, call) : -1;
     }
 
     /** Whether one command or transaction may have keys of both slots. */
@@ -143,14 +147,19 @@ final class SlotCheck {
         return waits ? null : Errors.SLOT_NOT_SERVED.text();
     }
 
-    private static int slotOfKey(KeyPositions keys, int i, Call call) {
-        return Hasher.slot(call.hash(keys.position(i)));
+    private int slotOfKey(Client client, KeyPositions keys, int i, Call call) {
+        return home(client, call.hash(keys.position(i)));
+    }
+
+    private int home(Client client, long hash) {
+        return whole.home(client.db(), Hasher.slot(hash));
     }
 
     /** Whether all keys are in the first key's slot, or in slots of the same shard if the spec or settings allow it. */
-    private boolean canServeTogether(CommandSpec spec, KeyPositions keys, int slot, ClusterView view, Call call) {
+    private boolean canServeTogether(
+            Client client, CommandSpec spec, KeyPositions keys, int slot, ClusterView view, Call call) {
         for (int i = 1; i < keys.count(); i++) {
-            int other = slotOfKey(keys, i, call);
+            int other = slotOfKey(client, keys, i, call);
             if (!(spec.has(Trait.SEVERAL_SLOTS) ? view.areTogether(slot, other) : mayBeTogether(slot, other, view))) {
                 return false;
             }

@@ -72,7 +72,7 @@ public final class Commands {
 
     /** Returns the node that has a key. */
     public Node primaryOf(byte[] key) throws IOException {
-        return cluster().map().primary(Slots.of(key));
+        return cluster().map().primary(cluster().database(), Slots.of(key));
     }
 
     /**
@@ -145,7 +145,7 @@ public final class Commands {
     private List<RespValue> following(byte[] key, Step<Node> step) throws IOException {
         try {
             return cluster().retry(PATIENCE, e -> e instanceof RefusedException r && r.isMoved(), map -> {
-                List<RespValue> replies = step.run(map.primary(Slots.of(key)));
+                List<RespValue> replies = step.run(map.primary(cluster().database(), Slots.of(key)));
                 for (RespValue reply : replies) {
                     if (reply.isError() && reply.text().startsWith("MOVED ")) {
                         throw new RefusedException("the slot", reply.text());

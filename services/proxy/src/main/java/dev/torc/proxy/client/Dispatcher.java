@@ -101,7 +101,7 @@ final class Dispatcher {
             return false;
         }
         if (client.transaction().isOpen() && !Transaction.controls(spec)) {
-            client.transaction().add(spec, route, words, keys.of(spec, words, loop.placement()));
+            client.transaction().add(spec, route, words, keys.of(spec, words, client));
             return true;
         }
         if (client.subscriptions().takes(spec, route)) {
@@ -154,7 +154,7 @@ final class Dispatcher {
                     client.queue().answer(MultiFetch.askAlone(words, client.state().resp3));
                     yield true;
                 }
-                int group = keys.of(spec, words, loop.placement());
+                int group = keys.of(spec, words, client);
                 yield group == KeyGroups.SEVERAL
                         ? splitter.split(client, spec, words, keys)
                         : send(client, spec, group, null);
@@ -189,9 +189,9 @@ final class Dispatcher {
     }
 
     private boolean byKey(Client client, CommandSpec spec, @Nullable BlockingCommand blocking) {
-        int group = keys.of(spec, words, loop.placement());
+        int group = keys.of(spec, words, client);
         if (group == KeyGroups.SEVERAL) {
-            client.queue().answer(Answer.error(Errors.CROSS_SLOT.text()));
+            client.queue().answer(Answer.error(KeyGroups.crossSlot(loop.placement())));
             return true;
         }
         return send(client, spec, group, blocking);

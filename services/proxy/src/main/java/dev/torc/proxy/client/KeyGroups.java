@@ -3,7 +3,10 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.topology.Placement;
+import dev.torc.store.Slots;
+import dev.torc.store.WholeDatabases;
 import java.util.Arrays;
 
 /** Finds the groups that a command's keys belong to. One object serves all commands of a loop. */
@@ -11,25 +14,31 @@ final class KeyGroups {
     /** Result for a command whose keys belong to several groups. */
     static final int SEVERAL = -2;
 
+    private static final String REMEDY =
+            " (expected: one hash tag, or database 16 with the line" + " 'cluster-whole-databases 1' on Torc's nodes)";
+
     private final KeyPositions keys = new KeyPositions();
 
     /** Returns the group of all keys, {@link #SEVERAL}, or {@link ClientRequest#ANY_GROUP} if there is no key. */
-    int of(CommandSpec spec, CommandWords words, Placement placement) {
+    int of(CommandSpec spec, CommandWords words, Client client) {
         int first = spec.firstKey();
         if (first > 0 && spec.lastKey() == first && !spec.hasMovableKeys()) {
-            return first < words.count()
-                    ? placement.group(words.address(first), words.length(first))
-                    : ClientRequest.ANY_GROUP;
+            return first < words.count() ? group(words, first, client) : ClientRequest.ANY_GROUP;
         }
         if (spec.name().equals("spublish")) {
-            return placement.group(words.address(1), words.length(1)); // shard channels have slots like keys
+            return client.loop()
+                    .placement()
+                    .group(words.address(1), words.length(1)); // shard channels have slots like keys
         }
         if (!KeyFinder.find(spec, words, keys)) {
-            return ClientRequest.ANY_GROUP;
+            int database = client.state().database;
+            boolean mayBuildKeys =
+                    spec.hasMovableKeys() && client.loop().proxy().whole().has(database);
+            return mayBuildKeys ? WholeDatabases.homeOf(database) : ClientRequest.ANY_GROUP;
         }
-        int group = groupOfKey(0, words, placement);
+        int group = groupOfKey(0, words, client);
         for (int i = 1; i < keys.count(); i++) {
-            if (groupOfKey(i, words, placement) != group) {
+            if (groupOfKey(i, words, client) != group) {
                 return SEVERAL;
             }
         }
@@ -47,19 +56,29 @@ final class KeyGroups {
         return WrittenKeys.of(spec, words, keys);
     }
 
-    private int groupOfKey(int i, CommandWords words, Placement placement) {
-        int at = keys.position(i);
-        return placement.group(words.address(at), words.length(at));
+    private int groupOfKey(int i, CommandWords words, Client client) {
+        return group(words, keys.position(i), client);
+    }
+
+    private static int group(CommandWords words, int key, Client client) {
+        int group = client.loop().placement().group(words.address(key), words.length(key));
+        // A route may have sent the key to a pool, whose groups lie above the cluster's slots.
+        return group < Slots.COUNT ? client.loop().proxy().whole().home(client.state().database, group) : group;
+    }
+
+    /** Returns the error for a command whose keys are of several groups. */
+    static String crossSlot(Placement placement) {
+        return placement.isCluster() ? Errors.CROSS_SLOT.text() + REMEDY : Errors.CROSS_SLOT.text();
     }
 
     /**
      * Returns the group and the number of each key, sorted by both. Keys are numbered from 0, groups are in the upper
      * half. Valid after {@link #of}.
      */
-    long[] sorted(CommandWords words, Placement placement) {
+    long[] sorted(CommandWords words, Client client) {
         long[] sorted = new long[keys.count()];
         for (int i = 0; i < sorted.length; i++) {
-            sorted[i] = (long) groupOfKey(i, words, placement) << 32 | i;
+            sorted[i] = (long) groupOfKey(i, words, client) << 32 | i;
         }
         Arrays.sort(sorted);
         return sorted;

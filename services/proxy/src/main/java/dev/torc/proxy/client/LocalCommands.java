@@ -91,8 +91,7 @@ final class LocalCommands {
             return Answer.OK;
         });
         handlers.put(
-                "watch",
-                (client, words) -> client.transaction().watch(words, keys.of(spec("watch"), words, loop.placement())));
+                "watch", (client, words) -> client.transaction().watch(words, keys.of(spec("watch"), words, client)));
     }
 
     private CommandSpec spec(String name) {

@@ -4,6 +4,7 @@ import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.server.KeylessProcess;
+import dev.torc.store.WholeDatabases;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,7 @@ public final class ProxyState {
     private final AtomicLong subscriptionBytes = new AtomicLong();
     private final List<LoopStats> loops = new CopyOnWriteArrayList<>();
     private volatile @Nullable KeylessProcess process;
+    private volatile WholeDatabases whole = WholeDatabases.NONE;
     private volatile ClientSettings settings;
     private volatile Placement placement;
 
@@ -81,6 +83,15 @@ public final class ProxyState {
     /** Returns how many requests the nodes have answered. */
     long requests() {
         return loops.stream().mapToLong(LoopStats::requests).sum();
+    }
+
+    /** Returns the cluster's whole databases, as a node has told them when a client first selected one. */
+    WholeDatabases whole() {
+        return whole;
+    }
+
+    void whole(WholeDatabases told) {
+        whole = told;
     }
 
     long lastClientId() {
@@ -127,6 +138,7 @@ public final class ProxyState {
     /** Forgets what is known of the nodes, because there are others now. */
     public void forgetNodes() {
         databases.set(1);
+        whole = WholeDatabases.NONE;
     }
 
     Pause pause() {

@@ -6,13 +6,19 @@ import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.topology.Shard;
+import dev.torc.store.WholeDatabases;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Runs SELECT. Each database has shared connections of its own, so requests on the way still run in the former one. A
- * node is asked once whether there is such a database.
+ * node is asked once whether there is such a database, and whether it is whole.
  */
 final class SelectCommand {
+    /** Finds the number of whole databases in a reply to CLUSTER SLOTS. */
+    private static final Pattern WHOLE = Pattern.compile("\n" + WholeDatabases.FIELD + "\r\n\\$\\d\r\n(\\d{1,3})\r");
+
     private final ClientLoop loop;
 
     SelectCommand(ClientLoop loop) {
@@ -54,13 +60,21 @@ final class SelectCommand {
 
     private void ask(Client client, CommandWords words, int database) {
         List<Shard> shards = loop.placement().shards();
-        NodeLink link = shards.isEmpty()
-                ? null
-                : client.links().open(shards.getFirst().primary(), LinkKind.of(false, false, 0));
-        Encoder encoder = new Encoder(loop.memory().pool()).all(words);
+        NodeLink link =
+                shards.isEmpty() ? null : loop.links().open(shards.getFirst().primary(), LinkKind.of(false, false, 0));
+        Encoder encoder = new Encoder(loop.memory().pool());
+        boolean mayBeWhole = database >= WholeDatabases.FIRST;
+        if (mayBeWhole) {
+            encoder.command(2).word("CLUSTER").word("SLOTS");
+        }
+        encoder.all(words);
         if (link != null
                 && encoder.isComplete()
-                && link.send(new Question(client, database, link), encoder.address(), encoder.length(), 0)) {
+                && link.send(
+                        new Question(client, database, link),
+                        encoder.address(),
+                        encoder.length(),
+                        mayBeWhole ? 1 : 0)) {
             client.waitForNode();
         } else {
             client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
@@ -78,6 +92,15 @@ final class SelectCommand {
             this.client = client;
             this.database = database;
             this.link = link;
+        }
+
+        @Override
+        protected void passed(long address, int replyLength) {
+            Matcher count = WHOLE.matcher(Memory.toLatin1(address, replyLength));
+            if (count.find()) {
+                loop.proxy()
+                        .whole(new WholeDatabases(Math.min(Long.parseLong(count.group(1)), WholeDatabases.COUNT_MAX)));
+            }
         }
 
         @Override

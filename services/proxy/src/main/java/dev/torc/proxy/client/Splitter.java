@@ -27,7 +27,7 @@ final class Splitter {
         if (loop.placement().hasFormer() && spec.isWrite()) {
             loop.warmUp().forget(client, words, keys.positions(spec, words));
         }
-        long[] sorted = keys.sorted(words, loop.placement());
+        long[] sorted = keys.sorted(words, client);
         int parts = 1;
         for (int i = 1; i < sorted.length; i++) {
             parts += group(sorted[i]) == group(sorted[i - 1]) ? 0 : 1;

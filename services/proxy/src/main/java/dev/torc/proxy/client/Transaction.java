@@ -99,7 +99,7 @@ final class Transaction {
                     + "' inside MULTI (expected: outside of it, as the servers know nothing of each other)";
         } else if (keys != ClientRequest.ANY_GROUP && group != ClientRequest.ANY_GROUP && keys != group
                 || keys == KeyGroups.SEVERAL) {
-            error = Errors.CROSS_SLOT.text();
+            error = KeyGroups.crossSlot(loop.placement());
         } else if (commands.length() + words.encodedLength() > BYTES_MAX) {
             error = Errors.TRANSACTION_TOO_LARGE.text();
         }
@@ -147,7 +147,7 @@ final class Transaction {
             client.queue()
                     .answer(
                             otherGroup
-                                    ? Answer.error(Errors.CROSS_SLOT.text())
+                                    ? Answer.error(KeyGroups.crossSlot(loop.placement()))
                                     : new Answer(client.state().resp3)
                                             .nullArray()
                                             .bytes()); // replies as if a watched key had changed
@@ -181,7 +181,7 @@ final class Transaction {
             return false;
         }
         if (keys == KeyGroups.SEVERAL || watch != null && keys != watchedGroup) {
-            client.queue().answer(Answer.error(Errors.CROSS_SLOT.text()));
+            client.queue().answer(Answer.error(KeyGroups.crossSlot(loop.placement())));
             return true;
         }
         NodeLink link = watch;

@@ -48,7 +48,7 @@ public final class ShardReader implements KeySource {
             this.owners = owners;
             Set<String> names = selection.names();
             int slot = selection.narrowest().slot();
-            List<Node> scanned = slot < 0 ? owners.primaries() : List.of(owners.primary(slot));
+            List<Node> scanned = slot < 0 ? owners.primaries() : List.of(owners.primary(shards.database(), slot));
             scan = new KeyScan(
                     names == null ? scanned : List.of(),
                     selection.narrowest().glob().getBytes(UTF_8),
@@ -56,7 +56,7 @@ public final class ShardReader implements KeySource {
             for (String name : names == null ? Set.<String>of() : names) {
                 byte[] key = name.getBytes(UTF_8);
                 namesLeft
-                        .computeIfAbsent(owners.primary(Slots.of(key)), _ -> new ArrayList<>())
+                        .computeIfAbsent(owners.primary(shards.database(), Slots.of(key)), _ -> new ArrayList<>())
                         .add(key);
             }
         }

@@ -41,6 +41,10 @@ public final class Shards implements AutoCloseable {
         return cluster.now();
     }
 
+    int database() {
+        return client.database();
+    }
+
     /** Runs a command at the shard of a primary. Throws if the reply is an error. */
     RespValue call(Node primary, byte[]... words) throws IOException {
         return client.callAt(primary, words);

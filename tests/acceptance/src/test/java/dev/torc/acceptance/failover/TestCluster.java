@@ -295,7 +295,11 @@ final class TestCluster implements AutoCloseable {
 
     /** Has another node of the first shard become primary without a fault. */
     void failOver() throws IOException {
-        String shard = await("a replica is in sync").ignoreExceptions().until(() -> requestFailover(0), _ -> true);
+        failOver(0);
+    }
+
+    void failOver(int index) throws IOException {
+        String shard = await("a replica is in sync").ignoreExceptions().until(() -> requestFailover(index), _ -> true);
         assertThat(observer.awaitRequest(shard, TimeUnit.SECONDS.toNanos(PATIENCE_S)))
                 .as("the managers dealt with the request")
                 .isTrue();
@@ -351,6 +355,17 @@ final class TestCluster implements AutoCloseable {
                     .limit(slots)
                     .forEach(slot -> goal[slot] = to);
             return new Growth(topology.withGoal(goal, 0), List.of());
+        });
+    }
+
+    /** Has each of these slots move to the other one of two shards. */
+    void exchange(int... slots) throws IOException {
+        observer.change(report -> {
+            int[] goal = IntStream.range(0, Topology.SLOTS)
+                    .map(report.topology()::owner)
+                    .toArray();
+            IntStream.of(slots).forEach(slot -> goal[slot] = 1 - goal[slot]);
+            return new Growth(report.topology().withGoal(goal, 0), List.of());
         });
     }
 

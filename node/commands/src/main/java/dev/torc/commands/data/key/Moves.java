@@ -88,6 +88,10 @@ final class Moves {
             call.reply().error(Errors.DB_OUT_OF_RANGE);
             return -1;
         }
+        if (call.server().areApart(call.db(), (int) db)) {
+            call.reply().error(Errors.CROSS_SLOT);
+            return -1;
+        }
         return (int) db;
     }
 

@@ -113,9 +113,9 @@ final class Sort {
         return true;
     }
 
-    /** Whether the server is in a cluster, where patterns may lead to keys of other nodes. */
+    /** Whether patterns may lead to keys of other nodes: in a cluster, unless the database is whole. */
     private boolean isInCluster() {
-        return call.server().cluster() != null;
+        return call.server().cluster() != null && !call.keyspace().whole().has(call.db());
     }
 
     /** Returns where the pattern in argument {@code i} has its star, or -1. */

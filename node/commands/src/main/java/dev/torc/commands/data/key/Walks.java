@@ -71,7 +71,7 @@ final class Walks {
      */
     private static boolean isShown(Call call, long key, int length) {
         Cluster cluster = call.server().cluster();
-        return cluster == null || cluster.view().has(Slots.of(key, length));
+        return cluster == null || cluster.view().has(call.keyspace().whole().home(call.db(), Slots.of(key, length)));
     }
 
     /** The keys that one SCAN collects. */

@@ -7,6 +7,7 @@ import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.ClusterView.SlotRange;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.store.WholeDatabases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +70,11 @@ final class ShardReplies {
         boolean address = !endpoints.prefers("ip");
         boolean name = !endpoints.prefers("hostname") && !node.hostname().isEmpty();
         boolean zone = !node.zone().isEmpty();
-        reply.map((address ? 1 : 0) + (name ? 1 : 0) + (zone ? 1 : 0));
+        int whole = call.keyspace().whole().count();
+        reply.map((address ? 1 : 0) + (name ? 1 : 0) + (zone ? 1 : 0) + (whole > 0 ? 1 : 0));
+        if (whole > 0) {
+            field(WholeDatabases.FIELD, Integer.toString(whole));
+        }
         if (address) {
             field("ip", node.host());
         }

@@ -40,7 +40,11 @@ public final class ConnectionCommands {
 
     private static void select(Call call) {
         int db = database(call, 1);
-        if (db >= 0) {
+        if (db >= 0
+                && call.client().inExec()
+                && call.server().areApart(call.client().db(), db)) {
+            call.reply().error(Errors.CROSS_SLOT); // the commands that follow were admitted for the first database
+        } else if (db >= 0) {
             call.client().db(db);
             call.reply().ok();
         }

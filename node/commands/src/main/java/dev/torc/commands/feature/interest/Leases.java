@@ -266,7 +266,7 @@ public final class Leases {
             partition.lock();
             try {
                 for (Lease lease : List.copyOf(leasesOf(partition))) {
-                    if (slots.contains(Hasher.slot(lease.key.hash))) {
+                    if (slots.contains(keyspace.whole().home(lease.key.db, Hasher.slot(lease.key.hash)))) {
                         end(lease);
                     }
                 }

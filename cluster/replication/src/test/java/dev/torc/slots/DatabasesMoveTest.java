@@ -1,0 +1,114 @@
+package dev.torc.slots;
+
+import static dev.torc.slots.TwoShards.awaitTrue;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.torc.server.TestClient;
+import dev.torc.store.SlotSet;
+import dev.torc.store.WholeDatabases;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Slots move in a cluster with several databases, spread ones and whole ones. */
+class DatabasesMoveTest {
+    private static final String WHOLE = "cluster-whole-databases 1";
+    private static final int KEYS = 100;
+    private static final SlotSet HOME = SlotSet.range(WholeDatabases.homeOf(16), WholeDatabases.homeOf(16));
+    private static final SlotSet OTHERS = SlotSet.ALL.without(HOME);
+
+    @TempDir
+    Path directory;
+
+    private static void fill(TwoShards shards, int db) throws IOException {
+        try (TestClient client = shards.connect(0)) {
+            client.ask("select " + db);
+            for (int i = 0; i < KEYS; i++) {
+                assertThat(client.ask("set key" + i + " v")).isEqualTo("+OK");
+            }
+        }
+    }
+
+    private static long keys(TwoShards shards, int shard, int db) {
+        return shards.server(shard).state().keyspace().size(db);
+    }
+
+    @Test
+    void flushingOneDatabaseDuringAMoveLeavesTheOthers() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, "cluster-databases 2");
+                TestClient source = shards.connect(0)) {
+            fill(shards, 0);
+            fill(shards, 1);
+            String move = shards.begin(SlotSet.ALL, 1);
+            awaitTrue(() -> keys(shards, 1, 0) + keys(shards, 1, 1) == 2 * KEYS);
+
+            source.ask("flushdb");
+            shards.sealInTheEnd(move, SlotSet.ALL, 1);
+
+            assertThat(keys(shards, 1, 0)).isZero();
+            assertThat(keys(shards, 1, 1)).isEqualTo(KEYS);
+        }
+    }
+
+    @Test
+    void theTargetFollowsTheChangesOfAWholeDatabase() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, WHOLE);
+                TestClient source = shards.connect(0);
+                TestClient target = shards.connect(1)) {
+            fill(shards, 0);
+            fill(shards, 16);
+            String move = shards.begin(HOME, 1);
+            awaitTrue(() -> keys(shards, 1, 16) == KEYS);
+            source.ask("select 16");
+            source.ask("rename key1 renamed");
+            source.ask("append key2 w");
+            shards.sealInTheEnd(move, HOME, 1);
+            shards.commit(move, HOME, 1);
+
+            target.ask("select 16");
+            assertThat(target.ask("exists key1 renamed")).isEqualTo(":1");
+            assertThat(target.ask("get key2")).isEqualTo("vw");
+            assertThat(keys(shards, 1, 0)).isZero();
+            awaitTrue(() -> keys(shards, 0, 16) == 0);
+            assertThat(keys(shards, 0, 0)).isEqualTo(KEYS);
+        }
+    }
+
+    @Test
+    void aWholeDatabaseStaysWhileTheHashSlotsOfItsKeysLeave() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, WHOLE)) {
+            fill(shards, 0);
+            fill(shards, 16);
+
+            shards.move(OTHERS, 1);
+
+            awaitTrue(() -> keys(shards, 0, 0) == 0);
+            assertThat(keys(shards, 0, 16)).isEqualTo(KEYS);
+            assertThat(keys(shards, 1, 16)).isZero();
+        }
+    }
+
+    @Test
+    void aNodeWithoutTheLineDoesNotStartWithTheData() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, WHOLE, "appendonly yes")) {
+            fill(shards, 16);
+        }
+        assertThatThrownBy(() -> new TwoShards(directory, "appendonly yes").close())
+                .hasStackTraceContaining("16 (expected: below 16");
+    }
+
+    @Test
+    void keysStayWhenTheirDatabaseIsNoLongerWhole() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, WHOLE, "appendonly yes")) {
+            fill(shards, 0);
+            fill(shards, 16);
+        }
+        try (TwoShards shards =
+                new TwoShards(directory, OTHERS, "cluster-databases 17", "databases 17", "appendonly yes")) {
+            awaitTrue(() -> keys(shards, 0, 0) == 0);
+            assertThat(keys(shards, 0, 16)).isEqualTo(KEYS);
+        }
+    }
+}

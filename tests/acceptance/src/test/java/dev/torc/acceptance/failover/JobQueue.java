@@ -1,0 +1,105 @@
+package dev.torc.acceptance.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.peers.Programs;
+import dev.torc.peers.RespConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A real job queue: a worker, and a program that sends it jobs all the time. Each job adds its number to a set. */
+final class JobQueue implements AutoCloseable {
+    private static final Path PROGRAMS = Path.of("src/test/queues").toAbsolutePath();
+    private static final String PYTHON = "/usr/bin/python3";
+
+    private final String name;
+    private final String url;
+    private final Path home;
+    private final RespConnection store;
+    private final Process worker;
+    private final Process sender;
+
+    private JobQueue(String name, Path home, int port, int database, String worker, String sender) throws IOException {
+        this.name = name;
+        this.home = home;
+        this.url = "redis://" + TestCluster.HOST + ":" + port + "/" + database;
+        this.store = new RespConnection(TestCluster.HOST, port, 120_000);
+        store.expect("SELECT", Integer.toString(database));
+        this.worker = start("worker", worker.replace("URL", url));
+        this.sender = start("sender", sender);
+    }
+
+    static JobQueue celery(Path home, int port, int database) throws IOException {
+        Programs.require(Path.of("/usr/lib/python3/dist-packages/celery/__init__.py"), "python3-celery");
+        String worker = PYTHON + " -m celery -A celery_jobs worker --pool solo --without-mingle";
+        return new JobQueue("celery", home, port, database, worker, PYTHON + " celery_jobs.py");
+    }
+
+    static JobQueue rq(Path home, int port, int database) throws IOException {
+        Programs.require("rq", "python3-rq");
+        return new JobQueue("rq", home, port, database, "rq worker --url URL high low", PYTHON + " rq_jobs.py");
+    }
+
+    static JobQueue sidekiq(Path home, int port, int database) throws IOException {
+        Programs.require("sidekiq", "ruby-sidekiq");
+        String worker = "sidekiq -r ./sidekiq_jobs.rb -c 2 -q high -q low";
+        return new JobQueue("sidekiq", home, port, database, worker, "/usr/bin/ruby sidekiq_jobs.rb");
+    }
+
+    private Process start(String role, String line) throws IOException {
+        ProcessBuilder program = new ProcessBuilder(line.split(" ", -1))
+                .directory(PROGRAMS.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log(role).toFile());
+        program.environment().put("REDIS_URL", url);
+        program.environment().put("PYTHONDONTWRITEBYTECODE", "1");
+        program.environment().put("PYTHONUNBUFFERED", "1");
+        return program.start();
+    }
+
+    private Path log(String role) {
+        return home.resolve(name + "-" + role + ".log");
+    }
+
+    private String logs() throws IOException {
+        return name + ": " + Files.readString(log("sender")) + Files.readString(log("worker"));
+    }
+
+    private long done() {
+        return Long.parseLong(store.expect("SCARD", "done").text());
+    }
+
+    /** Waits until the worker has run some more jobs. */
+    void awaitJobs() throws IOException {
+        awaitDone(done() + 3);
+    }
+
+    private void awaitDone(long jobs) throws IOException {
+        TestCluster.await(name + " has run " + jobs + " jobs")
+                .until(() -> done() >= jobs || !worker.isAlive() || !sender.isAlive() && sender.exitValue() != 0);
+        assertThat(done()).as(logs()).isGreaterThanOrEqualTo(jobs);
+    }
+
+    /** Stops sending, and checks that every job has run and that no program has met an error. */
+    void finish() throws IOException, InterruptedException {
+        sender.getOutputStream().close();
+        assertThat(sender.waitFor(90, TimeUnit.SECONDS) && sender.exitValue() == 0)
+                .as(logs())
+                .isTrue();
+        List<String> printed = Files.readAllLines(log("sender"));
+        awaitDone(Long.parseLong(printed.getLast()));
+        assertThat(logs()).doesNotContain("Error", "ERROR", "Traceback");
+    }
+
+    @Override
+    public void close() {
+        for (Process process : List.of(sender, worker)) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().onExit().join();
+        }
+        store.close();
+    }
+}
