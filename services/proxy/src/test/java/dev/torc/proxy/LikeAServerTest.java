@@ -9,6 +9,7 @@ import dev.torc.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that the proxy answers itself have the fields and subcommands that they have at a server. */
 @Timeout(60)
@@ -79,5 +82,70 @@ class LikeAServerTest {
                 .contains(find("\nos:.*", server.port(), "INFO server"))
                 .doesNotContain(find("run_id:.*", server.port(), "INFO server"));
         assertThat(ask(proxy.port(), "INFO clients")).contains("\nmaxclients:1000\r");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HELLO", "HELLO 3", "CLIENT INFO"})
+    void repliesHaveTheSameFields(String command) {
+        String names = command.startsWith("HELLO") ? "[*%]\\d+|[a-z][a-z_]+" : "[\\w-]+=";
+        assertThat(find(names, proxy.port(), command))
+                .hasSizeGreaterThan(7)
+                .isEqualTo(find(names, server.port(), command));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HELLO 4",
+                "HELLO x",
+                "HELLO 2 SETNAME a\nb",
+                "HELLO 2 x",
+                "CLIENT HELP",
+                "CLIENT SETINFO lib-name a\nb",
+                "CLIENT CAPA redirect",
+                "CLIENT NO-EVICT x",
+                "CLIENT LIST TYPE pubsub",
+                "CLIENT LIST TYPE x",
+                "CLIENT LIST ID x",
+                "CLIENT KILL MAXAGE 1000",
+                "CLIENT KILL NAME x NOT-DB 0",
+                "CLIENT KILL 127.0.0.1:1",
+                "SLOWLOG HELP",
+                "SLOWLOG GET x",
+                "SLOWLOG GET -2",
+                "SLOWLOG GET 1 2",
+                "SLOWLOG GET 0"
+            })
+    void repliesAreTheSame(String command) {
+        assertThat(ask(proxy.port(), command)).isEqualTo(ask(server.port(), command));
+    }
+
+    @Test
+    void everySubcommandIsServed() {
+        // These are about one node's journal.
+        Set<String> ofNodes = Set.of("client|missed", "client|position");
+        CommandFamilies.all().table().all().stream()
+                .filter(container -> Set.of("client", "slowlog", "commandlog").contains(container.name()))
+                .flatMap(container -> container.subcommands().stream())
+                .forEach(spec -> {
+                    String line = spec.fullName().replace('|', ' ') + " 0".repeat(Math.abs(spec.arity()) - 2);
+                    assertThat(ask(proxy.port(), line).contains("not served"))
+                            .as(line)
+                            .isEqualTo(ofNodes.contains(spec.fullName()));
+                });
+    }
+
+    @Test
+    void clientsAreListedAndChosenByWhatTheyDo() {
+        try (TestClient subscriber = new TestClient(proxy.port())) {
+            subscriber.say("HELLO 2 SETNAME listener");
+            subscriber.say("SELECT 3");
+            subscriber.say("PSUBSCRIBE a*");
+            assertThat(ask(proxy.port(), "CLIENT LIST TYPE pubsub"))
+                    .containsOnlyOnce(" addr=")
+                    .contains(" name=listener ", " flags=P db=3 sub=0 psub=1 ", " cmd=psubscribe ", " tot-cmds=3 ");
+            assertThat(ask(proxy.port(), "CLIENT KILL NAME listener DB 3")).isEqualTo(":1 ");
+            assertThat(ask(proxy.port(), "CLIENT LIST TYPE pubsub")).isEqualTo("$0  ");
+        }
     }
 }

@@ -105,7 +105,7 @@ class LimitsTest {
                     .isEqualTo(":0 ");
             try (TestClient another = new TestClient(proxy.port())) {
                 another.say("AUTH own");
-                assertThat(another.say("CLIENT KILL TYPE normal")).startsWith("-ERR CLIENT KILL TYPE (expected: ");
+                assertThat(another.say("CLIENT KILL TYPE pubsub")).isEqualTo(":0 ");
                 assertThat(another.say("CLIENT KILL USER shop")).isEqualTo(":1 ");
                 await().until(() -> !another.say("CLIENT LIST").contains("user=shop"));
             }

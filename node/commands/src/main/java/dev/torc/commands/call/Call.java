@@ -11,7 +11,6 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.protocol.text.Numbers;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Key;
@@ -245,11 +244,6 @@ public final class Call implements Arguments {
         return lengths[first + i];
     }
 
-    /** Whether argument {@code i} is a 64-bit integer by Redis's rules. */
-    public boolean isInteger(int i) {
-        return Numbers.isLong(address(i), length(i));
-    }
-
     /** Whether argument {@code i} is a 64-bit integer; otherwise replies with Redis's error. */
     public boolean requireInteger(int i) {
         if (!isInteger(i)) {
@@ -276,16 +270,12 @@ public final class Call implements Arguments {
         return true;
     }
 
-    /** Returns argument {@code i} as a number. Only valid after {@link #isInteger}. */
-    public long integer(int i) {
-        return Numbers.parseLong(address(i), length(i));
-    }
-
     /**
      * Returns argument {@code i} as text, a character a byte. For rare commands and messages.
      *
      * @throws TextTooLongException if the command has copied too much text to the heap
      */
+    @Override
     public String text(int i) {
         takeText(i);
         return Memory.toLatin1(address(i), length(i));

@@ -49,7 +49,7 @@ public final class CommandFamilies {
             ServerCommands::register,
             ModuleCommands::register,
             ClusterCommands::register,
-            commands -> UserCommands.register(commands, (client, nowMs) -> ClientList.describe(client, nowMs, null)),
+            commands -> UserCommands.register(commands, (client, nowMs) -> ClientList.describe(client, nowMs, false)),
             FormatCheck::register,
             Transactions::register);
 

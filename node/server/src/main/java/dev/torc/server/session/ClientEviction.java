@@ -155,7 +155,7 @@ public final class ClientEviction {
                     .info(
                             "Closing a client, since all together use more than {}: {}",
                             limit < networkLimit ? "maxmemory-clients" : "network-memory allows",
-                            ClientList.describe(largest.client(), server.wallMs(), null));
+                            ClientList.describe(largest.client(), server.wallMs(), false));
             server.clients().countEvicted();
             close(largest.client());
             total -= largest.bytes();

@@ -51,6 +51,7 @@ class Client implements ConnectionHandler {
     private final Subscriptions subscriptions;
     private final Tracking tracking;
     private final AcknowledgedWrites writes;
+    private final ClientActivity activity;
 
     /** Bytes of input that parsing needs to go on. */
     long needed;
@@ -91,6 +92,7 @@ class Client implements ConnectionHandler {
         subscriptions = new Subscriptions(loop, this);
         tracking = new Tracking(loop, this);
         writes = new AcknowledgedWrites(loop, this);
+        activity = new ClientActivity(loop.nowNs());
     }
 
     long id() {
@@ -137,6 +139,15 @@ class Client implements ConnectionHandler {
         return writes;
     }
 
+    ClientActivity activity() {
+        return activity;
+    }
+
+    /** Returns the bytes of requests that have not run yet. */
+    int inputLength() {
+        return input.length();
+    }
+
     Connection connection() {
         return connection;
     }
@@ -180,6 +191,7 @@ class Client implements ConnectionHandler {
         if (broken) {
             return;
         }
+        activity.received(bytes, loop.nowNs());
         if (input.isEmpty()) {
             long from = loop.memory().readAddress();
             int done = execute(from, bytes);
@@ -226,6 +238,7 @@ class Client implements ConnectionHandler {
         moreToRun = false;
         needed = 0;
         int done = run(address, length);
+        activity.commands += ran;
         throttle();
         return done;
     }
@@ -379,6 +392,7 @@ class Client implements ConnectionHandler {
 
     @Override
     public void sent(int bytes) {
+        activity.outputBytes += bytes;
         output.drop(bytes);
     }
 

@@ -3,7 +3,7 @@ package dev.torc.proxy.client;
 import dev.torc.protocol.reply.Errors;
 import java.util.Locale;
 
-/** Runs the subcommands of CLIENT that are about the connection to the proxy. */
+/** Runs the subcommands of CLIENT that a proxy runs in a way of its own. */
 final class ClientCommand {
     private static final byte[] NOTHING = {};
     private static final long PAUSE_MAX_MS = 1L << 40;
@@ -18,56 +18,16 @@ final class ClientCommand {
         ClientState state = client.state();
         String subcommand = words.text(1).toLowerCase(Locale.ROOT);
         return switch (subcommand) {
-            case "id" -> new Answer(false).integer(client.id()).bytes();
-            case "getname" ->
-                state.name.isEmpty()
-                        ? new Answer(state.resp3).nullValue().bytes()
-                        : new Answer(state.resp3).bulk(state.name).bytes();
-            case "setname" -> {
-                if (words.text(2).chars().anyMatch(c -> c < '!' || c > '~')) {
-                    yield Answer.error(Errors.BAD_CLIENT_NAME.text());
-                }
-                state.name = words.text(2);
-                yield Answer.OK;
-            }
-            case "setinfo" -> {
-                if (words.is(2, "lib-name")) {
-                    state.library = words.text(3);
-                } else if (words.is(2, "lib-ver")) {
-                    state.libraryVersion = words.text(3);
-                } else {
-                    yield Answer.error("ERR Unrecognized option '" + words.text(2) + "'");
-                }
-                yield Answer.OK;
-            }
-            case "info" -> new Answer(state.resp3).verbatim(line(client)).bytes();
-            case "list" -> {
-                StringBuilder lines = new StringBuilder();
-                for (Client each : loop.proxy().byId().values()) {
-                    if (state.sees(each.state().tenant())) {
-                        lines.append(line(each));
-                    }
-                }
-                yield new Answer(state.resp3).verbatim(lines.toString()).bytes();
-            }
             case "pause", "unpause" ->
                 loop.settings().tenants().all().stream().allMatch(state::sees)
                         ? pause(words)
                         : Answer.error(
                                 "ERR a pause holds the commands of other tenants too (expected: sent by the user default)");
             case "reply" -> reply(client, words);
-            case "no-evict", "no-touch" -> Answer.OK;
             case "caching" -> client.tracking().caching(words);
             case "trackinginfo" -> client.tracking().info();
             case "getredir" ->
                 new Answer(false).integer(client.tracking().isOn() ? 0 : -1).bytes();
-            case "help" ->
-                new Answer(false)
-                        .array(1)
-                        .bulk(
-                                "CLIENT ID, GETNAME, SETNAME, SETINFO, INFO, LIST, KILL, UNBLOCK, REPLY, PAUSE and UNPAUSE, of the connections to this proxy; "
-                                        + "CLIENT TRACKING, CACHING, TRACKINGINFO and GETREDIR.")
-                        .bytes();
             default ->
                 Answer.error(
                         "ERR 'client " + subcommand + "' is not served by the proxy (expected: sent to a node itself)");
@@ -112,15 +72,5 @@ final class ClientCommand {
             return Answer.error(Errors.SYNTAX.text());
         }
         return NOTHING;
-    }
-
-    private String line(Client client) {
-        ClientState state = client.state();
-        return "id=" + client.id() + " addr=" + client.connection().remoteAddress() + " laddr="
-                + client.connection().localAddress() + " name=" + state.name + " db=" + state.database + " multi="
-                + (client.transaction().isOpen() ? 0 : -1) + " waiting="
-                + client.queue().size() + " resp="
-                + (state.resp3 ? 3 : 2) + " user=" + Tenant.nameOf(state.tenant()) + " lib-name=" + state.library
-                + " lib-ver=" + state.libraryVersion + "\n";
     }
 }

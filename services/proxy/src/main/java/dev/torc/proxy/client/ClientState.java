@@ -10,6 +10,12 @@ final class ClientState {
     String name = "";
     String library = "";
     String libraryVersion = "";
+    boolean followsRedirects;
+
+    /** Shown by CLIENT LIST. They change nothing, since clients share their connections to nodes. */
+    boolean noEvict;
+
+    boolean noTouch;
     private @Nullable Tenant tenant;
 
     /** Returns the client's tenant, or null if it has to log in first. */
@@ -60,5 +66,7 @@ final class ClientState {
         database = 0;
         name = "";
         replies = ReplyMode.ON;
+        noEvict = false;
+        noTouch = false;
     }
 }

@@ -62,11 +62,6 @@ final class CommandWords implements Arguments {
         return requests.lengths()[first + i];
     }
 
-    /** Returns a word as text, one character for each byte. */
-    String text(int i) {
-        return Memory.toLatin1(address(i), length(i));
-    }
-
     /**
      * Whether the command is already encoded in RESP, so that its bytes can go to a node. A command typed by hand is
      * not.

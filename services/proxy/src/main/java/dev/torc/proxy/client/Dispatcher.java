@@ -67,6 +67,7 @@ final class Dispatcher {
         }
         words.turnTo(command, input);
         CommandSpec spec = commands.resolve(words);
+        client.activity().lastCommand = spec;
         if (spec == null && (words.is(0, "post") || words.is(0, "host:"))) {
             // guards against cross-protocol scripting, as Redis does
             client.breakOff("a web page made a browser talk to this port");

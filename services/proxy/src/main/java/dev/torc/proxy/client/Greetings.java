@@ -1,6 +1,6 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.commands.feature.connection.Hello;
 import dev.torc.protocol.reply.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,8 @@ final class Greetings {
     }
 
     /** Logs a client in. Returns null, or the error if that is refused. */
-    private @Nullable String refusal(Client client, String user, String password) {
+    static @Nullable String refusal(Client client, String user, String password) {
+        ClientLoop loop = client.loop();
         Tenant own = loop.settings().tenants().get(user);
         Tenant tenant = own == null ? loop.proxy().users().find(user) : own;
         if (tenant == null || !tenant.isRight(password)) {
@@ -80,58 +81,6 @@ final class Greetings {
     }
 
     byte[] hello(Client client, CommandWords words) {
-        ClientState state = client.state();
-        boolean resp3 = state.resp3;
-        if (words.count() > 1) {
-            String version = words.text(1);
-            if (!version.equals("2") && !version.equals("3")) {
-                return Answer.error(
-                        version.chars().allMatch(Character::isDigit)
-                                ? Errors.NO_PROTOCOL.text()
-                                : Errors.PROTOCOL_NOT_AN_INTEGER.text());
-            }
-            resp3 = version.equals("3");
-        }
-        @Nullable String name = null;
-        for (int i = 2; i < words.count(); i++) {
-            if (words.is(i, "auth") && i + 2 < words.count()) {
-                String refusal = refusal(client, words.text(i + 1), words.text(i + 2));
-                if (refusal != null) {
-                    return Answer.error(refusal);
-                }
-                i += 2;
-            } else if (words.is(i, "setname") && i + 1 < words.count()) {
-                name = words.text(++i);
-            } else {
-                return Answer.error(Errors.helloOption(words.text(i)));
-            }
-        }
-        if (!state.isAuthenticated()) {
-            return Answer.error(
-                    "NOAUTH HELLO must be called with the client already authenticated, or log in itself: HELLO version"
-                            + " AUTH user password");
-        }
-        if (!resp3) {
-            client.tracking().close(); // RESP2 has no push messages to report changes with
-        }
-        state.resp3 = resp3;
-        state.name = name == null ? state.name : name;
-        return new Answer(resp3)
-                .map(7)
-                .bulk("server")
-                .bulk("redis")
-                .bulk("version")
-                .bulk(RedisVersion.TEXT)
-                .bulk("proto")
-                .integer(resp3 ? 3 : 2)
-                .bulk("id")
-                .integer(client.id())
-                .bulk("mode")
-                .bulk("standalone")
-                .bulk("role")
-                .bulk("master")
-                .bulk("modules")
-                .array(0)
-                .bytes();
+        return ProxyCall.run(client, words, Hello::run);
     }
 }

@@ -41,7 +41,8 @@ final class InfoText {
                 "tracking_clients", count(clients, client -> client.tracking().isOn()));
         fields.put(
                 "pubsub_clients",
-                count(clients, client -> client.subscriptions().areThere()));
+                count(clients, client -> client.subscriptions().count() > 0));
+        fields.put("monitors", count(clients, client -> client.subscriptions().monitors()));
         fields.put(
                 "watching_clients",
                 count(clients, client -> client.transaction().isWatching()));

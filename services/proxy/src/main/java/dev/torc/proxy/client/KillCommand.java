@@ -1,8 +1,8 @@
 package dev.torc.proxy.client;
 
-import dev.torc.protocol.reply.Errors;
+import dev.torc.commands.feature.connection.ClientKill;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -15,35 +15,14 @@ final class KillCommand {
 
     private KillCommand() {}
 
-    /** Takes an address, or filters of which a client must match all. */
     static void run(Client by, CommandWords words) {
-        boolean byAddress = words.count() == 3;
-        if (!byAddress && words.count() % 2 != 0) {
-            by.queue().answer(Answer.error(Errors.SYNTAX.text()));
-            return;
-        }
-        boolean sparesItself = !byAddress;
-        for (int i = 2; !byAddress && i < words.count(); i += 2) {
-            String filter = words.text(i).toLowerCase(Locale.ROOT);
-            if (!List.of("id", "addr", "user", "skipme").contains(filter)) {
-                by.queue()
-                        .answer(Answer.error(
-                                "ERR CLIENT KILL " + words.text(i) + " (expected: ID, ADDR, USER or SKIPME)"));
-                return;
-            }
-            sparesItself &= !filter.equals("skipme") || !words.is(i + 1, "no");
-        }
-        long spared = sparesItself ? by.id() : -1;
-        List<Client> victims = by.loop().proxy().byId().values().stream()
-                .filter(each ->
-                        each.id() != spared && by.state().sees(each.state().tenant()))
-                .filter(each -> byAddress ? fits(each, "addr", words.text(2)) : fitsAll(each, words))
-                .toList();
-        byte[] count = new Answer(false).integer(victims.size()).bytes();
+        List<Client> victims = new ArrayList<>();
+        byte[] reply = ProxyCall.run(
+                by, words, call -> ClientKill.choose(call).forEach(each -> victims.add(((ProxyClient) each).client())));
         if (victims.isEmpty()) {
-            by.queue().answer(byAddress ? Answer.error(Errors.NO_SUCH_CLIENT.text()) : count);
+            by.queue().answer(reply);
         } else {
-            kill(by, victims, byAddress ? Answer.OK : count);
+            kill(by, victims, reply);
         }
     }
 
@@ -75,22 +54,5 @@ final class KillCommand {
         } else {
             victim.loop().later(CHECK_NS, () -> whenDrained(victim, deadlineNs, action));
         }
-    }
-
-    private static boolean fitsAll(Client client, CommandWords words) {
-        boolean fits = true;
-        for (int i = 2; i < words.count(); i += 2) {
-            fits &= fits(client, words.text(i).toLowerCase(Locale.ROOT), words.text(i + 1));
-        }
-        return fits;
-    }
-
-    private static boolean fits(Client client, String filter, String value) {
-        return switch (filter) {
-            case "id" -> value.equals(Long.toString(client.id()));
-            case "addr" -> value.equals(client.connection().remoteAddress());
-            case "user" -> value.equals(Tenant.nameOf(client.state().tenant()));
-            default -> true;
-        };
     }
 }

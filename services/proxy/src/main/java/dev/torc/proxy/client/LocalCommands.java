@@ -1,11 +1,15 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.call.HelpText;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.connection.ClientOptions;
+import dev.torc.commands.feature.connection.ConnectionCall;
 import dev.torc.protocol.reply.Errors;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Runs the commands that the proxy answers itself. They concern the client's connection, or the server, which is the
@@ -50,7 +54,7 @@ final class LocalCommands {
             }
             return true;
         });
-        answers("slowlog", new SlowLogCommand(loop.proxy().slow())::run);
+        answers("slowlog", (client, words) -> ProxyCall.run(client, words, ProxySlowLog::run));
         answers(
                 "info",
                 (client, words) -> new Answer(client.state().resp3)
@@ -145,6 +149,14 @@ final class LocalCommands {
     /** Runs the command. Returns false if it must first wait for earlier replies. */
     boolean run(Client client, CommandSpec spec, CommandWords words) {
         CommandSpec container = spec.container();
+        Consumer<ConnectionCall> shared =
+                spec.name().equals("help") && !spec.fullName().startsWith("cluster")
+                        ? call -> HelpText.reply(spec, call.reply())
+                        : ClientOptions.HANDLERS.get(spec.fullName());
+        if (shared != null) {
+            client.queue().answer(ProxyCall.run(client, words, shared));
+            return true;
+        }
         Handler handler = handlers.get(container == null ? spec.name() : container.name());
         if (handler == null) {
             throw new IllegalStateException("no handler for " + spec);

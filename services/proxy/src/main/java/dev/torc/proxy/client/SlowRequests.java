@@ -60,7 +60,7 @@ public final class SlowRequests {
     }
 
     /** Returns up to {@code most} entries that a client may see, the newest first. */
-    synchronized List<Entry> latest(ClientState by, int most) {
+    synchronized List<Entry> latest(ClientState by, long most) {
         return entries.stream()
                 .filter(entry -> by.sees(entry.tenant))
                 .limit(most)

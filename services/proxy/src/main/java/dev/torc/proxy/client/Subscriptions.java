@@ -5,8 +5,10 @@ import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.client.Subscription.Kind;
 import java.util.ArrayDeque;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,9 @@ final class Subscriptions {
     /** The subscriptions that the client has got confirmations for. */
     private final Set<Subscription> confirmed = new LinkedHashSet<>();
 
-    private int shardChannels;
+    /** Number of confirmed subscriptions of each kind. */
+    private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
+
     private int hearingEvents;
 
     /** The names in the client's latest command that are not confirmed yet. */
@@ -52,6 +56,18 @@ final class Subscriptions {
         this.client = client;
         this.nodes = new SubscriberNodes(client, this);
         this.monitor = new Monitor(client);
+    }
+
+    int count() {
+        return confirmed.size();
+    }
+
+    int count(Kind kind) {
+        return counts.getOrDefault(kind, 0);
+    }
+
+    boolean monitors() {
+        return monitor.isOn();
     }
 
     boolean areThere() {
@@ -176,7 +192,7 @@ final class Subscriptions {
         while (!changing.isEmpty() && nodes.isSettled(changing.element(), subscribes)) {
             Subscription next = changing.remove();
             if (subscribes ? confirmed.add(next) : confirmed.remove(next)) {
-                count(next, subscribes ? 1 : -1);
+                recount(next, subscribes ? 1 : -1);
             }
             tell(next.kind(), next.name());
             if (changing.isEmpty()) {
@@ -185,8 +201,8 @@ final class Subscriptions {
         }
     }
 
-    private void count(Subscription subscription, int more) {
-        shardChannels += subscription.kind() == Kind.SHARD_CHANNEL ? more : 0;
+    private void recount(Subscription subscription, int more) {
+        counts.merge(subscription.kind(), more, Integer::sum);
         hearingEvents += subscription.hearsEvents() ? more : 0;
         loop.proxy()
                 .subscriptionsTake(
@@ -195,6 +211,7 @@ final class Subscriptions {
 
     private void tell(Kind kind, @Nullable String name) {
         Answer answer = new Answer(client.state().resp3).push(3).bulk(kind.confirmation(subscribes));
+        int shardChannels = count(Kind.SHARD_CHANNEL);
         int count = kind == Kind.SHARD_CHANNEL ? shardChannels : confirmed.size() - shardChannels;
         client.message((name == null ? answer.nullValue() : answer.bulk(name))
                 .integer(count)
@@ -247,7 +264,7 @@ final class Subscriptions {
 
     /** Ends all subscriptions. */
     void close() {
-        confirmed.forEach(each -> count(each, -1));
+        confirmed.forEach(each -> recount(each, -1));
         confirmed.clear();
         changing.clear();
         unsettled.clear();

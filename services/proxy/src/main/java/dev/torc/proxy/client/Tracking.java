@@ -55,7 +55,7 @@ final class Tracking {
         return !commands.isEmpty();
     }
 
-    private boolean broadcasts() {
+    boolean broadcasts() {
         return options.contains("bcast");
     }
 

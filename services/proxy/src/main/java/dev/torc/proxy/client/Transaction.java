@@ -43,6 +43,7 @@ final class Transaction {
     private @Nullable NodeLink watch;
 
     private int watchedGroup;
+    private int watchedKeys;
 
     Transaction(ClientLoop loop, Client client) {
         this.loop = loop;
@@ -67,6 +68,20 @@ final class Transaction {
      */
     boolean isWatching() {
         return watch != null;
+    }
+
+    /** Returns how many keys WATCH has named. */
+    int watchedKeys() {
+        return watch == null ? 0 : watchedKeys;
+    }
+
+    /** Returns how many commands MULTI has queued; -1 outside of MULTI. */
+    int queuedCommands() {
+        return open ? count : -1;
+    }
+
+    int queuedBytes() {
+        return commands.length();
     }
 
     /** Remembers that a command was refused instead of queued. EXEC will then fail. */
@@ -193,6 +208,7 @@ final class Transaction {
             client.queue().answer(Answer.error(Errors.SLOT_NOT_SERVED.text()));
             return true;
         }
+        watchedKeys = watchedKeys() + words.count() - 1;
         watch = link;
         watchedGroup = keys;
         ClientRequest request = new ClientRequest(client.queue());

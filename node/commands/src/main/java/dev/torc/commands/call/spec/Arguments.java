@@ -1,6 +1,7 @@
 package dev.torc.commands.call.spec;
 
 import dev.torc.memory.Memory;
+import dev.torc.protocol.text.Numbers;
 
 /** The words of one command in memory. Word 0 is its name. */
 public interface Arguments {
@@ -11,6 +12,21 @@ public interface Arguments {
 
     /** Returns the bytes of word {@code i}. */
     int length(int i);
+
+    /** Returns word {@code i}, one character for each byte. */
+    default String text(int i) {
+        return Memory.toLatin1(address(i), length(i));
+    }
+
+    /** Whether word {@code i} is a 64-bit integer. */
+    default boolean isInteger(int i) {
+        return Numbers.isLong(address(i), length(i));
+    }
+
+    /** Returns a word that {@link #isInteger}. */
+    default long integer(int i) {
+        return Numbers.parseLong(address(i), length(i));
+    }
 
     /** Returns the keys among the words, if they are those of this command. The caller must not keep the result. */
     default KeyPositions keys(CommandSpec spec) {

@@ -8,78 +8,18 @@ import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.feature.interest.CopyWait;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
-import java.nio.charset.StandardCharsets;
 
 final class ClientCommand {
     private ClientCommand() {}
 
     static void register(CommandRegistry.Builder commands) {
-        commands.on("client|id", call -> call.reply().integer(call.client().id()))
-                .on("client|info", ClientCommand::info)
-                .on("client|list", ClientList::list)
-                .on("client|kill", ClientKill::kill)
-                .on("client|getname", ClientCommand::getName)
-                .on("client|setname", ClientCommand::setName)
-                .on("client|setinfo", ClientCommand::setInfo)
-                .on("client|capa", ClientCommand::capabilities)
+        ClientOptions.HANDLERS.forEach(
+                (name, handler) -> commands.on(name, call -> handler.accept(new ServerCall(call))));
+        commands.on("client|kill", ClientKill::kill)
                 .on("client|reply", ClientCommand::reply)
                 .on("client|pause", Locking.NONE, ClientCommand::pause)
                 .on("client|unpause", ClientCommand::unpause)
-                .on("client|unblock", ClientCommand::unblock)
-                .on("client|no-evict", ClientCommand::noEvict)
-                .on("client|no-touch", ClientCommand::noTouch);
-    }
-
-    private static void info(Call call) {
-        String line = ClientList.describe(call.client(), call.nowMs(), call.client()) + "\n";
-        call.reply().verbatim("txt", line.getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    private static void getName(Call call) {
-        if (call.client().name().isEmpty()) {
-            call.reply().nullValue();
-        } else {
-            call.reply().bulk(call.client().name());
-        }
-    }
-
-    private static void setName(Call call) {
-        if (!ClientNames.isValid(call, 2)) {
-            call.reply().error(Errors.BAD_CLIENT_NAME);
-            return;
-        }
-        call.client().name(call.text(2));
-        call.reply().ok();
-    }
-
-    private static void setInfo(Call call) {
-        boolean library = call.is(2, "lib-name");
-        if (!library && !call.is(2, "lib-ver")) {
-            call.reply().error("ERR Unrecognized option '" + call.text(2) + "'");
-            return;
-        }
-        if (!ClientNames.isValid(call, 3)) {
-            call.reply()
-                    .error("ERR " + (library ? "lib-name" : "lib-ver")
-                            + " cannot contain spaces, newlines or special characters.");
-            return;
-        }
-        if (library) {
-            call.client().libraryName(call.text(3));
-        } else {
-            call.client().libraryVersion(call.text(3));
-        }
-        call.reply().ok();
-    }
-
-    /** CLIENT CAPA. Unknown names are ignored, as a client may be newer than the server. */
-    private static void capabilities(Call call) {
-        for (int i = 2; i < call.count(); i++) {
-            if (call.is(i, "redirect")) {
-                call.client().followsRedirects(true);
-            }
-        }
-        call.reply().ok();
+                .on("client|unblock", ClientCommand::unblock);
     }
 
     private static void reply(Call call) {
@@ -155,23 +95,5 @@ final class ClientCommand {
         boolean withError = call.count() == 4 && call.is(3, "error");
         boolean waited = client != null && (client.unblock(withError) || CopyWait.interrupt(client, withError));
         call.reply().integer(waited ? 1 : 0);
-    }
-
-    private static void noEvict(Call call) {
-        if (call.is(2, "on") || call.is(2, "off")) {
-            call.client().noEvict(call.is(2, "on"));
-            call.reply().ok();
-        } else {
-            call.reply().error(Errors.SYNTAX);
-        }
-    }
-
-    private static void noTouch(Call call) {
-        if (call.is(2, "on") || call.is(2, "off")) {
-            call.client().noTouch(call.is(2, "on"));
-            call.reply().ok();
-        } else {
-            call.reply().error(Errors.SYNTAX);
-        }
     }
 }

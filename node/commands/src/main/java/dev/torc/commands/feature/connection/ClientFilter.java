@@ -1,9 +1,5 @@
 package dev.torc.commands.feature.connection;
 
-import dev.torc.commands.call.Call;
-import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.Clients;
-import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Errors;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,14 +26,14 @@ final class ClientFilter {
             Set.of("id", "type", "user", "addr", "laddr", "ip", "name", "lib-name", "lib-ver", "flags", "db", "capa");
     private static final Set<String> PLAIN = Set.of("skipme", "maxage", "idle");
 
-    private final Call call;
+    private final ConnectionCall call;
     private final boolean kills;
-    private final Map<String, Predicate<Client>> filters = new HashMap<>();
+    private final Map<String, Predicate<ListedClient>> filters = new HashMap<>();
 
     /** The ids that the filter ID names, in their order; null without it. */
     private @Nullable List<Long> ids;
 
-    private ClientFilter(Call call, boolean kills) {
+    private ClientFilter(ConnectionCall call, boolean kills) {
         this.call = call;
         this.kills = kills;
     }
@@ -47,10 +43,10 @@ final class ClientFilter {
      *
      * @param kills whether the command is CLIENT KILL, which spares its caller by default
      */
-    static @Nullable List<Client> choose(Call call, boolean kills) {
+    static @Nullable List<ListedClient> choose(ConnectionCall call, boolean kills) {
         ClientFilter filter = new ClientFilter(call, kills);
         if (kills) {
-            filter.filters.put("skipme", client -> client != call.client());
+            filter.filters.put("skipme", client -> client.id() != call.client().id());
         }
         int next = 2;
         while (next > 0 && next < call.count()) {
@@ -59,10 +55,9 @@ final class ClientFilter {
         return next < 0 ? null : filter.matching();
     }
 
-    private List<Client> matching() {
-        Clients clients = call.server().clients();
-        Stream<Client> candidates =
-                ids == null ? clients.all().stream() : ids.stream().flatMap(id -> Stream.ofNullable(clients.get(id)));
+    private List<ListedClient> matching() {
+        Stream<ListedClient> candidates =
+                ids == null ? call.clients().stream() : ids.stream().flatMap(id -> Stream.ofNullable(call.client(id)));
         return candidates
                 .filter(client -> filters.values().stream().allMatch(filter -> filter.test(client)))
                 .toList();
@@ -80,7 +75,7 @@ final class ClientFilter {
         if (subject.equals("id")) {
             return readIds(i + 1, reversed);
         }
-        Predicate<Client> filter = filter(subject, i + 1, reversed);
+        Predicate<ListedClient> filter = filter(subject, i + 1, reversed);
         if (filter == null) {
             return -1;
         }
@@ -118,18 +113,18 @@ final class ClientFilter {
     }
 
     /** Returns the filter whose value is argument {@code i}, or null after an error reply. */
-    private @Nullable Predicate<Client> filter(String subject, int i, boolean reversed) {
+    private @Nullable Predicate<ListedClient> filter(String subject, int i, boolean reversed) {
         String value = call.text(i);
         String shown = (reversed ? NOT + subject : subject).toUpperCase(Locale.ROOT);
         String where = " found in the " + (reversed ? shown : "provided") + " filter: " + value;
         return switch (subject) {
             case "type" -> ofType(value);
             case "user" ->
-                Users.of(call.server()).find(value) == null
+                !call.hasUser(value)
                         ? refuse(ConnectionErrors.noSuchUser(value))
                         : client -> client.user().equals(value);
-            case "addr" -> client -> client.connection().remoteAddress().equals(value);
-            case "laddr" -> client -> client.connection().localAddress().equals(value);
+            case "addr" -> client -> client.endpoints().remote().equals(value);
+            case "laddr" -> client -> client.endpoints().local().equals(value);
             case "ip" -> client -> hasAddress(client, value);
             case "name" -> client -> !value.isEmpty() && client.name().equals(value);
             case "lib-name" ->
@@ -139,31 +134,31 @@ final class ClientFilter {
             case "flags" -> withLetters(value, FLAGS, ClientList::flags, "ERR Unknown flags" + where);
             case "capa" -> withLetters(value, "r", ClientList::capabilities, "ERR Unknown capa" + where);
             case "db" -> inDatabase(i, shown);
-            case "maxage" -> since(i, subject, Client::createdMs);
-            case "idle" -> since(i, subject, Client::lastActiveMs);
+            case "maxage" -> since(i, subject, ListedClient::createdMs);
+            case "idle" -> since(i, subject, ListedClient::lastActiveMs);
             default -> skipping(i);
         };
     }
 
     /** Monitors are "normal". The link to a primary is no client in Torc. */
-    private @Nullable Predicate<Client> ofType(String value) {
+    private @Nullable Predicate<ListedClient> ofType(String value) {
         String type = value.toLowerCase(Locale.ROOT);
         if (!TYPES.contains(type)) {
             return refuse(ConnectionErrors.unknownClientType(value));
         }
-        return client -> client.replica()
+        return client -> client.flags().contains("S")
                 ? type.equals("slave") || type.equals("replica")
-                : type.equals(client.subscribed() ? "pubsub" : "normal");
+                : type.equals(client.flags().contains("P") ? "pubsub" : "normal");
     }
 
-    private static boolean hasAddress(Client client, String ip) {
-        String address = client.connection().remoteAddress();
+    private static boolean hasAddress(ListedClient client, String ip) {
+        String address = client.endpoints().remote();
         String host = address.substring(0, Math.max(0, address.lastIndexOf(':')));
         return host.equals(ip) || host.equals("[" + ip + "]");
     }
 
-    private @Nullable Predicate<Client> withLetters(
-            String wanted, String known, Function<Client, String> lettersOf, String error) {
+    private @Nullable Predicate<ListedClient> withLetters(
+            String wanted, String known, Function<ListedClient, String> lettersOf, String error) {
         int[] letters = wanted.chars().distinct().toArray();
         return hasAll(known, letters) ? client -> hasAll(lettersOf.apply(client), letters) : refuse(error);
     }
@@ -172,19 +167,19 @@ final class ClientFilter {
         return Arrays.stream(letters).allMatch(letter -> text.indexOf(letter) >= 0);
     }
 
-    private @Nullable Predicate<Client> inDatabase(int i, String name) {
+    private @Nullable Predicate<ListedClient> inDatabase(int i, String name) {
         if (!call.isInteger(i)) {
             return refuse("ERR " + name + " is not an integer or out of range");
         }
         long db = call.integer(i);
-        int last = call.server().databases() - 1;
+        int last = call.databases() - 1;
         return db < 0 || db > last
                 ? refuse("ERR " + name + " number should be between 0 and " + last)
                 : client -> client.db() == db;
     }
 
     /** Matches clients for which at least so many seconds have passed since a moment. */
-    private @Nullable Predicate<Client> since(int i, String name, ToLongFunction<Client> momentMs) {
+    private @Nullable Predicate<ListedClient> since(int i, String name, ToLongFunction<ListedClient> momentMs) {
         if (!call.isInteger(i)) {
             return refuse("ERR " + name + " is not an integer or out of range");
         }
@@ -194,12 +189,14 @@ final class ClientFilter {
                 : client -> (call.nowMs() - momentMs.applyAsLong(client)) / 1000 >= seconds;
     }
 
-    private @Nullable Predicate<Client> skipping(int i) {
+    private @Nullable Predicate<ListedClient> skipping(int i) {
         boolean skips = call.is(i, "yes");
-        return skips || call.is(i, "no") ? client -> !skips || client != call.client() : refuse(Errors.SYNTAX.text());
+        return skips || call.is(i, "no")
+                ? client -> !skips || client.id() != call.client().id()
+                : refuse(Errors.SYNTAX.text());
     }
 
-    private @Nullable Predicate<Client> refuse(String error) {
+    private @Nullable Predicate<ListedClient> refuse(String error) {
         call.reply().error(error);
         return null;
     }

@@ -6,36 +6,39 @@ import dev.torc.protocol.reply.Errors;
 import java.util.List;
 
 /** CLIENT KILL by address, or by filters. */
-final class ClientKill {
+public final class ClientKill {
     private ClientKill() {}
 
-    static void kill(Call call) {
+    /** Writes the reply, and returns the clients that must be gone before it is sent. */
+    public static List<ListedClient> choose(ConnectionCall call) {
         if (call.count() == 3) {
-            killAt(call, call.text(2));
-            return;
+            return chooseAt(call, call.text(2));
         }
-        List<Client> chosen = ClientFilter.choose(call, true);
-        if (chosen != null) {
-            killAll(call, chosen);
-            call.reply().integer(chosen.size());
+        List<ListedClient> chosen = ClientFilter.choose(call, true);
+        if (chosen == null) {
+            return List.of();
         }
+        call.reply().integer(chosen.size());
+        return chosen;
     }
 
-    private static void killAt(Call call, String address) {
-        List<Client> chosen = call.server().clients().all().stream()
-                .filter(client -> client.connection().remoteAddress().equals(address))
+    private static List<ListedClient> chooseAt(ConnectionCall call, String address) {
+        List<ListedClient> chosen = call.clients().stream()
+                .filter(client -> client.endpoints().remote().equals(address))
                 .toList();
         if (chosen.isEmpty()) {
             call.reply().error(Errors.NO_SUCH_CLIENT);
         } else {
-            killAll(call, chosen);
             call.reply().ok();
         }
+        return chosen;
     }
 
-    private static void killAll(Call call, List<Client> chosen) {
+    /** Runs the command at a server. */
+    static void kill(Call call) {
         boolean others = false;
-        for (Client client : chosen) {
+        for (ListedClient chosen : choose(new ServerCall(call))) {
+            Client client = ((ServerClient) chosen).client();
             if (client == call.client()) {
                 client.closeAfterReply(true);
             } else {

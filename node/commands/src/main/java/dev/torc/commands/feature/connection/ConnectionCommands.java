@@ -18,7 +18,7 @@ public final class ConnectionCommands {
                 .on("quit", ConnectionCommands::quit)
                 .on("reset", ConnectionCommands::reset)
                 .on("auth", Handshake::auth)
-                .on("hello", Handshake::hello);
+                .on("hello", call -> Hello.run(new ServerCall(call)));
         ClientCommand.register(commands);
         TrackingCommands.register(commands);
         ChangesCommands.register(commands);

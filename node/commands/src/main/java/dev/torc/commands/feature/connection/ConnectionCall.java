@@ -1,0 +1,48 @@
+package dev.torc.commands.feature.connection;
+
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.protocol.reply.Reply;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run of HELLO or CLIENT. A server and a proxy each implement it, and share the handlers. So both know the same
+ * subcommands, options and fields.
+ */
+public interface ConnectionCall extends Arguments {
+    /**
+     * What HELLO tells about the process.
+     *
+     * @param zone empty if it has none
+     */
+    record Identity(String version, String mode, String role, String zone) {}
+
+    Reply reply();
+
+    /** Unix milliseconds. */
+    long nowMs();
+
+    /** Returns the caller. */
+    ListedClient client();
+
+    /** Returns a client that the caller may see, or null. */
+    @Nullable ListedClient client(long id);
+
+    /** Returns the clients that the caller may see, the oldest first. */
+    List<ListedClient> clients();
+
+    /** Returns false if it is certain that no client can have this user. */
+    boolean hasUser(String name);
+
+    int databases();
+
+    Identity identity();
+
+    /** Logs the caller in with the name in word {@code i} and the password behind it. False after an error reply. */
+    boolean logIn(int i);
+
+    boolean isLoggedIn();
+
+    /** Sets the caller's version of RESP. */
+    void protocol(int version);
+}

@@ -1,0 +1,70 @@
+package dev.torc.commands.feature.connection;
+
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+
+/** HELLO: chooses the protocol, may log in and name the client, and tells what answers it. */
+public final class Hello {
+    private static final int FIELDS = 7;
+
+    private Hello() {}
+
+    public static void run(ConnectionCall call) {
+        if (call.count() > 1 && !call.isInteger(1)) {
+            call.reply().error(Errors.PROTOCOL_NOT_AN_INTEGER);
+            return;
+        }
+        long protocol = call.count() > 1 ? call.integer(1) : call.client().protocol();
+        if (protocol != 2 && protocol != 3) {
+            call.reply().error(Errors.NO_PROTOCOL);
+            return;
+        }
+        for (int i = 2; i < call.count(); i++) {
+            int more = call.count() - 1 - i;
+            if (call.is(i, "auth") && more >= 2) {
+                if (!call.logIn(i + 1)) {
+                    return;
+                }
+                i += 2;
+            } else if (call.is(i, "setname") && more >= 1) {
+                if (!ClientOptions.name(call, ++i)) {
+                    return;
+                }
+            } else {
+                call.reply().error(Errors.helloOption(call.text(i)));
+                return;
+            }
+        }
+        if (call.isLoggedIn()) {
+            greet(call, (int) protocol);
+        } else {
+            call.reply().error(ConnectionErrors.HELLO_NEEDS_AUTH);
+        }
+    }
+
+    private static void greet(ConnectionCall call, int protocol) {
+        Reply reply = call.reply();
+        call.protocol(protocol);
+        reply.protocol(protocol);
+        ConnectionCall.Identity identity = call.identity();
+        reply.map(FIELDS + (identity.zone().isEmpty() ? 0 : 1));
+        reply.bulk("server");
+        reply.bulk("redis");
+        reply.bulk("version");
+        reply.bulk(identity.version());
+        reply.bulk("proto");
+        reply.integer(protocol);
+        reply.bulk("id");
+        reply.integer(call.client().id());
+        reply.bulk("mode");
+        reply.bulk(identity.mode());
+        reply.bulk("role");
+        reply.bulk(identity.role());
+        reply.bulk("modules");
+        reply.array(0);
+        if (!identity.zone().isEmpty()) {
+            reply.bulk("availability_zone");
+            reply.bulk(identity.zone());
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.torc.commands.feature.connection;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.commands.feature.users.Users;
+import dev.torc.protocol.reply.Reply;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A run of HELLO or CLIENT at a server. */
+record ServerCall(Call call) implements ConnectionCall {
+    @Override
+    public int count() {
+        return call.count();
+    }
+
+    @Override
+    public long address(int i) {
+        return call.address(i);
+    }
+
+    @Override
+    public int length(int i) {
+        return call.length(i);
+    }
+
+    @Override
+    public String text(int i) {
+        return call.text(i);
+    }
+
+    @Override
+    public Reply reply() {
+        return call.reply();
+    }
+
+    @Override
+    public long nowMs() {
+        return call.nowMs();
+    }
+
+    @Override
+    public ListedClient client() {
+        return new ServerClient(call.client());
+    }
+
+    @Override
+    public @Nullable ListedClient client(long id) {
+        Client client = call.server().clients().get(id);
+        return client == null ? null : new ServerClient(client);
+    }
+
+    @Override
+    public List<ListedClient> clients() {
+        return call.server().clients().all().stream()
+                .<ListedClient>map(ServerClient::new)
+                .toList();
+    }
+
+    @Override
+    public boolean hasUser(String name) {
+        return Users.of(call.server()).find(name) != null;
+    }
+
+    @Override
+    public int databases() {
+        return call.server().databases();
+    }
+
+    @Override
+    public Identity identity() {
+        ServerState server = call.server();
+        String role = server.replication().primary() == null ? "master" : "replica";
+        return new Identity(
+                RedisVersion.TEXT,
+                server.mode(),
+                role,
+                server.settings().cluster.zone.value());
+    }
+
+    @Override
+    public boolean logIn(int i) {
+        call.redact(i);
+        call.redact(i + 1);
+        return Handshake.authenticate(call, call.text(i), call.bytes(i + 1));
+    }
+
+    @Override
+    public boolean isLoggedIn() {
+        return call.client().authenticated() || !call.server().requiresPassword();
+    }
+
+    @Override
+    public void protocol(int version) {
+        call.client().protocol(version);
+    }
+}

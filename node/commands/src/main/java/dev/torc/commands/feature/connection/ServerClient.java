@@ -1,0 +1,197 @@
+package dev.torc.commands.feature.connection;
+
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.ClientConnection;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.pubsub.Subscriptions;
+import dev.torc.commands.feature.tracking.ClientTracking;
+import org.jspecify.annotations.Nullable;
+
+/** A client of a server, as CLIENT shows and changes it. */
+record ServerClient(Client client) implements ListedClient {
+    @Override
+    public long id() {
+        return client.id();
+    }
+
+    @Override
+    public Endpoints endpoints() {
+        ClientConnection connection = client.connection();
+        return new Endpoints(
+                connection.remoteAddress(), connection.localAddress(), connection.fd(), connection.loopNumber());
+    }
+
+    @Override
+    public String user() {
+        return client.user();
+    }
+
+    @Override
+    public int db() {
+        return client.db();
+    }
+
+    @Override
+    public int protocol() {
+        return client.protocol();
+    }
+
+    @Override
+    public long createdMs() {
+        return client.createdMs();
+    }
+
+    @Override
+    public long lastActiveMs() {
+        return client.lastActiveMs();
+    }
+
+    @Override
+    public @Nullable CommandSpec lastCommand() {
+        return client.lastCommand();
+    }
+
+    @Override
+    public String flags() {
+        StringBuilder flags = new StringBuilder();
+        if (client.replica()) {
+            flags.append('S');
+        }
+        if (client.monitor()) {
+            flags.append('O');
+        }
+        if (client.subscribed()) {
+            flags.append('P');
+        }
+        if (client.queuedCommands() >= 0) {
+            flags.append('x');
+        }
+        if (client.postponed() || client.isBlocked()) {
+            flags.append('b');
+        }
+        ClientTracking tracking = ClientTracking.of(client);
+        if (tracking != null) {
+            flags.append('t').append(tracking.isRedirectBroken() ? "R" : "").append(tracking.broadcast() ? "B" : "");
+        }
+        if (WatchedKeys.areChanged(client)) {
+            flags.append('d');
+        }
+        if (client.closeAfterReply()) {
+            flags.append('c');
+        }
+        if (client.connection().isUnix()) {
+            flags.append('U');
+        }
+        if (client.readOnly()) {
+            flags.append('r');
+        }
+        if (client.noEvict()) {
+            flags.append('e');
+        }
+        if (client.noTouch()) {
+            flags.append('T');
+        }
+        return flags.toString();
+    }
+
+    @Override
+    public Subscribed subscribed() {
+        Subscriptions all = Subscriptions.of(client);
+        return new Subscribed(all.channels(), all.patterns(), all.shardChannels());
+    }
+
+    @Override
+    public int queuedCommands() {
+        return client.queuedCommands();
+    }
+
+    @Override
+    public long queuedBytes() {
+        return client.queuedBytes();
+    }
+
+    @Override
+    public int watchedKeys() {
+        return WatchedKeys.count(client);
+    }
+
+    @Override
+    public long redirect() {
+        ClientTracking tracking = ClientTracking.of(client);
+        return tracking == null ? -1 : tracking.redirect();
+    }
+
+    @Override
+    public Buffer query() {
+        return new Buffer(client.connection().queryBytes(), client.connection().queryCapacity());
+    }
+
+    @Override
+    public Buffer output() {
+        return new Buffer(client.connection().outputBytes(), client.connection().outputCapacity());
+    }
+
+    @Override
+    public long memoryBytes() {
+        return client.memoryBytes();
+    }
+
+    @Override
+    public Traffic traffic() {
+        return new Traffic(
+                client.traffic().inputBytes(),
+                client.traffic().outputBytes(),
+                client.traffic().commands());
+    }
+
+    @Override
+    public String name() {
+        return client.name();
+    }
+
+    @Override
+    public void name(String to) {
+        client.name(to);
+    }
+
+    @Override
+    public String libraryName() {
+        return client.libraryName();
+    }
+
+    @Override
+    public void libraryName(String to) {
+        client.libraryName(to);
+    }
+
+    @Override
+    public String libraryVersion() {
+        return client.libraryVersion();
+    }
+
+    @Override
+    public void libraryVersion(String to) {
+        client.libraryVersion(to);
+    }
+
+    @Override
+    public boolean followsRedirects() {
+        return client.followsRedirects();
+    }
+
+    @Override
+    public void followsRedirects(boolean to) {
+        client.followsRedirects(to);
+    }
+
+    @Override
+    public void noEvict(boolean to) {
+        client.noEvict(to);
+    }
+
+    @Override
+    public void noTouch(boolean to) {
+        client.noTouch(to);
+    }
+}
