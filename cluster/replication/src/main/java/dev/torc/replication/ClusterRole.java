@@ -3,6 +3,7 @@ package dev.torc.replication;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.journal.Epoch;
 import dev.torc.journal.Journal;
 import dev.torc.persistence.ReplicationJournal;
@@ -243,6 +244,7 @@ public final class ClusterRole {
 
     private void hold(boolean hold) {
         holds = hold;
+        Maintenance.of(server).note(Maintenance.Cause.FAILOVER, hold);
         if (hold) {
             pause(mayServeReads(server.wallMs()));
         } else {

@@ -2,6 +2,7 @@ package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.journal.Journal;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.replication.primary.Follower;
@@ -87,6 +88,7 @@ final class Failover {
         force = forced;
         deadlineNs = timeoutMs == 0 ? Long.MAX_VALUE : server.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         long nowMs = server.wallMs();
+        Maintenance.of(server).note(Maintenance.Cause.FAILOVER, true);
         server.pause().start(Pause.Reason.FAILOVER, nowMs + PAUSE_MS, true, nowMs);
         server.keyspace().hold(Keyspace.Hold.HANDOVER, true);
         awaitLoops.run();
@@ -134,5 +136,6 @@ final class Failover {
         begun = false;
         server.keyspace().hold(Keyspace.Hold.HANDOVER, false);
         server.pause().end(Pause.Reason.FAILOVER);
+        Maintenance.of(server).note(Maintenance.Cause.FAILOVER, false);
     }
 }

@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.SlotLinks;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.feed.ObstacleSearch;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
@@ -112,6 +113,7 @@ public final class LeavingSlots implements SlotLinks {
         leads = false;
         held.values().forEach(frozen::thaw);
         held.clear();
+        Maintenance.of(server).note(Maintenance.Cause.MOVE, false);
         sealed.clear();
         outgoing.values().forEach(move -> move.out.cut());
         outgoing.clear();
@@ -259,6 +261,7 @@ public final class LeavingSlots implements SlotLinks {
         if (!leads || held.containsKey(move)) {
             return;
         }
+        Maintenance.of(server).note(Maintenance.Cause.MOVE, true);
         FrozenSlots.Hold hold = frozen.freeze(slots);
         held.put(move, hold);
         steps.accept("source-held");
@@ -290,6 +293,7 @@ public final class LeavingSlots implements SlotLinks {
                 left.out.cut();
             }
             frozen.publish();
+            Maintenance.of(server).note(Maintenance.Cause.MOVE, !held.isEmpty());
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.users.Users;
@@ -520,6 +521,7 @@ public final class TorcServer implements AutoCloseable {
             state.pause().end(Pause.Reason.COMMAND);
             awaitFailover();
             state.pause().end(Pause.Reason.FAILOVER);
+            Maintenance.of(state).end();
             RunningScripts.of(state).ending(true);
             if (!transport.drain(DRAIN_MS) && !awaitScripts()) {
                 LOG.warn("A script that has written goes on without end. The process ends as in a crash, without any of"

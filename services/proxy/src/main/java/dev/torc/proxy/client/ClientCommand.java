@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.maintenance.MaintenanceCommand;
 import dev.torc.protocol.reply.Errors;
 import java.util.Locale;
 
@@ -24,6 +25,9 @@ final class ClientCommand {
                         : Answer.error(
                                 "ERR a pause holds the commands of other tenants too (expected: sent by the user default)");
             case "reply" -> reply(client, words);
+            // The proxy sends no notices: its clients keep their connections, and it sends their commands again.
+            case "maint_notifications" ->
+                ProxyCall.run(client, words, call -> MaintenanceCommand.answer(call, call.reply()));
             case "caching" -> client.tracking().caching(words);
             case "trackinginfo" -> client.tracking().info();
             case "getredir" ->

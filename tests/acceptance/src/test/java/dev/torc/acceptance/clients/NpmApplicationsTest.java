@@ -3,7 +3,6 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.differential.ProcessServer;
-import dev.torc.peers.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,21 +25,7 @@ class NpmApplicationsTest {
 
     @BeforeAll
     static void install() throws Exception {
-        Programs.require("npm", "npm");
-        try (Stream<Path> files = Files.list(Path.of("src/test/npm"))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, folder.resolve(file.getFileName()));
-            }
-        }
-        Path log = folder.resolve("npm.log");
-        Process npm = new ProcessBuilder("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        boolean ended = npm.waitFor(200, TimeUnit.SECONDS);
-        npm.destroyForcibly();
-        Programs.require(ended && npm.exitValue() == 0, "npm could not fetch the packages: " + textOf(log));
+        NpmFolder.install(folder);
     }
 
     private static String textOf(Path log) {

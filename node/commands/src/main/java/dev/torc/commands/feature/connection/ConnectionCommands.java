@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.maintenance.MaintenanceCommand;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Errors;
 
@@ -20,6 +21,7 @@ public final class ConnectionCommands {
                 .on("auth", Handshake::auth)
                 .on("hello", call -> Hello.run(new ServerCall(call)));
         ClientCommand.register(commands);
+        MaintenanceCommand.register(commands);
         TrackingCommands.register(commands);
         ChangesCommands.register(commands);
     }
