@@ -1,5 +1,7 @@
 package dev.torc.slots;
 
+import java.util.List;
+import java.util.ArrayList;
 import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -110,5 +112,32 @@ class DatabasesMoveTest {
             awaitTrue(() -> keys(shards, 0, 0) == 0);
             assertThat(keys(shards, 0, 16)).isEqualTo(KEYS);
         }
+    }
+
+    @Test
+    void clusterScanFindsAllKeysOfAWholeDatabaseAtItsShard() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, OTHERS, WHOLE);
+                TestClient client = shards.connect(0)) {
+            fill(shards, 16);
+            client.ask("select 16");
+
+            assertThat(scan(client, "")).hasSize(KEYS).doesNotHaveDuplicates();
+            assertThat(scan(client, " match key7")).containsExactly("key7");
+            assertThat(scan(client, " slot " + WholeDatabases.homeOf(16))).hasSize(KEYS);
+            assertThat(scan(client, " slot 1")).isEmpty();
+        }
+    }
+
+    private static List<String> scan(TestClient client, String options) throws IOException {
+        List<String> keys = new ArrayList<>();
+        String cursor = "0";
+        do {
+            assertThat(client.ask("clusterscan " + cursor + options)).isEqualTo("*2");
+            cursor = client.reply();
+            for (int left = Integer.parseInt(client.reply().substring(1)); left > 0; left--) {
+                keys.add(client.reply());
+            }
+        } while (!cursor.equals("0"));
+        return keys;
     }
 }

@@ -8,6 +8,7 @@ import dev.torc.protocol.text.Glob;
 import dev.torc.store.KeyspaceWalks;
 import dev.torc.store.Record;
 import dev.torc.store.Slots;
+import dev.torc.store.WholeDatabases;
 import dev.torc.store.types.ValueType;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * least once, also while slots move and primaries change.
  *
  * <p>Each process orders the keys of a slot by its own secret seed. So a cursor that another process has made begins
- * its slot again.
+ * its slot again. All keys of a whole database count as keys of its home slot.
  */
 final class ClusterScan implements KeyspaceWalks.Visitor {
     private static final Set<String> TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
@@ -34,6 +35,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
     private static final int OBJECT_BYTES = 24;
 
     private final Call call;
+    private final WholeDatabases whole;
     private final List<byte[]> keys = new ArrayList<>();
     private long bytes;
     private long count = 10;
@@ -52,6 +54,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
 
     private ClusterScan(Call call) {
         this.call = call;
+        this.whole = call.keyspace().whole();
     }
 
     static void scan(Call call, ClusterView view) {
@@ -114,7 +117,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
      * @param cursor null at the iteration's start
      */
     private @Nullable ClusterCursor goOn(@Nullable ClusterCursor cursor, ClusterView view) {
-        int ofPattern = pattern == 0 ? -1 : slotOfPattern(call.text(pattern));
+        int ofPattern = whole.home(call.db(), pattern == 0 ? -1 : slotOfPattern(call.text(pattern)));
         int lowest = Math.max(0, Math.max(onlySlot, ofPattern));
         int highest = Math.min(onlySlot < 0 ? Slots.COUNT - 1 : onlySlot, ofPattern < 0 ? Slots.COUNT - 1 : ofPattern);
         if (lowest > highest || cursor != null && cursor.slot() > highest) {
@@ -152,17 +155,23 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
     /** Walks on from a cursor. Returns the next one, or null at the end of slot {@link #last}. */
     private @Nullable ClusterCursor walk(ClusterCursor from) {
         String process = call.server().process().runId().substring(0, PROCESS_DIGITS);
-        boolean isOwn = from.process().equals(process) && KeyspaceWalks.slotOfCursor(from.position()) == first;
-        long position = isOwn ? from.position() : KeyspaceWalks.cursorOfSlot(first);
+        boolean isOwn = from.process().equals(process) && slotAt(from.position()) == first;
+        long position = isOwn ? from.position() : KeyspaceWalks.cursorOfSlot(whole.has(call.db()) ? 0 : first);
         for (long left = count; left > 0 && bytes < COLLECTED_BYTES_MAX; left -= WALKED_AT_ONCE) {
             position = call.keyspace()
                     .walks()
                     .scan(call.db(), position, Math.min(left, WALKED_AT_ONCE), call.nowMs(), this);
-            if (position == 0 || KeyspaceWalks.slotOfCursor(position) > last) {
+            if (position == 0 || slotAt(position) > last) {
                 return null;
             }
         }
-        return new ClusterCursor(process, (int) KeyspaceWalks.slotOfCursor(position), position);
+        return new ClusterCursor(process, (int) slotAt(position), position);
+    }
+
+    /** Returns the home slot of the keys at a cursor of SCAN. */
+    private long slotAt(long position) {
+        long slot = KeyspaceWalks.slotOfCursor(position);
+        return slot < Slots.COUNT ? whole.home(call.db(), (int) slot) : slot;
     }
 
     @Override
@@ -170,7 +179,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         long layout = Record.layout(record);
         long key = Record.keyAddress(record, layout);
         int length = Record.keyLength(layout);
-        int slot = Slots.of(key, length);
+        int slot = whole.home(call.db(), Slots.of(key, length));
         if (slot >= first
                 && slot <= last
                 && (pattern == 0 || Glob.matches(call.address(pattern), call.length(pattern), key, length, false))
