@@ -298,7 +298,8 @@ public final class Keyspace {
         }
         flushes = flushes + 1;
         ChangeSink to = sink;
-        if (to != null) {
+        // A replica that does not have the whole databases yet would refuse the effect, and lose its link.
+        if (to != null && (hadKeys || !whole.has(db))) {
             Change change = new Change();
             change.effect = Change.Effect.FLUSH;
             change.db = outer(db);

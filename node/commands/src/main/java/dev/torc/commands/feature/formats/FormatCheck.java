@@ -6,6 +6,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
@@ -42,7 +43,15 @@ public final class FormatCheck implements AdmissionCheck {
     @Override
     public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
         FormatLimit limit = older.limit();
-        if (limit.level() >= LEVEL_OF_ALL_TYPES || context == Context.QUESTION) {
+        if (limit.level() >= FormatLevel.CURRENT || context == Context.QUESTION) {
+            return null;
+        }
+        if (limit.level() < FormatLevel.ANNOUNCED
+                && server.keyspace().whole().has(client.db())
+                && spec.has(CommandFlag.DENYOOM)) {
+            return limit.refusal("a key of a whole database", FormatLevel.ANNOUNCED);
+        }
+        if (limit.level() >= LEVEL_OF_ALL_TYPES) {
             return null;
         }
         String what = limit.level() < FormatLevel.STREAMS ? createdBy(spec, arguments) : null;
