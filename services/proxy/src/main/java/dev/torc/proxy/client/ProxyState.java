@@ -137,8 +137,7 @@ public final class ProxyState {
 
     /** Forgets what is known of the nodes, because there are others now. */
     public void forgetNodes() {
-        databases.set(1);
-        whole = WholeDatabases.NONE;
+        databases.set(1); // clients that are in a whole database stay there, so it stays whole until the next SELECT
     }
 
     Pause pause() {

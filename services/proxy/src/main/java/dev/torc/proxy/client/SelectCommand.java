@@ -10,6 +10,7 @@ import dev.torc.store.WholeDatabases;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs SELECT. Each database has shared connections of its own, so requests on the way still run in the former one. A
@@ -88,6 +89,9 @@ final class SelectCommand {
         private final int database;
         private final NodeLink link;
 
+        /** The error that a cluster has replied to CLUSTER SLOTS, without which keys would go to the wrong nodes. */
+        private @Nullable String refusal;
+
         Question(Client client, int database, NodeLink link) {
             this.client = client;
             this.database = database;
@@ -96,11 +100,14 @@ final class SelectCommand {
 
         @Override
         protected void passed(long address, int replyLength) {
-            Matcher count = WHOLE.matcher(Memory.toLatin1(address, replyLength));
-            if (count.find()) {
-                loop.proxy()
-                        .whole(new WholeDatabases(Math.min(Long.parseLong(count.group(1)), WholeDatabases.COUNT_MAX)));
+            String reply = Memory.toLatin1(address, replyLength);
+            if (reply.startsWith("-") && loop.placement().isCluster()) {
+                refusal = reply.substring(1).strip();
+                return;
             }
+            Matcher field = WHOLE.matcher(reply);
+            long count = field.find() ? Long.parseLong(field.group(1)) : 0;
+            loop.proxy().whole(new WholeDatabases(Math.min(count, WholeDatabases.COUNT_MAX)));
         }
 
         @Override
@@ -108,6 +115,8 @@ final class SelectCommand {
             release();
             if (Memory.getByte(address) == '-') {
                 answer(Answer.error(Memory.toLatin1(address + 1, replyLength - 3)));
+            } else if (refusal != null) {
+                answer(Answer.error("ERR the proxy cannot ask whether the database is whole: " + refusal));
             } else {
                 loop.proxy().hasDatabase(database);
                 enter(client, database);
