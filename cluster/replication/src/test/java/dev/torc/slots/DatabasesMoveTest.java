@@ -1,7 +1,5 @@
 package dev.torc.slots;
 
-import java.util.List;
-import java.util.ArrayList;
 import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +9,8 @@ import dev.torc.store.SlotSet;
 import dev.torc.store.WholeDatabases;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -139,5 +139,55 @@ class DatabasesMoveTest {
             }
         } while (!cursor.equals("0"));
         return keys;
+    }
+
+    @Test
+    void aShardThatGivesAllSlotsAwayKeepsNothingOfAWholeDatabase() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, WHOLE)) {
+            fill(shards, 0);
+            fill(shards, 16);
+
+            shards.move(SlotSet.range(0, 9000), 1);
+            shards.move(SlotSet.range(9001, 16383), 1);
+
+            awaitTrue(() -> keys(shards, 0, 0) + keys(shards, 0, 16) == 0);
+            assertThat(List.of(keys(shards, 1, 0), keys(shards, 1, 16))).containsOnly((long) KEYS);
+        }
+    }
+
+    @Test
+    void aReaderIsToldToForgetTheKeysOfAWholeDatabaseThatLeaves() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, WHOLE);
+                TestClient reader = shards.connect(0)) {
+            fill(shards, 16);
+            reader.send("client reply skip\r\nhello 3\r\n");
+            reader.ask("select 16");
+            reader.ask("client tracking on");
+            assertThat(reader.ask("get key1")).isEqualTo("v");
+
+            shards.move(HOME, 1);
+
+            assertThat(reader.reply() + reader.reply()).isEqualTo(">2invalidate");
+        }
+    }
+
+    @Test
+    void rightsHoldForEveryKeyOfAWholeDatabase() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, OTHERS, WHOLE, "user ann on nopass ~job* +@all");
+                TestClient ann = shards.connect(0)) {
+            fill(shards, 16);
+            assertThat(ann.ask("auth ann x")).isEqualTo("+OK");
+            ann.ask("select 16");
+
+            assertThat(ann.ask("rpush job1 1")).isEqualTo(":1");
+            assertThat(ann.ask("rename job1 job2")).isEqualTo("+OK");
+            assertThat(ann.ask("rename key1 job3")).startsWith("-NOPERM");
+            assertThat(ann.ask("sort job2 get key*")).startsWith("-").contains("ACL");
+            assertThat(ann.ask("eval \"return redis.call('llen', 'job' .. 2)\" 0"))
+                    .isEqualTo(":1");
+            assertThat(ann.ask("eval \"return redis.call('get', 'key' .. 1)\" 0"))
+                    .startsWith("-")
+                    .contains("key");
+        }
     }
 }

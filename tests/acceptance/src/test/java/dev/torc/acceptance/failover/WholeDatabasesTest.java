@@ -190,6 +190,47 @@ class WholeDatabasesTest {
     }
 
     @Test
+    void aClientHearsOfChangesAndOfTheMoveOfItsDatabase() throws IOException {
+        try (RespConnection reader = connect(proxy.port(), 21);
+                RespConnection writer = connect(proxy.port(), 21)) {
+            writer.expect("MSET", "a", "1", "b", "1");
+            reader.expect("HELLO", "3");
+            reader.expect("CLIENT", "TRACKING", "ON");
+            reader.expect("MGET", "a", "b");
+            writer.expect("SET", "b", "2");
+            assertThat(reader.read().wire()).contains("invalidate", "\nb\r");
+
+            move(21);
+            assertThat(reader.read().wire()).contains("invalidate");
+        }
+    }
+
+    @Test
+    void waitAofCountsTheDisksOfTheShardsThatWereWrittenTo() throws IOException {
+        int slow = 1 - shardOf(21);
+        try (RespConnection whole = connect(proxy.port(), 21);
+                RespConnection spread = connect(proxy.port(), 2);
+                RespConnection replica = cluster.connect(cluster.members(slow).getLast())) {
+            replica.expect("CONFIG", "SET", "appendfsync", "no");
+            try {
+                fill(spread);
+                fill(whole);
+                assertThat(whole.call("WAITAOF", "1", "1", "0").wire()).isEqualTo("*2\r\n:1\r\n:1\r\n");
+                assertThat(spread.call("WAITAOF", "1", "0", "0")
+                                .items()
+                                .getFirst()
+                                .text())
+                        .isEqualTo("1");
+                assertThat(spread.call("WAITAOF", "1", "1", "50").wire()).isEqualTo("*2\r\n:1\r\n:0\r\n");
+            } finally {
+                replica.expect("CONFIG", "SET", "appendfsync", "everysec");
+            }
+            assertThat(spread.call("WAITAOF", "1", "1", "0").wire()).isEqualTo("*2\r\n:1\r\n:1\r\n");
+            assertThat(spread.call("WAITAOF", "1", "1", "-1").text()).startsWith("ERR timeout is negative");
+        }
+    }
+
+    @Test
     void backupsAndSyncCarryEveryKey() throws Exception {
         String url = TestCluster.HOST + ":" + cluster.clientPorts().getFirst();
         try (RespConnection client = connect(proxy.port(), 21)) {
