@@ -4,7 +4,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.stats.BigKeys;
 import dev.torc.commands.feature.stats.LatencyMonitor;
-import dev.torc.commands.feature.stats.SlowLog;
 import dev.torc.protocol.text.Glob;
 import dev.torc.server.session.ClientEviction;
 import dev.torc.settings.DataTypeSettings;
@@ -54,12 +53,6 @@ final class ServerWiring {
                 () -> KeyWatch.of(state).publishEvents(settings.server.keyspaceEvents.value()),
                 List.of(settings.server.keyspaceEvents));
         follow(KeyWatch.of(state)::keepLimit, List.of(settings.network.trackedKeysMax));
-        follow(
-                () -> SlowLog.of(state).thresholdUs(settings.observability.slowlogSlowerThan.longValue()),
-                List.of(settings.observability.slowlogSlowerThan));
-        follow(
-                () -> SlowLog.of(state).maxEntries(settings.observability.slowlogMaxLength.longValue()),
-                List.of(settings.observability.slowlogMaxLength));
         follow(
                 () -> LatencyMonitor.of(state).thresholdMs(settings.observability.latencyMonitorThreshold.longValue()),
                 List.of(settings.observability.latencyMonitorThreshold));

@@ -29,8 +29,6 @@ public final class NewerServersSettings extends SettingGroup {
         tuning("array-slice-size", "4096", "Elements in one part of an array");
         tuning("array-sparse-kmax", "10", "Elements from which such a part is stored densely");
         tuning("array-sparse-kmin", "5", "Elements below which it is stored sparsely again");
-        tuning("slowlog-entry-max-argc", "32", "Arguments that the slow log keeps of a command");
-        tuning("slowlog-entry-max-string-len", "128", "Bytes that it keeps of each");
         tuning("hash-seed", "", "Seed of the hash that orders keys");
         tuning("cluster-config-save-behavior", "sync", "How nodes.conf is written");
         tuning("stream-idmp-duration", "100", "Seconds for which ids of messages are kept");
@@ -58,10 +56,6 @@ public final class NewerServersSettings extends SettingGroup {
                 "strict",
                 "Load files of unknown versions: always done here, as far as types are known");
         tuning("extended-redis-compatibility", "no", "Say Redis instead of Valkey in messages");
-        tuning("commandlog-large-reply-max-len", "128", "Commands remembered for large replies");
-        tuning("commandlog-large-request-max-len", "128", "Commands remembered for their length");
-        tuning("commandlog-reply-larger-than", "1048576", "Bytes from which a reply is large");
-        tuning("commandlog-request-larger-than", "1048576", "Bytes from which a command is long");
         tuning("cluster-announce-human-nodename", "", "A node's name for logs");
         tuning("cluster-announce-client-ipv4", "", "A node's address for clients");
         tuning("cluster-announce-client-ipv6", "", "The same for IPv6");

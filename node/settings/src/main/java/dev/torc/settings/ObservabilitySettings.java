@@ -11,6 +11,30 @@ public final class ObservabilitySettings extends SettingGroup {
             LONG_MAX);
     public final NumberSetting slowlogMaxLength =
             number(used("slowlog-max-len", "Slow commands remembered, at most 16 MB of them"), 128, 0, LONG_MAX);
+    public final NumberSetting slowlogArguments =
+            number(used("slowlog-entry-max-argc", "Arguments that the logs keep of a command"), 32, 2, INT_MAX);
+    public final NumberSetting slowlogArgumentBytes =
+            number(used("slowlog-entry-max-string-len", "Bytes that they keep of each argument"), 128, 1, LONG_MAX);
+    public final NumberSetting largeRequestBytes = number(
+            used("commandlog-request-larger-than", "Bytes from which a request is large; -1: none is"),
+            1 << 20,
+            -1,
+            LONG_MAX);
+    public final NumberSetting largeRequestsMax = number(
+            used("commandlog-large-request-max-len", "Large requests remembered, at most 16 MB of them"),
+            128,
+            0,
+            LONG_MAX);
+    public final NumberSetting largeReplyBytes = number(
+            used("commandlog-reply-larger-than", "Bytes from which a reply is large; -1: none is"),
+            1 << 20,
+            -1,
+            LONG_MAX);
+    public final NumberSetting largeRepliesMax = number(
+            used("commandlog-large-reply-max-len", "Commands remembered for large replies, at most 16 MB of them"),
+            128,
+            0,
+            LONG_MAX);
     public final NumberSetting latencyMonitorThreshold = number(
             used("latency-monitor-threshold", "Milliseconds from which LATENCY records an event; 0: none"),
             0,

@@ -113,6 +113,11 @@ class LikeAServerTest {
                 "CLIENT KILL MAXAGE 1000",
                 "CLIENT KILL NAME x NOT-DB 0",
                 "CLIENT KILL 127.0.0.1:1",
+                "COMMANDLOG HELP",
+                "COMMANDLOG GET x slow",
+                "COMMANDLOG GET 0 slow",
+                "COMMANDLOG LEN x",
+                "COMMANDLOG RESET slow",
                 "SLOWLOG HELP",
                 "SLOWLOG GET x",
                 "SLOWLOG GET -2",
@@ -121,6 +126,11 @@ class LikeAServerTest {
             })
     void repliesAreTheSame(String command) {
         assertThat(ask(proxy.port(), command)).isEqualTo(ask(server.port(), command));
+    }
+
+    @Test
+    void whatOnlyNodesMeasureIsRefused() {
+        assertThat(ask(proxy.port(), "COMMANDLOG LEN large-reply")).startsWith("-ERR the proxy logs only slow");
     }
 
     @Test

@@ -23,7 +23,7 @@ import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.KeySampler;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.Monitors;
-import dev.torc.commands.feature.stats.SlowLog;
+import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Errors;
@@ -44,9 +44,6 @@ import org.jspecify.annotations.Nullable;
  * order, or all partitions if it cannot name its keys. So every command is atomic over what it touches.
  */
 final class Execution {
-    /** Below this slow-log threshold every command is timed by itself. */
-    private static final long PRECISE_BELOW_US = 1000;
-
     /** How many keys of a command are read ahead. More would push each other out of the processor's cache. */
     private static final int KEYS_READ_AHEAD_MAX = 512;
 
@@ -58,7 +55,7 @@ final class Execution {
     private final CommandStats stats;
     private final KeySampler sampler;
     private final LatencyMonitor latencies;
-    private final SlowLog slowLog;
+    private final CommandLogs logs;
     private final Monitors monitors;
     private final WriteLog log;
     private final KeyWatch watch;
@@ -89,7 +86,7 @@ final class Execution {
         this.declared = new DeclaredChanges(call, stats::errorsSoFar);
         this.sampler = stats.keys();
         this.latencies = LatencyMonitor.of(server);
-        this.slowLog = SlowLog.of(server);
+        this.logs = CommandLogs.of(server);
         this.monitors = Monitors.of(server);
         this.locks = new LockSet(keyspace);
         this.ahead = new ReadAhead(keyspace);
@@ -233,6 +230,7 @@ final class Execution {
         }
         if (!call.isWaiting()) {
             call.client().traffic().countCommand();
+            logs.offerReply(call, mark);
         }
         if (registry.mayWrite(spec)) {
             call.client().lastWrite(log.endPosition());
@@ -255,6 +253,7 @@ final class Execution {
             long elapsedNs = server.nanoTime() - startNs;
             stats.ran(spec, failed, elapsedNs);
             tellIfSlow(elapsedNs);
+            logs.offerRequest(call);
         } else {
             stats.ranInBatch(spec, failed);
         }
@@ -292,7 +291,7 @@ final class Execution {
     }
 
     private void tellIfSlow(long elapsedNs) {
-        slowLog.offer(call, elapsedNs);
+        logs.offerTime(call, elapsedNs);
         boolean fast = call.spec().isFast();
         latencies.offer(fast ? LatencyMonitor.FAST_COMMAND : LatencyMonitor.COMMAND, elapsedNs, call.nowMs());
     }
@@ -307,7 +306,7 @@ final class Execution {
 
     /**
      * Whether to time a command by itself. Reading the clock costs a fifth of a GET, so commands of constant time share
-     * the batch's time, unless the slow log or LATENCY needs short times.
+     * the batch's time, unless a log of commands or LATENCY needs each one.
      */
     private boolean isTimedAlone(CommandSpec spec) {
         boolean constantTime = spec.isFast()
@@ -315,7 +314,7 @@ final class Execution {
         return !constantTime
                 || call.requestBytes() >= KeySampler.LARGE_REQUEST
                 || latencies.isOn()
-                || slowLog.thresholdUs() < PRECISE_BELOW_US && slowLog.isOn();
+                || logs.needEveryCommand();
     }
 
     private void runOnKey(CommandSpec spec, CommandHandler handler, long hash) {

@@ -11,6 +11,8 @@ import dev.torc.commands.feature.server.info.InfoText;
 import dev.torc.commands.feature.server.info.KeyspaceSection;
 import dev.torc.commands.feature.server.info.Objectives;
 import dev.torc.commands.feature.server.info.Totals;
+import dev.torc.commands.feature.stats.CommandLog;
+import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.CommandTimings.Phase;
 import dev.torc.commands.feature.stats.LatencyBuckets;
@@ -18,7 +20,6 @@ import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.commands.feature.stats.RegionClocks;
-import dev.torc.commands.feature.stats.SlowLog;
 import dev.torc.memory.Heap;
 import dev.torc.store.Keyspace;
 import java.util.List;
@@ -272,8 +273,8 @@ final class Metrics {
     }
 
     private void slowLog(Exposition out) {
-        SlowLog slowLog = SlowLog.of(server);
-        List<SlowLog.Entry> newest = slowLog.newest(1);
+        CommandLog slowLog = CommandLogs.of(server).slow();
+        List<CommandLog.Entry> newest = slowLog.newest(1);
         out.gauge("redis_slowlog_length", "Entries of the slow log", slowLog.size());
         out.gauge(
                 "redis_slowlog_last_id",
@@ -282,7 +283,7 @@ final class Metrics {
         out.gauge(
                 "redis_last_slow_execution_duration_seconds",
                 "Time that the newest entry took",
-                newest.isEmpty() ? 0 : newest.getFirst().micros() / MICROS_A_SECOND);
+                newest.isEmpty() ? 0 : newest.getFirst().value() / MICROS_A_SECOND);
     }
 
     private void events(Exposition out) {

@@ -54,7 +54,9 @@ final class LocalCommands {
             }
             return true;
         });
-        answers("slowlog", (client, words) -> ProxyCall.run(client, words, ProxySlowLog::run));
+        for (String name : Set.of("slowlog", "commandlog")) {
+            answers(name, (client, words) -> ProxyCall.run(client, words, ProxySlowLog::run));
+        }
         answers(
                 "info",
                 (client, words) -> new Answer(client.state().resp3)

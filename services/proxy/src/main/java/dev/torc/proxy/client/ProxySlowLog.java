@@ -1,12 +1,17 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.feature.server.SlowLogCommand;
-import dev.torc.commands.feature.stats.SlowLog;
+import dev.torc.commands.feature.server.CommandLogCommands;
+import dev.torc.commands.feature.server.CommandLogCommands.Question;
+import dev.torc.commands.feature.stats.CommandLog;
+import dev.torc.commands.feature.stats.LoggedCommand;
 import dev.torc.protocol.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Runs SLOWLOG on the proxy. Entries are a server's, with one more element that says where the time was spent. */
+/**
+ * Runs SLOWLOG and COMMANDLOG on the proxy, which logs only slow requests. Entries are a server's, with one more
+ * element that says where the time was spent.
+ */
 final class ProxySlowLog {
     private ProxySlowLog() {}
 
@@ -14,17 +19,22 @@ final class ProxySlowLog {
         SlowRequests slow = call.caller().loop().proxy().slow();
         ClientState own = call.caller().state();
         Reply reply = call.reply();
-        if (call.is(1, "len")) {
+        Question question = CommandLogCommands.read(call.is(0, "slowlog"), call, reply);
+        if (question == null) {
+            return;
+        }
+        if (question.type() != CommandLogCommands.Type.SLOW) {
+            reply.error("ERR the proxy logs only slow commands (expected: the type slow, or sent to a node itself)");
+        } else if (call.is(1, "len")) {
             reply.integer(slow.latest(own, Long.MAX_VALUE).size());
         } else if (call.is(1, "reset")) {
             slow.clear(own);
             reply.ok();
         } else {
-            SlowLogCommand.count(call, reply).ifPresent(most -> {
-                List<SlowRequests.Entry> entries = slow.latest(own, most < 0 ? Long.MAX_VALUE : most);
-                reply.array(entries.size());
-                entries.forEach(entry -> write(entry, reply));
-            });
+            List<SlowRequests.Entry> entries =
+                    slow.latest(own, question.count() < 0 ? Long.MAX_VALUE : question.count());
+            reply.array(entries.size());
+            entries.forEach(entry -> write(entry, reply));
         }
     }
 
@@ -32,11 +42,8 @@ final class ProxySlowLog {
         List<byte[]> words = entry.words().stream()
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toList();
-        SlowLogCommand.write(
-                new SlowLog.Entry(
-                        entry.id(), entry.atSeconds(), entry.totalUs(), words, entry.client(), entry.clientName()),
-                1,
-                reply);
+        LoggedCommand command = new LoggedCommand(entry.atSeconds(), words, entry.client(), entry.clientName());
+        CommandLogCommands.write(new CommandLog.Entry(entry.id(), entry.totalUs(), command), 1, reply);
         reply.bulk("queue_us=" + entry.queueUs() + " network_us=" + entry.networkUs() + " node_us=" + entry.nodeUs()
                 + " node=" + entry.node() + " user=" + Tenant.nameOf(entry.tenant()));
     }

@@ -1,5 +1,6 @@
 package dev.torc.protocol.reply;
 
+import java.util.function.LongConsumer;
 import dev.torc.memory.MemoryExhaustedException;
 
 /**
@@ -14,6 +15,7 @@ final class LongReplyWriter {
 
     private final LongReply source;
     private final Reply to = new Reply(_ -> {});
+    private LongConsumer onEnd = _ -> {};
     private boolean isWritten;
     private boolean isClosed;
 
@@ -38,6 +40,10 @@ final class LongReplyWriter {
         }
     }
 
+    void whenEnded(LongConsumer listener) {
+onEnd = listener;
+}
+
     boolean isUrgent() {
         return !isWritten && source.isUrgent();
     }
@@ -46,6 +52,7 @@ final class LongReplyWriter {
         if (!isClosed) {
             isClosed = true;
             source.close();
+onEnd.accept(bytes.sentBytes() + bytes.pendingBytes());
         }
     }
 

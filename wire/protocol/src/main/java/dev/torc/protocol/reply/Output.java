@@ -5,6 +5,8 @@ import dev.torc.memory.NativeBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -316,6 +318,16 @@ public final class Output {
         }
         all.add(new LongReplyWriter(reply, tailOffset + position, pool, protocol));
         next = all.peek();
+    }
+
+    /** Whether a long reply was appended after a {@link #mark} and the bytes that begin its reply. */
+    public boolean hasLongReplyBehind(long mark) {
+        return next != null && Objects.requireNonNull(longReplies).getLast().offset > mark;
+    }
+
+    /** Has the newest long reply tell how many bytes it had, when it is complete or its client has gone. */
+    public void whenLongReplyEnds(LongConsumer listener) {
+        Objects.requireNonNull(longReplies).getLast().whenEnded(listener);
     }
 
     /** Whether a long reply is still to be sent, at least in part. */

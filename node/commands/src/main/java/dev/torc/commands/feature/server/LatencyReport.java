@@ -1,10 +1,10 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.LatencyMonitor.Event;
 import dev.torc.commands.feature.stats.LatencyMonitor.Sample;
-import dev.torc.commands.feature.stats.SlowLog;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,9 +59,8 @@ final class LatencyReport {
         switch (event.name()) {
             case LatencyMonitor.COMMAND -> {
                 advice.add(SLOW_COMMANDS);
-                SlowLog slowLog = SlowLog.of(server);
                 long thresholdUs = LatencyMonitor.of(server).thresholdMs() * 1000;
-                if (!slowLog.isOn() || slowLog.thresholdUs() > thresholdUs) {
+                if (!CommandLogs.of(server).slow().takes(thresholdUs)) {
                     advice.add(SLOW_LOG + thresholdUs);
                 }
             }

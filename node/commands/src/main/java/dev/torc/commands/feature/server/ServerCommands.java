@@ -4,7 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ScriptClock;
 import dev.torc.commands.feature.server.info.InfoCommand;
-import dev.torc.commands.feature.stats.SlowLog;
 
 /** Attaches the commands about the server, and runs the short ones. */
 public final class ServerCommands {
@@ -15,6 +14,7 @@ public final class ServerCommands {
     public static void register(CommandRegistry.Builder commands) {
         ControlCommands.register(commands);
         CommandCommand.register(commands);
+CommandLogCommands.register(commands);
         PersistenceCommands.register(commands);
         ReplicationCommands.register(commands);
         commands.on("config|get", ConfigCommand::get)
@@ -22,11 +22,6 @@ public final class ServerCommands {
                 .on("config|resetstat", ConfigCommand::resetStatistics)
                 .on("config|rewrite", ConfigCommand::rewrite)
                 .on("info", InfoCommand::info)
-                .on("slowlog|get", SlowLogCommand::get)
-                .on(
-                        "slowlog|len",
-                        call -> call.reply().integer(SlowLog.of(call.server()).size()))
-                .on("slowlog|reset", SlowLogCommand::reset)
                 .on("latency|latest", LatencyCommand::latest)
                 .on("latency|history", LatencyCommand::history)
                 .on("latency|reset", LatencyCommand::reset)

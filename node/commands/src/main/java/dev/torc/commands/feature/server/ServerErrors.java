@@ -40,6 +40,8 @@ final class ServerErrors {
     static final ErrorReply TIMEOUT_TOO_LONG = ErrorReply.of("ERR timeout is out of range");
     static final ErrorReply NO_SAVE_TO_CANCEL =
             ErrorReply.of("ERR Background saving is currently not in progress or scheduled");
+    static final ErrorReply UNKNOWN_LOG =
+            ErrorReply.of("ERR type should be one of the following: slow, large-request, large-reply");
     static final ErrorReply NO_MODULES = ErrorReply.of("ERR MODULE command not allowed. Torc loads no modules.");
     static final ErrorReply POSITION_LOST =
             ErrorReply.of("ERR the write was lost with a primary that failed: no server will reach this position");

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
+import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.commands.feature.stats.LatencyMonitor;
-import dev.torc.commands.feature.stats.SlowLog;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,8 +143,7 @@ class ServerCommandsTest {
     /** 32 arguments of 152 bytes: about 5 KB an entry. */
     @Test
     void slowLogIsBoundedInBytesWhateverItsLength() {
-        SlowLog.of(commands.server()).thresholdUs(0);
-        SlowLog.of(commands.server()).maxEntries(Long.MAX_VALUE);
+        commands.run("CONFIG", "SET", "slowlog-log-slower-than", "0", "slowlog-max-len", "1000000");
         String[] request = new String[32];
         Arrays.fill(request, "x".repeat(1000));
         request[0] = "EXISTS";
@@ -152,17 +151,18 @@ class ServerCommandsTest {
         for (int i = 0; i < entries; i++) {
             commands.run(request);
         }
-        int kept = SlowLog.of(commands.server()).size();
+        int kept = CommandLogs.of(commands.server()).slow().size();
         assertThat(kept).isBetween(2500, 3500);
-        assertThat(SlowLog.of(commands.server()).newest(1).getFirst().id()).isEqualTo(entries - 1);
-        SlowLog.of(commands.server()).clear();
+        assertThat(CommandLogs.of(commands.server()).slow().newest(1).getFirst().id())
+                .isEqualTo(entries); // CONFIG SET was the first
+        CommandLogs.of(commands.server()).slow().clear();
         commands.run(request);
-        assertThat(SlowLog.of(commands.server()).size()).isEqualTo(1);
+        assertThat(CommandLogs.of(commands.server()).slow().size()).isEqualTo(1);
     }
 
     @Test
     void slowLogHidesPasswords() {
-        SlowLog.of(commands.server()).thresholdUs(0);
+        commands.run("CONFIG", "SET", "slowlog-log-slower-than", "0");
         commands.run("CONFIG", "SET", "requirepass", "secret1", "timeout", "5");
         commands.run("AUTH", "default", "secret1");
         commands.run("HELLO", "2", "AUTH", "default", "secret1");

@@ -1,0 +1,27 @@
+package dev.torc.commands.feature.stats;
+
+import dev.torc.commands.call.spec.Arguments;
+
+/** Computes how many bytes a request has in RESP. */
+final class RequestSize {
+    private static final int LINE_END = 2;
+
+    private RequestSize() {}
+
+    static long of(Arguments request) {
+        long bytes = head(request.count());
+        for (int i = 0; i < request.count(); i++) {
+            bytes += head(request.length(i)) + (long) request.length(i) + LINE_END;
+        }
+        return bytes;
+    }
+
+    /** Returns the bytes of a line with a type and a number. */
+    private static int head(int number) {
+        int digits = 1;
+        for (int rest = number; rest >= 10; rest /= 10) {
+            digits++;
+        }
+        return 1 + digits + LINE_END;
+    }
+}
