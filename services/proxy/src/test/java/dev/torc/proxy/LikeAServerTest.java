@@ -131,6 +131,9 @@ class LikeAServerTest {
     @Test
     void whatOnlyNodesMeasureIsRefused() {
         assertThat(ask(proxy.port(), "COMMANDLOG LEN large-reply")).startsWith("-ERR the proxy logs only slow");
+        assertThat(ask(proxy.port(), "HOTKEYS START METRICS 1 CPU"))
+                .startsWith("-ERR")
+                .contains("not served");
     }
 
     @Test

@@ -19,11 +19,12 @@ import dev.torc.commands.feature.interest.WaitQueue;
 import dev.torc.commands.feature.region.DeclaredChanges;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.WriteStamps;
+import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.commands.feature.stats.CommandStats;
+import dev.torc.commands.feature.stats.HotKeyTracking;
 import dev.torc.commands.feature.stats.KeySampler;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.Monitors;
-import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Errors;
@@ -56,6 +57,7 @@ final class Execution {
     private final KeySampler sampler;
     private final LatencyMonitor latencies;
     private final CommandLogs logs;
+    private final HotKeyTracking hotKeys;
     private final Monitors monitors;
     private final WriteLog log;
     private final KeyWatch watch;
@@ -87,6 +89,7 @@ final class Execution {
         this.sampler = stats.keys();
         this.latencies = LatencyMonitor.of(server);
         this.logs = CommandLogs.of(server);
+        this.hotKeys = HotKeyTracking.of(server);
         this.monitors = Monitors.of(server);
         this.locks = new LockSet(keyspace);
         this.ahead = new ReadAhead(keyspace);
@@ -199,7 +202,8 @@ final class Execution {
     }
 
     private void run(CommandSpec spec, CommandHandler handler, Locking locking, long hash, long nowMs) {
-        boolean timed = isTimedAlone(spec);
+        boolean tracked = hotKeys.isOn();
+        boolean timed = tracked || isTimedAlone(spec);
         long startNs = timed ? server.nanoTime() : 0;
         long errorsBefore = errors();
         long mark = reply.mark();
@@ -231,6 +235,9 @@ final class Execution {
         if (!call.isWaiting()) {
             call.client().traffic().countCommand();
             logs.offerReply(call, mark);
+            if (tracked) {
+                hotKeys.add(sampler, call, server.nanoTime() - startNs, mark);
+            }
         }
         if (registry.mayWrite(spec)) {
             call.client().lastWrite(log.endPosition());

@@ -1,7 +1,7 @@
 package dev.torc.protocol.reply;
 
-import java.util.function.LongConsumer;
 import dev.torc.memory.MemoryExhaustedException;
+import java.util.function.LongConsumer;
 
 /**
  * The state of a {@link LongReply} in an {@link Output}: its place in the stream, and its bytes that are written but
@@ -41,8 +41,8 @@ final class LongReplyWriter {
     }
 
     void whenEnded(LongConsumer listener) {
-onEnd = listener;
-}
+        onEnd = onEnd.andThen(listener);
+    }
 
     boolean isUrgent() {
         return !isWritten && source.isUrgent();
@@ -52,7 +52,7 @@ onEnd = listener;
         if (!isClosed) {
             isClosed = true;
             source.close();
-onEnd.accept(bytes.sentBytes() + bytes.pendingBytes());
+            onEnd.accept(bytes.sentBytes() + bytes.pendingBytes());
         }
     }
 

@@ -14,7 +14,8 @@ public final class ServerCommands {
     public static void register(CommandRegistry.Builder commands) {
         ControlCommands.register(commands);
         CommandCommand.register(commands);
-CommandLogCommands.register(commands);
+        CommandLogCommands.register(commands);
+        HotKeysCommand.register(commands);
         PersistenceCommands.register(commands);
         ReplicationCommands.register(commands);
         commands.on("config|get", ConfigCommand::get)

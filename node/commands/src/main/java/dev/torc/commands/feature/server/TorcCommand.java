@@ -74,15 +74,9 @@ final class TorcCommand {
             }
         }
         long least = min;
-        Map<Long, HotKeys.Entry> byId = new HashMap<>();
-        for (CommandStats loop : LoopStats.of(call.server()).all()) {
-            for (HotKeys.Entry entry : loop.keys().hotKeys().entries()) {
-                byId.merge(entry.id(), entry, TorcCommand::sum);
-            }
-        }
-        List<HotKeys.Entry> hottest = byId.values().stream()
-                .filter(entry -> entry.atLeast() > 0 && entry.atLeast() >= least)
-                .sorted(Comparator.comparingDouble(HotKeys.Entry::atLeast).reversed())
+        List<HotKeys.Entry> hottest = HotKeys.hottest(LoopStats.of(call.server()).all().stream()
+                        .map(loop -> loop.keys().hotKeys()))
+                .filter(entry -> entry.atLeast() >= least)
                 .limit(count)
                 .toList();
         Reply reply = call.reply();
@@ -100,11 +94,6 @@ final class TorcCommand {
             reply.bulk("uses-per-second-at-least");
             reply.integer(Math.round(entry.atLeast()));
         }
-    }
-
-    private static HotKeys.Entry sum(HotKeys.Entry a, HotKeys.Entry b) {
-        return new HotKeys.Entry(
-                a.id(), a.db(), a.key(), a.perSecond() + b.perSecond(), a.errorPerSecond() + b.errorPerSecond());
     }
 
     private static int slot(String key) {

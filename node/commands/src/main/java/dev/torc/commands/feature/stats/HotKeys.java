@@ -4,11 +4,15 @@ import dev.torc.memory.Memory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The keys that one event loop uses most: a Space-Saving sketch (Metwally, Agrawal, El Abbadi, 2005) over a sample of
- * its commands. Counts decay with a half-life of about {@value #HALF_LIFE_SECONDS} seconds.
+ * its commands. Counts decay with a half-life of about {@value #HALF_LIFE_SECONDS} seconds. A {@link HotKeySession}
+ * adds costs instead of uses, and lets nothing decay.
  *
  * <p>The table is set-associative. A key's hash selects a set with {@value #WAYS} places, and a new key replaces the
  * one with the least count there, whose count becomes its error. So an update searches one set only. A key with more
@@ -37,17 +41,31 @@ public final class HotKeys {
     private final int[] keyLengths = new int[SETS * WAYS];
 
     /**
-     * A key and how often it is used.
+     * A key and the sum of its weights.
      *
      * @param id hash of key and database
      * @param key in Latin-1, a character a byte
-     * @param perSecond uses a second at most, averaged over the half-life
-     * @param errorPerSecond by how much that may be too high, apart from sampling
+     * @param count the sum at most
+     * @param error by how much that may be too high
      */
-    public record Entry(long id, int db, String key, double perSecond, double errorPerSecond) {
-        /** Returns the uses a second that are certain. */
+    public record Entry(long id, int db, String key, long count, long error) {
+        /** Returns the part of the count that is certain. */
+        public long certain() {
+            return count - error;
+        }
+
+        /** Returns the uses a second at most, for the counts of a {@link KeySampler}. */
+        public double perSecond() {
+            return HotKeys.perSecond(count);
+        }
+
+        /** Returns the uses a second that are certain, apart from sampling. */
         public double atLeast() {
-            return perSecond - errorPerSecond;
+            return HotKeys.perSecond(certain());
+        }
+
+        private Entry plus(Entry other) {
+            return new Entry(id, db, key, count + other.count, error + other.error);
         }
     }
 
@@ -56,12 +74,17 @@ public final class HotKeys {
     }
 
     /** Adds one sampled use of a key. */
-    synchronized void add(long id, int db, long key, int length) {
-        int first = (int) (id >>> 20 & (SETS - 1)) * WAYS;
+    void add(long id, int db, long key, int length) {
+        add(id, db, key, length, ONE);
+    }
+
+    /** Adds a positive weight to a key, such as the time of a command. */
+    synchronized void add(long id, int db, long key, int length, long weight) {
+        int first = firstPlace(id);
         int least = first;
         for (int i = first; i < first + WAYS; i++) {
             if (ids[i] == id && counts[i] != 0) {
-                counts[i] += ONE;
+                counts[i] += weight;
                 return;
             }
             if (counts[i] < counts[least]) {
@@ -76,7 +99,20 @@ public final class HotKeys {
         ids[least] = id;
         databases[least] = db;
         errors[least] = counts[least];
-        counts[least] += ONE;
+        counts[least] += weight;
+    }
+
+    /** Adds a weight to a key whose name is no longer at hand, if the table still has it. */
+    synchronized void addIfThere(long id, long weight) {
+        for (int i = firstPlace(id); i < firstPlace(id) + WAYS; i++) {
+            if (ids[i] == id && counts[i] != 0) {
+                counts[i] += weight;
+            }
+        }
+    }
+
+    private static int firstPlace(long id) {
+        return (int) (id >>> 20 & (SETS - 1)) * WAYS;
     }
 
     /** Lets all counts decay; called once a second. */
@@ -101,11 +137,22 @@ public final class HotKeys {
                         ids[i],
                         databases[i],
                         new String(keys[i], 0, keyLengths[i], StandardCharsets.ISO_8859_1),
-                        perSecond(counts[i]),
-                        perSecond(errors[i])));
+                        counts[i],
+                        errors[i]));
             }
         }
         return entries;
+    }
+
+    /** Returns the keys of several tables with the sums of their counts, the highest certain count first. */
+    public static Stream<Entry> hottest(Stream<HotKeys> tables) {
+        return tables
+                .flatMap(table -> table.entries().stream())
+                .collect(Collectors.toMap(Entry::id, entry -> entry, Entry::plus))
+                .values()
+                .stream()
+                .filter(entry -> entry.certain() > 0)
+                .sorted(Comparator.comparingLong(Entry::certain).reversed());
     }
 
     /** Returns the uses a second at which a count would stay the same. */

@@ -5,6 +5,8 @@ import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.pubsub.Kind;
 import dev.torc.commands.feature.pubsub.PubSub;
 import dev.torc.commands.feature.stats.Activity;
+import dev.torc.commands.feature.stats.HotKeySession;
+import dev.torc.commands.feature.stats.HotKeyTracking;
 import dev.torc.commands.feature.stats.Rates;
 import dev.torc.commands.feature.stats.Rates.Metric;
 import dev.torc.commands.feature.tracking.Tracking;
@@ -82,6 +84,14 @@ final class StatsSection {
         eventLoops(totals, rates, out);
         refusals(Users.of(now.server()).log(), out);
         out.field("lock_waits", totals.lockWaits());
+    }
+
+    static void hotKeys(InfoSource now, InfoText out) {
+        HotKeySession session = HotKeyTracking.of(now.server()).session();
+        out.section("Hotkeys");
+        if (session != null) {
+            out.field("hotkeys-tracking-active", session.isActive(now.nowMs()) ? 1 : 0);
+        }
     }
 
     private static void eventLoops(Totals totals, Rates rates, InfoText out) {

@@ -1,0 +1,125 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.feature.stats.HotKeySession;
+import dev.torc.store.Slots;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the arguments of HOTKEYS START. */
+final class HotKeysOptions {
+    private static final int KEYS_MAX = 64;
+    private static final int SECONDS_MAX = 1_000_000;
+
+    /** Ends the reading with an error for the client. */
+    private static final class Refusal extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Refusal(String text) {
+            super("ERR " + text, null, false, false);
+        }
+    }
+
+    private final Call call;
+    private int next = 2;
+    private boolean cpu;
+    private boolean net;
+    private int count = 10;
+    private int seconds;
+    private int sampleRatio = 1;
+    private @Nullable BitSet slots;
+
+    private HotKeysOptions(Call call) {
+        this.call = call;
+    }
+
+    /** Returns null after an error reply. */
+    static HotKeySession.@Nullable Options parse(Call call) {
+        try {
+            return new HotKeysOptions(call).read();
+        } catch (Refusal e) {
+            call.reply().error(String.valueOf(e.getMessage()));
+            return null;
+        }
+    }
+
+    private HotKeySession.Options read() throws Refusal {
+        if (!takes("metrics")) {
+            throw new Refusal("METRICS parameter is required");
+        }
+        readMetrics();
+        while (next < call.count()) {
+            if (takes("count")) {
+                count = number(1, KEYS_MAX, "COUNT must be between 1 and " + KEYS_MAX);
+            } else if (takes("duration")) {
+                seconds = number(1, SECONDS_MAX, "DURATION must be between 1 and " + SECONDS_MAX);
+            } else if (takes("sample")) {
+                sampleRatio = number(1, Integer.MAX_VALUE, "SAMPLE ratio must be positive");
+            } else if (takes("slots")) {
+                readSlots();
+            } else {
+                throw new Refusal("syntax error");
+            }
+        }
+        return new HotKeySession.Options(cpu, net, count, seconds * 1000L, sampleRatio, slots);
+    }
+
+    /** Moves past the next argument if it is this keyword and a value follows. */
+    private boolean takes(String keyword) {
+        boolean found = next + 1 < call.count() && call.is(next, keyword);
+        next += found ? 1 : 0;
+        return found;
+    }
+
+    private int number(int least, int most, String error) throws Refusal {
+        int i = next++;
+        if (!call.isInteger(i) || call.integer(i) < least || call.integer(i) > most) {
+            throw new Refusal(error);
+        }
+        return (int) call.integer(i);
+    }
+
+    private void readMetrics() throws Refusal {
+        int metrics = number(1, 2, "METRICS count must be > 0 and <= 2");
+        if (next + metrics > call.count()) {
+            throw new Refusal("METRICS count does not match number of metric types provided");
+        }
+        for (int end = next + metrics; next < end; next++) {
+            if (cpu && call.is(next, "cpu") || net && call.is(next, "net")) {
+                throw new Refusal("METRICS " + (call.is(next, "cpu") ? "CPU" : "NET") + " defined more than once!");
+            }
+            cpu |= call.is(next, "cpu");
+            net |= call.is(next, "net");
+        }
+        if (!cpu && !net) {
+            throw new Refusal("METRICS no valid metrics passed. Supported: CPU|NET");
+        }
+    }
+
+    private void readSlots() throws Refusal {
+        Cluster cluster = call.server().cluster();
+        if (cluster == null) {
+            throw new Refusal("SLOTS parameter cannot be used in non-cluster mode");
+        }
+        if (slots != null) {
+            throw new Refusal("SLOTS parameter already specified");
+        }
+        int named = number(1, Slots.COUNT, "SLOTS count must be between 1 and " + Slots.COUNT);
+        if (next + named > call.count()) {
+            throw new Refusal("not enough slot numbers provided");
+        }
+        BitSet chosen = new BitSet();
+        for (int n = 0; n < named; n++) {
+            int slot = number(0, Slots.COUNT - 1, "Invalid or out of range slot");
+            if (!cluster.view().has(slot)) {
+                throw new Refusal("slot " + slot + " not handled by this node");
+            }
+            if (chosen.get(slot)) {
+                throw new Refusal("duplicate slot number");
+            }
+            chosen.set(slot);
+        }
+        slots = chosen;
+    }
+}
