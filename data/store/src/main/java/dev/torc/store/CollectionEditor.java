@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
 import dev.torc.values.Collection;
+import dev.torc.values.EncodingLimits;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
 
@@ -85,9 +86,7 @@ public final class CollectionEditor implements AutoCloseable {
                 partition.removeUnreported(db, key, record);
             }
         } else {
-            if (Record.encoding(record) == Record.COMPACT && collection.exceeds(keyspace.encodingLimits())) {
-                Record.setEncoding(record, Record.LARGE);
-            }
+            updateEncoding(record);
             partition.memory().publish();
             partition.sampled().changed(db, key);
             if (collection.kind() == Kind.EXPIRING_HASH) {
@@ -96,5 +95,17 @@ public final class CollectionEditor implements AutoCloseable {
         }
         space.close();
         collection.open(collection.kind(), null); // makes a second close report nothing
+    }
+
+    /** Follows Redis, where only a list becomes compact again: when it has shrunk to half of the limits. */
+    private void updateEncoding(long record) {
+        EncodingLimits limits = keyspace.encodingLimits();
+        if (Record.encoding(record) == Record.COMPACT) {
+            if (collection.exceeds(limits)) {
+                Record.setEncoding(record, Record.LARGE);
+            }
+        } else if (type == Record.LIST && limits.listFits(collection, 2)) {
+            Record.setEncoding(record, Record.COMPACT);
+        }
     }
 }

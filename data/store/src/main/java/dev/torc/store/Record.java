@@ -41,10 +41,7 @@ public final class Record {
      */
     public static final int EMBEDDED = 2;
 
-    /**
-     * Encoding of a string that COPY has made. OBJECT REFCOUNT returns 1 for it, even if it is an integer that Redis
-     * shares.
-     */
+    /** Encoding that earlier releases gave to an integer that COPY has made. It counts as the usual one. */
     public static final int COPIED = 3;
 
     public static final int LIST = 2;

@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * or to those of a few nodes of about 1 KB in a large one.
  */
 public final class Collection extends CollectionCursor {
-    private final int seed;
     private @Nullable Operations log;
     private boolean changed;
     private int changes;
@@ -46,8 +45,7 @@ public final class Collection extends CollectionCursor {
     }
 
     Collection(Space space, int seed, Sizes sizes) {
-        super(space, sizes);
-        this.seed = seed;
+        super(space, seed, sizes);
     }
 
     /**
@@ -93,7 +91,7 @@ public final class Collection extends CollectionCursor {
      * on what was added since {@link #open}.
      */
     public boolean exceeds(EncodingLimits limits) {
-        return limits.areExceeded(kind, count, longestAdded, hasAddedText);
+        return limits.areExceeded(this, longestAdded, hasAddedText, count - changes);
     }
 
     // ---- by name

@@ -63,7 +63,7 @@ public final class CollectionBuilder {
 
     /** Returns whether Redis would no longer use its compact encoding. Call this after {@link #end}. */
     public boolean exceeds(EncodingLimits limits) {
-        return collection.exceeds(limits) || limits.areExceeded(kind, count, longest, hasText);
+        return collection.exceeds(limits) || limits.areExceeded(collection, longest, hasText, 0);
     }
 
     private boolean append(long name, int length, double score, long value, int valueLength) {

@@ -3,6 +3,7 @@ package dev.torc.values;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.NativeBuffer;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,12 +13,18 @@ import java.util.function.LongSupplier;
  * change, {@link #forgetPositions} must be called.
  */
 public abstract class CollectionCursor {
+    private static final long HASH_BITS = 0xFFFFFFFFL;
+
     private static final int SCRATCH_BYTES = 32;
 
     final Space space;
     final Sizes sizes;
     final NameTree names;
     final EntryTree tree;
+
+    /** Secret seed for the hashes of new trees and of packed collections. */
+    final int seed;
+
     Kind kind = Kind.SET;
     EntryForm form = kind.form;
     int count;
@@ -51,7 +58,8 @@ public abstract class CollectionCursor {
     private int[] offsets = new int[0];
     private boolean hasOffsets;
 
-    CollectionCursor(Space space, Sizes sizes) {
+    CollectionCursor(Space space, int seed, Sizes sizes) {
+        this.seed = seed;
         this.space = space;
         this.sizes = sizes;
         this.names = new NameTree(sizes);
@@ -297,31 +305,50 @@ public abstract class CollectionCursor {
     }
 
     /**
-     * Returns the cursor for the next step after {@link #scan}, or 0 if the scan is complete.
+     * Returns the cursor for the next step after {@link #scan}, or 0 if the scan is complete. Cursors are hashes of
+     * names, which never change, and are the same in both shapes.
      *
-     * @param cursor cursor of the step that was just done; 0 for the first one
-     * @param wanted approximate number of entries in a step; a packed collection is scanned in one step
+     * @param cursor cursor of the step; 0 for the first one
+     * @param wanted number of entries in a step; names with equal hashes stay in one step
      */
     public final long cursorAfter(long cursor, long wanted) {
-        if (!isLarge) {
+        if (wanted >= count) {
             return 0;
         }
-        Tree of = byHash();
-        of.seekKey(cursor & 0xFFFFFFFFL, true);
-        long passed = 0;
+        long from = cursor & HASH_BITS;
+        int left = (int) wanted;
+        if (isLarge) {
+            byHash().seekKey(from, true);
+        }
         do {
-            passed += of.count();
-            if (!of.nextLeaf()) {
-                return 0;
+            long[] hashes = hashesFrom(from);
+            if (left < hashes.length) {
+                Arrays.sort(hashes);
+                return Math.max(hashes[left], from + 1) & HASH_BITS;
             }
-        } while (passed < wanted);
-        return of.leafKey();
+            left -= hashes.length;
+        } while (isLarge && byHash().nextLeaf());
+        return 0;
     }
 
-    /**
-     * Returns the tree that is ordered by hash. Cursors of {@link #scan} are hashes, because an entry's hash never
-     * changes.
-     */
+    /** Returns the hashes in the current leaf, or in a packed collection, that are not below {@code from}. */
+    private long[] hashesFrom(long from) {
+        long[] hashes = new long[isLarge ? byHash().count() : count];
+        int found = 0;
+        long at = isLarge ? byHash().start() : space.base() + CollectionHead.PACKED;
+        for (int i = 0; i < hashes.length; i++) {
+            hashes[found] = isLarge ? byHash().key(at) : packedHash(at);
+            found += hashes[found] >= from ? 1 : 0;
+            at += isLarge ? byHash().size(at) : form.size(at);
+        }
+        return Arrays.copyOf(hashes, found);
+    }
+
+    private long packedHash(long entry) {
+        return EntryTree.hash(form.name(entry), form.nameCode(entry), seed);
+    }
+
+    /** Returns the tree that is ordered by hash. */
     private Tree byHash() {
         return kind.isScored() ? names : tree;
     }
@@ -331,37 +358,53 @@ public abstract class CollectionCursor {
      * that exists from its beginning to its end.
      */
     public final void scan(long cursor, long wanted, Visitor to) {
-        Visitor visitor = hidden == 0
-                ? to
-                : entry -> {
-                    if (!isHidden(entry)) {
-                        to.visit(entry);
-                    }
-                };
-        if (!isLarge) {
-            for (int i = 0; i < count(); i++) {
-                visitor.visit(entry(i));
-            }
+        long from = cursor & HASH_BITS;
+        long last = cursorAfter(cursor, wanted) - 1 & HASH_BITS;
+        if (isLarge) {
+            scanTree(from, last, entry -> {
+                if (hidden == 0 || !isHidden(entry)) {
+                    to.visit(entry);
+                }
+            });
             return;
         }
-        long from = cursor & 0xFFFFFFFFL;
+        for (int i = 0; i < count(); i++) {
+            long hash = packedHash(entry(i));
+            if (hash >= from && hash <= last) {
+                to.visit(entry(i));
+            }
+        }
+    }
+
+    private void scanTree(long from, long last, Visitor to) {
         Tree of = byHash();
         of.seekKey(from, true);
-        long passed = 0;
         do {
             int entries = of.count();
             long at = of.start();
-            for (int i = 0; i < entries; i++) {
+            for (int i = 0; i < entries; i++, at += of.size(at)) {
                 long hash = of.key(at);
-                if (hash >= from && of == names) {
-                    tree.visit(NameTree.leaf(at), hash, visitor);
-                } else if (hash >= from) {
-                    visitor.visit(at);
+                if (hash < from || hash > last) {
+                    continue;
                 }
-                at += of.size(at);
+                if (of == names) {
+                    tree.visit(NameTree.leaf(at), hash, to);
+                } else {
+                    to.visit(at);
+                }
             }
-            passed += entries;
-        } while (passed < wanted && of.nextLeaf());
+        } while (of.nextLeaf() && of.leafKey() <= last);
+    }
+
+    /** Returns whether all names are integers. */
+    public final boolean hasOnlyIntegers() {
+        for (int i = 0; i < count(); i++) {
+            long entry = entry(i);
+            if (!Bytes.isInteger(name(entry), nameLength(entry))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     // ---- by name

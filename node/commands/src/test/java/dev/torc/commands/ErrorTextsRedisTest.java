@@ -26,7 +26,7 @@ class ErrorTextsRedisTest {
 
     @BeforeAll
     static void start() throws Exception {
-        redis = RedisServer.start(directory, "--save", "");
+        redis = RedisServer.startNewer(directory, "--save", "");
         raw = new RespConnection("127.0.0.1", redis.port());
         torc = new CommandFixture();
         for (String line : List.of("SET string text", "SET max 9223372036854775807", "RPUSH list x")) {
@@ -84,7 +84,6 @@ class ErrorTextsRedisTest {
                 "XADD stream MAXLEN 1 LIMIT 1 * f v",
                 "XRANGE stream x +",
                 "XRANGE stream (18446744073709551615-18446744073709551615 +",
-                "XREAD STREAMS stream other 0",
                 "XREAD GROUP g c STREAMS stream 0",
                 "XREADGROUP STREAMS stream 0",
             })

@@ -46,7 +46,10 @@ final class ServerWiring {
                 List.of(
                         types.hashEntries,
                         types.hashValue,
+                        types.listSize,
                         types.setIntegers,
+                        types.setEntries,
+                        types.setValue,
                         types.sortedSetEntries,
                         types.sortedSetValue));
         follow(
@@ -78,7 +81,8 @@ final class ServerWiring {
         DataTypeSettings types = settings.dataTypes;
         EncodingLimits limits = keyspace.encodingLimits();
         limits.hash(types.hashEntries.longValue(), types.hashValue.longValue());
-        limits.set(types.setIntegers.longValue());
+        limits.list(types.listSize.longValue());
+        limits.set(types.setIntegers.longValue(), types.setEntries.longValue(), types.setValue.longValue());
         limits.sortedSet(types.sortedSetEntries.longValue(), types.sortedSetValue.longValue());
     }
 

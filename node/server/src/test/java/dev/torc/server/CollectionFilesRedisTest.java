@@ -85,7 +85,7 @@ class CollectionFilesRedisTest extends PersistenceFixture {
             assertThat(client.ask("save")).isEqualTo("+OK");
         }
         Path file = directory.resolve("dump.rdb");
-        try (RedisServer redis = RedisServer.start(
+        try (RedisServer redis = RedisServer.startNewer(
                 directory, "--save", "", "--enable-debug-command", "yes", "--hash-max-listpack-entries", "10000")) {
             assertThat(redis.text("DEBUG", "DIGEST")).isEqualTo(digest);
             Files.delete(file);

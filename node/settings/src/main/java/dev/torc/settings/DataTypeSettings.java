@@ -7,7 +7,10 @@ import static dev.torc.settings.Spec.used;
 public final class DataTypeSettings extends SettingGroup {
     public final NumberSetting hashEntries;
     public final NumberSetting hashValue;
+    public final NumberSetting listSize;
     public final NumberSetting setIntegers;
+    public final NumberSetting setEntries;
+    public final NumberSetting setValue;
     public final NumberSetting sortedSetEntries;
     public final NumberSetting sortedSetValue;
     public final NumberSetting hyperLogLogBytes;
@@ -26,8 +29,8 @@ public final class DataTypeSettings extends SettingGroup {
                 64,
                 0,
                 LONG_MAX);
-        number(
-                notYet("list-max-listpack-size", "Elements of a list's block; -1 to -5: 4 to 64 KB")
+        listSize = number(
+                used("list-max-listpack-size", "Elements of a compact list; -1 to -5: 4 to 64 KB")
                         .alsoNamed("list-max-ziplist-size"),
                 -2,
                 Integer.MIN_VALUE,
@@ -38,6 +41,8 @@ public final class DataTypeSettings extends SettingGroup {
                 0,
                 INT_MAX);
         setIntegers = number(used("set-max-intset-entries", "Members of a compact set of integers"), 512, 0, LONG_MAX);
+        setEntries = number(used("set-max-listpack-entries", "Members of another compact set"), 128, 0, LONG_MAX);
+        setValue = number(used("set-max-listpack-value", "Longest member in it"), 64, 0, LONG_MAX);
         sortedSetEntries = number(
                 used("zset-max-listpack-entries", "Members of a compact sorted set")
                         .alsoNamed("zset-max-ziplist-entries"),

@@ -19,12 +19,22 @@ public final class KeyspaceEventsSetting extends Setting<Integer> {
     public static final int KEY_MISS = 1 << 11;
     public static final int MODULE = 1 << 13;
     public static final int NEW = 1 << 14;
+    public static final int OVERWRITTEN = 1 << 15;
+    public static final int TYPE_CHANGED = 1 << 16;
+
+    /** Channels that tell the changed fields of a hash: by key, by event, by key and field, by event and key. */
+    public static final int SUBKEYSPACE = 1 << 19;
+
+    public static final int SUBKEYEVENT = 1 << 20;
+    public static final int SUBKEYSPACE_ITEM = 1 << 21;
+    public static final int SUBKEYSPACE_EVENT = 1 << 22;
+    private static final int ARRAY = 1 << 23;
 
     private static final int ALL =
-            GENERIC | STRING | LIST | SET | HASH | SORTED_SET | EXPIRED | EVICTED | STREAM | MODULE;
+            GENERIC | STRING | LIST | SET | HASH | SORTED_SET | EXPIRED | EVICTED | STREAM | MODULE | ARRAY;
 
-    /** The letters in the order in which they are shown. "A" may stand for those before {@link #FIRST_ALWAYS_SHOWN}. */
-    private static final String LETTERS = "g$lshzxetdnKEm";
+    /** The letters in the order in which they are shown. "A" hides those before {@link #FIRST_ALWAYS_SHOWN}. */
+    private static final String LETTERS = "g$lshzxetdanocKEmSTIV";
 
     private static final int[] BITS = {
         GENERIC,
@@ -37,10 +47,17 @@ public final class KeyspaceEventsSetting extends Setting<Integer> {
         EVICTED,
         STREAM,
         MODULE,
+        ARRAY,
         NEW,
+        OVERWRITTEN,
+        TYPE_CHANGED,
         KEYSPACE,
         KEYEVENT,
-        KEY_MISS
+        KEY_MISS,
+        SUBKEYSPACE,
+        SUBKEYEVENT,
+        SUBKEYSPACE_ITEM,
+        SUBKEYSPACE_EVENT
     };
     private static final int FIRST_ALWAYS_SHOWN = LETTERS.indexOf('K');
 
@@ -54,7 +71,7 @@ public final class KeyspaceEventsSetting extends Setting<Integer> {
         for (char letter : words.getFirst().toCharArray()) {
             int index = LETTERS.indexOf(letter);
             if (index < 0 && letter != 'A') {
-                throw new InvalidValueException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+                throw new InvalidValueException("Invalid event class character. Use 'Ag$lshzxeKEtmdnocaSTIV'.");
             }
             bits |= index < 0 ? ALL : BITS[index];
         }
@@ -63,9 +80,14 @@ public final class KeyspaceEventsSetting extends Setting<Integer> {
 
     @Override
     String text(Integer shown) {
+        return letters(shown, FIRST_ALWAYS_SHOWN);
+    }
+
+    /** @param behindAll the first letter that may follow "A" */
+    private static String letters(int shown, int behindAll) {
         boolean all = (shown & ALL) == ALL;
         StringBuilder letters = new StringBuilder(all ? "A" : "");
-        for (int i = all ? FIRST_ALWAYS_SHOWN : 0; i < BITS.length; i++) {
+        for (int i = all ? behindAll : 0; i < BITS.length; i++) {
             if ((shown & BITS[i]) != 0) {
                 letters.append(LETTERS.charAt(i));
             }
@@ -75,6 +97,6 @@ public final class KeyspaceEventsSetting extends Setting<Integer> {
 
     @Override
     void rewrite(Rewriter rewriter) {
-        rewriter.line(name(), QuotedWords.quote(text()), !isDefault());
+        rewriter.line(name(), QuotedWords.quote(letters(value(), LETTERS.indexOf('n'))), !isDefault());
     }
 }

@@ -24,8 +24,6 @@ public final class NewerServersSettings extends SettingGroup {
     NewerServersSettings() {
         super("Of Redis 8 and Valkey 9");
         tuning("locale-collate", "", "Order of texts for SORT ALPHA");
-        tuning("set-max-listpack-entries", "128", "Members of a small set");
-        tuning("set-max-listpack-value", "64", "Length of a small set's members");
         tuning("array-slice-size", "4096", "Elements in one part of an array");
         tuning("array-sparse-kmax", "10", "Elements from which such a part is stored densely");
         tuning("array-sparse-kmin", "5", "Elements below which it is stored sparsely again");

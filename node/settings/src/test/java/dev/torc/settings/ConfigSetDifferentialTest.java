@@ -230,7 +230,9 @@ class ConfigSetDifferentialTest {
     }
 
     private static boolean isUnknownToRedis(Setting<?> setting) {
-        return setting.use() == Use.OWN || setting.use() == Use.NEWER;
+        return setting.use() == Use.OWN
+                || setting.use() == Use.NEWER
+                || setting.name().startsWith("set-max-listpack-");
     }
 
     @Test
@@ -256,7 +258,8 @@ class ConfigSetDifferentialTest {
                 new ArrayList<>(pairs(redis.list("CONFIG", "GET", "*")).keySet());
         names.addAll(List.of("key-load-delay", "rdb-key-save-delay", "loading-process-events-interval-bytes"));
         for (String name : names) {
-            if (!LEFT_OUT.contains(name)) {
+            // Events have more classes than in Redis 7.0. The differential scripts compare them with Redis 8.8.
+            if (!LEFT_OUT.contains(name) && !name.equals("notify-keyspace-events")) {
                 compare(softly, name, VALUES);
             }
         }
@@ -348,7 +351,7 @@ class ConfigSetDifferentialTest {
                 List.of("slave-priority", "7", "replica-priority", "8"),
                 List.of("replica-priority", "9", "slave-priority", "x"),
                 List.of("save", "1 1", "save", "2 2"),
-                List.of("save", "1 1", "hz", "30", "notify-keyspace-events", "q"),
+                List.of("save", "1 1", "hz", "30", "notify-keyspace-events", "KEA", "maxmemory", "q"),
                 List.of("client-output-buffer-limit", "pubsub 1 2 3", "latency-tracking-info-percentiles", "200"),
                 List.of("Lua-Time-Limit", "x"),
                 List.of("maxmemory", "1", "hz"),

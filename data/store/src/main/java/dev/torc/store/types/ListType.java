@@ -10,7 +10,7 @@ public final class ListType extends CollectionType {
     public static final ListType TYPE = new ListType();
 
     private ListType() {
-        super(Kind.LIST, "list", "a list", FormatLevel.FIRST, 1, "quicklist", "quicklist");
+        super(Kind.LIST, "list", "a list", FormatLevel.FIRST, 1, "listpack", "quicklist");
     }
 
     @Override

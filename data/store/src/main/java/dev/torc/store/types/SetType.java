@@ -10,7 +10,7 @@ public final class SetType extends CollectionType {
     public static final SetType TYPE = new SetType();
 
     private SetType() {
-        super(Kind.SET, "set", "a set", FormatLevel.FIRST, 2, "intset", "hashtable");
+        super(Kind.SET, "set", "a set", FormatLevel.FIRST, 2, "listpack", "hashtable");
     }
 
     @Override

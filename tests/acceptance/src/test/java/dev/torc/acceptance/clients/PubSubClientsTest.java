@@ -28,7 +28,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.RedisProtocol;
-import redis.clients.jedis.csc.DefaultCache;
+import redis.clients.jedis.csc.Cache;
+import redis.clients.jedis.csc.CacheConfig;
+import redis.clients.jedis.csc.CacheFactory;
 
 /** Lettuce and Jedis subscribe, and keep values in caches of their own. */
 @Timeout(60)
@@ -114,21 +116,9 @@ class PubSubClientsTest {
         }
     }
 
-    /** Jedis asks for Redis 7.4 unless its cache says that it need not. */
-    private static final class CacheForAnyServer extends DefaultCache {
-        CacheForAnyServer() {
-            super(100);
-        }
-
-        @Override
-        public boolean compatibilityMode() {
-            return true;
-        }
-    }
-
     @Test
     void jedisKeepsValuesUntilTheyChange() {
-        CacheForAnyServer cache = new CacheForAnyServer();
+        Cache cache = CacheFactory.getCache(CacheConfig.builder().maxSize(100).build());
         other.set("key", "old");
         try (redis.clients.jedis.RedisClient client = redis.clients.jedis.RedisClient.builder()
                 .hostAndPort(new HostAndPort("127.0.0.1", server.port()))

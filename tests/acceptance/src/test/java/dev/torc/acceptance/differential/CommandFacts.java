@@ -13,7 +13,8 @@ import java.util.Set;
 final class CommandFacts {
     private static final int KEY_SPECS = 8;
     private static final int SUBCOMMANDS = 9;
-    private static final Set<String> PROSE = Set.of("summary", "complexity", "history", "replaced_by", "notes");
+    private static final Set<String> PROSE =
+            Set.of("summary", "complexity", "history", "replaced_by", "notes", "display_text");
 
     private CommandFacts() {}
 
@@ -64,21 +65,18 @@ final class CommandFacts {
         return docs.withItems(fields);
     }
 
-    /**
-     * Without those that Redis 7.0 does not have: they are from a later version, or Torc's own, whose versions are
-     * below 1.
-     */
+    /** Without those that Redis does not have. They name a version of Torc, which is below 1. */
     private static RespReply ofArguments(RespReply arguments) {
         return arguments.withItems(arguments.items().stream()
-                .filter(argument -> !isOfAnotherVersion(argument))
+                .filter(argument -> !isTorcs(argument))
                 .map(CommandFacts::ofDocsEntry)
                 .toList());
     }
 
-    private static boolean isOfAnotherVersion(RespReply argument) {
+    private static boolean isTorcs(RespReply argument) {
         return argument.entries().stream()
                 .filter(field -> field.getFirst().text().equals("since"))
-                .anyMatch(field -> field.getLast().text().matches("(0|8)\\..*"));
+                .anyMatch(field -> field.getLast().text().startsWith("0."));
     }
 
     private static RespReply facts(RespReply map) {

@@ -28,7 +28,7 @@ final class CommandGenerator {
             8 set
             4 get getex append setrange incrby incrbyfloat
             3 getset getdel mset msetnx setnx setex psetex incr decr decrby getrange lcs
-            2 strlen mget substr
+            2 strlen mget substr delex digest msetex increx
             4 expire pexpire expireat pexpireat persist
             3 copy rename renamenx move ttl pttl expiretime pexpiretime
             2 del unlink exists touch type keys scan randomkey
@@ -39,6 +39,8 @@ final class CommandGenerator {
             8 hset
             3 hget hdel hincrby hincrbyfloat hsetnx hmset hmget hgetall
             1 hexists hstrlen hlen hkeys hvals hrandfield hscan
+            2 hsetex hgetex hgetdel hexpire hpexpire hexpireat hpexpireat hpersist
+            1 httl hpttl hexpiretime hpexpiretime
             8 rpush lpush
             3 lpop rpop lrange lindex linsert lrem lset ltrim lpos lmove rpoplpush lmpop
             1 llen lpushx rpushx
@@ -46,7 +48,8 @@ final class CommandGenerator {
             3 srem smismember smove sinter sunion sdiff sinterstore sunionstore sdiffstore sintercard
             1 scard sismember smembers srandmember sscan
             4 setbit bitfield
-            2 getbit bitcount bitpos bitop bitfield_ro
+            4 bitop
+            2 getbit bitcount bitpos bitfield_ro
             12 zadd
             3 zincrby zrem zscore zmscore zrank zrevrank zrange zrangebyscore zrangebylex zrevrange zrevrangebyscore
             2 zrevrangebylex zrangestore zcount zlexcount zremrangebyrank zremrangebyscore zremrangebylex zpopmin zpopmax
@@ -81,9 +84,11 @@ final class CommandGenerator {
             List.of("maxmemory", "maxmemory-policy", "timeout", "proto-max-bulk-len", "MaxMemory-Samples", "nosuch");
 
     /** Where a time in milliseconds stands; a small number there would soon expire. */
-    private static final Set<String> MILLISECOND_WORDS = Set.of("px", "pxat", "psetex", "pexpire", "pexpireat");
+    private static final Set<String> MILLISECOND_WORDS =
+            Set.of("px", "pxat", "hpexpire", "hpexpireat", "psetex", "pexpire", "pexpireat");
 
-    private static final Set<String> SECOND_WORDS = Set.of("ex", "exat", "setex", "expire", "expireat");
+    private static final Set<String> SECOND_WORDS =
+            Set.of("ex", "exat", "hexpire", "hexpireat", "setex", "expire", "expireat");
     /** Versions up to that of the server beside Torc. */
     private static final Pattern REDIS_7 = Pattern.compile("[1-6]\\..*|7\\.0\\..*");
 
@@ -91,8 +96,19 @@ final class CommandGenerator {
     private static final Pattern SOON_SECONDS = Pattern.compile("[1-9]\\d?");
 
     /** Each sequence is mostly about one kind of values: else hardly any command would find a key of its own. */
-    static final List<String> THEMES =
-            List.of("string", "string", "hash", "list", "set", "sorted-set", "hyperloglog", "geo", "stream", "stream");
+    static final List<String> THEMES = List.of(
+            "string",
+            "string",
+            "bitmap",
+            "hash",
+            "hash",
+            "list",
+            "set",
+            "sorted-set",
+            "hyperloglog",
+            "geo",
+            "stream",
+            "stream");
 
     private static final int THEME_SHARE = 3;
 
@@ -182,6 +198,9 @@ final class CommandGenerator {
         if (spoilt && random.nextBoolean()) {
             spoilWords(words);
         }
+        if (words.stream().anyMatch(word -> word.matches("(?i)ifd?(eq|ne)"))) {
+            words.removeIf(word -> word.matches("(?i)[nx]x")); // Redis overlooks some of these conflicts
+        }
         return withoutSoonExpiry(words);
     }
 
@@ -211,7 +230,7 @@ final class CommandGenerator {
         if (argument.name().equals("streams")) {
             keys = 1 + random.nextInt(2);
         }
-        if (keys > 0 && List.of("key", "weight", "id").contains(argument.name())) {
+        if (keys > 0 && List.of("key", "weight", "id", "field", "data").contains(argument.name())) {
             times = keys;
         }
         for (int i = 0; i < times; i++) {
@@ -264,12 +283,13 @@ final class CommandGenerator {
             case "milliseconds" -> pools.milliseconds();
             case "index", "index1", "index2", "db", "destination-db" -> pools.database();
             case "protover" -> random.nextInt(4) == 0 ? pools.integer() : "3";
-            case "numkeys" -> {
+            case "numkeys", "numfields" -> {
                 keys = 1 + random.nextInt(3);
                 yield random.nextInt(12) == 0 ? pools.integer() : Integer.toString(keys);
             }
             case "cursor" -> random.nextInt(8) == 0 ? "x" : "0"; // others depend on the table
             case "offset" -> Integer.toString(random.nextInt(200) - 2); // a large one would be a large string
+            case "ifdeq-digest", "ifdne-digest" -> "0123456789abcdef"; // Redis replies twice to GET with a bad one
             case "bit" -> Integer.toString(random.nextInt(2));
             default -> pools.integer();
         };
@@ -293,7 +313,6 @@ final class CommandGenerator {
         return switch (name) {
             case "encoding" ->
                 random.nextInt(15) == 0 ? "u64" : (random.nextBoolean() ? "i" : "u") + (1 + random.nextInt(63));
-            case "operation" -> List.of("AND", "or", "XOR", "NOT").get(random.nextInt(4));
             case "min", "max", "start", "stop" -> pools.rangeEnd();
             case "field", "member", "element", "pivot" -> random.nextInt(4) == 0 ? pools.value() : pools.element();
             case "command-name", "command" ->

@@ -274,7 +274,8 @@ final class Duel implements AutoCloseable {
     }
 
     private void compareKeys(List<Mismatch> mismatches) {
-        mismatches.addAll(KeyspaceDump.of(redis.control()).compare(KeyspaceDump.of(tested.control())));
+        boolean withEncodings = !redis.server().name().equals(Oracle.REDIS_7.name());
+        mismatches.addAll(KeyspaceDump.of(redis.control()).compare(KeyspaceDump.of(tested.control()), withEncodings));
     }
 
     @SuppressWarnings("ThreadSleep")

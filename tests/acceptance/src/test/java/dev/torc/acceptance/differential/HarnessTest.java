@@ -49,8 +49,8 @@ class HarnessTest {
 
     @Test
     void findsAnOptionThatIsIgnored() {
-        assertThat(failures(8 * SEQUENCES, words -> without(words, "SET", "KEEPTTL"), reply -> reply))
-                .anyMatch(report -> report.contains("KEEPTTL"));
+        assertThat(failures(8 * SEQUENCES, words -> without(words, "SET", "XX"), reply -> reply))
+                .anySatisfy(report -> assertThat(report).containsIgnoringCase(" xx"));
     }
 
     @Test

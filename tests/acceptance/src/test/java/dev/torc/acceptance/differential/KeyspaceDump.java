@@ -6,6 +6,7 @@ import dev.torc.peers.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -14,24 +15,28 @@ final class KeyspaceDump {
     private static final int DATABASES = 16;
     private static final long EXPIRY_APART_MS = 2000;
 
+    /** Encodings that Redis keeps for good after a command, each with the one that Torc tells. */
+    private static final Set<List<String>> CONVERTED = Set.of(
+            List.of("skiplist", "listpack"), // after SORT
+            List.of("listpack", "intset"), // after the last text has left a set
+            List.of("raw", "int"), // after SETBIT that changes no bit
+            List.of("listpackex", "listpack")); // after HGETEX or HEXPIRE that changes no time
+
     /**
      * @param value for strings; of other types the reply to DEBUG DIGEST-VALUE
      * @param expiresAtMs -1 without expiry
      */
     private record Entry(String type, String encoding, String value, long expiresAtMs) {
-        /** SORT has Redis convert a sorted set for good. */
-        private boolean wasSorted(Entry other) {
-            return encoding.contains("skiplist") && other.encoding.contains("listpack");
-        }
-
-        boolean agrees(Entry other) {
+        boolean agrees(Entry other, boolean withEncoding) {
             boolean bothExpire = expiresAtMs >= 0 && other.expiresAtMs >= 0;
             boolean sameExpiry = bothExpire
                     ? Math.abs(expiresAtMs - other.expiresAtMs) <= EXPIRY_APART_MS
                     : expiresAtMs == other.expiresAtMs;
             return sameExpiry
                     && type.equals(other.type)
-                    && (encoding.equals(other.encoding) || wasSorted(other))
+                    && (!withEncoding
+                            || encoding.equals(other.encoding)
+                            || CONVERTED.contains(List.of(encoding, other.encoding)))
                     && value.equals(other.value);
         }
     }
@@ -81,21 +86,21 @@ final class KeyspaceDump {
                     "db " + db + " key " + Quoting.quote(keys.get(i)),
                     new Entry(
                             facts.get(0).toString(),
-                            facts.get(1).toString(),
+                            facts.get(1).text(),
                             value,
                             Long.parseLong(facts.get(2).text())));
         }
     }
 
     /** The keys that differ, {@code this} being Redis's. */
-    List<Mismatch> compare(KeyspaceDump actual) {
+    List<Mismatch> compare(KeyspaceDump actual, boolean withEncodings) {
         List<Mismatch> mismatches = new ArrayList<>();
         TreeSet<String> keys = new TreeSet<>(entries.keySet());
         keys.addAll(actual.entries.keySet());
         for (String key : keys) {
             Entry left = entries.get(key);
             Entry right = actual.entries.get(key);
-            if (left == null || right == null || !left.agrees(right)) {
+            if (left == null || right == null || !left.agrees(right, withEncodings)) {
                 mismatches.add(new Mismatch("afterwards, " + key, String.valueOf(left), String.valueOf(right)));
             }
         }

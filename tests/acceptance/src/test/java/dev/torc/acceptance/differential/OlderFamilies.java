@@ -14,8 +14,7 @@ final class OlderFamilies {
 
             command
 
-            strings counters lcs keys expiry scan sort dump bitmaps hashes lists sets sorted-sets hyperloglog geo
-            collections object transactions pubsub events blocking string generic hash list set bitmap sorted-set
+            blocking
             """.strip().split("\\s+"));
 
     private OlderFamilies() {}

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Decides whether two replies to the same request agree: equal bytes do, and for the commands whose replies depend on
@@ -31,6 +32,7 @@ final class ReplyRules {
     /** How Redis keeps a stream. */
     private static final Set<String> TREE_FIELDS = Set.of("radix-tree-keys", "radix-tree-nodes");
 
+    private static final int DUMP_FOOTER = 10;
     private static final long SECONDS_APART = 2;
     private static final long MS_APART = 2000;
 
@@ -64,11 +66,11 @@ final class ReplyRules {
                 "xinfo|consumers")) {
             rules.put(command, shape);
         }
-        for (String command : List.of("ttl", "expiretime", "object|idletime")) {
+        for (String command : List.of("ttl", "expiretime", "httl", "hexpiretime", "object|idletime")) {
             rules.put(command, numbersApart(SECONDS_APART));
         }
         rules.put("object|freq", numbersApart(COUNTS_APART));
-        for (String command : List.of("pttl", "pexpiretime")) {
+        for (String command : List.of("pttl", "pexpiretime", "hpttl", "hpexpiretime")) {
             rules.put(command, numbersApart(MS_APART));
         }
         for (String command : List.of(
@@ -97,9 +99,12 @@ final class ReplyRules {
         for (String command : List.of("client|list", "client|info")) {
             rules.put(command, masked(Masks::clientFields));
         }
+        rules.put("dump", (_, expected, actual) -> withoutFooter(expected).equals(withoutFooter(actual)));
         rules.put("debug|object", masked(Masks::debugObject));
         rules.put(
-                "hello", (_, expected, actual) -> sameFields("HELLO ", fields(expected), fields(actual), Set.of("id")));
+                "hello",
+                (_, expected, actual) ->
+                        sameFields("HELLO ", fields(expected), fields(actual), Set.of("id", "version")));
         rules.put(
                 "config|get",
                 (words, expected, actual) -> (isGlob(words) || sameNumber(expected, actual))
@@ -204,15 +209,27 @@ final class ReplyRules {
 
     /** Negative numbers are answers of another kind, and must be equal. */
     private static Rule numbersApart(long most) {
-        return (_, expected, actual) -> {
-            long left = Long.parseLong(expected.text());
-            long right = Long.parseLong(actual.text());
-            return left >= 0 && right >= 0 && Math.abs(left - right) <= most;
-        };
+        return (_, expected, actual) -> expected.isAggregate()
+                ? sameNumber(expected, actual)
+                        && IntStream.range(0, expected.items().size())
+                                .allMatch(i -> areNear(
+                                        expected.items().get(i), actual.items().get(i), most))
+                : areNear(expected, actual, most);
+    }
+
+    private static boolean areNear(RespReply expected, RespReply actual, long most) {
+        long left = Long.parseLong(expected.text());
+        long right = Long.parseLong(actual.text());
+        return left == right || left >= 0 && right >= 0 && Math.abs(left - right) <= most;
     }
 
     private static Rule masked(UnaryOperator<String> mask) {
         return (_, expected, actual) -> same(Masks.apply(mask, expected), Masks.apply(mask, actual));
+    }
+
+    /** Returns a payload of DUMP without its version and checksum. */
+    private static String withoutFooter(RespReply payload) {
+        return payload.text().substring(0, payload.text().length() - DUMP_FOOTER);
     }
 
     private static boolean isCursorAndKeys(RespReply reply) {

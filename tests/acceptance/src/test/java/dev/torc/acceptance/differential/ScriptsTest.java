@@ -56,6 +56,9 @@ class ScriptsTest {
             "transactions",
             "pubsub",
             "events",
+            "newer-events",
+            "encodings",
+            "valkey",
             "tracking",
             "blocking");
 

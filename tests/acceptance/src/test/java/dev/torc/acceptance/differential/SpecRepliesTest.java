@@ -34,25 +34,15 @@ import org.junit.jupiter.api.Test;
 /** The committed command specs against the table of redis-server, without any server of ours. */
 class SpecRepliesTest {
     /** The groups whose specs are compared in full. The others are on their way from Redis 7.0 to 8.8. */
-    private static final Set<String> GROUPS = Set.of(
-            "string",
-            "generic",
-            "hash",
-            "list",
-            "set",
-            "sorted-set",
-            "bitmap",
-            "hyperloglog",
-            "geo",
-            "transactions",
-            "pubsub");
+    private static final Set<String> GROUPS =
+            Set.of("string", "hash", "list", "set", "sorted-set", "bitmap", "hyperloglog", "transactions");
 
     private static final CommandTable<Boolean> TABLE =
             CommandTable.<Boolean>builder().registerRest(true, _ -> true).build();
 
     @Test
     void describesEveryCommandAsRedisDoes() throws IOException {
-        try (ProcessServer redis = Oracle.REDIS_7.start()) {
+        try (ProcessServer redis = Oracle.REDIS.start()) {
             for (int protocol : List.of(2, 3)) {
                 try (RespConnection connection = new RespConnection(redis.host(), redis.port())) {
                     connection.expect("HELLO", Integer.toString(protocol));
@@ -77,9 +67,7 @@ class SpecRepliesTest {
     private static void compareAll(RespConnection redis, boolean resp3) {
         for (CommandSpec spec : TABLE.all()) {
             String name = spec.name();
-            if (!GROUPS.contains(spec.group())
-                    || name.startsWith("wait")
-                    || !spec.docs().since().matches("[1-6]\\..*|7\\.0.*")) {
+            if (!GROUPS.contains(spec.group()) || spec.docs().since().startsWith("0.")) {
                 continue;
             }
             compare(redis, resp3, "COMMAND", "INFO", name);

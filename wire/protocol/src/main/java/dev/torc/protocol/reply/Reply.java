@@ -270,15 +270,8 @@ public final class Reply {
         }
     }
 
-    /**
-     * Writes RESP3 {@code ,digits}, RESP2 a bulk string: seventeen significant digits, {@code inf}, {@code -inf} or
-     * {@code nan}.
-     */
+    /** Writes RESP3 {@code ,digits}, RESP2 a bulk string, with the text of {@link Numbers#putDouble}. */
     public void doubleValue(double value) {
-        if (value == Double.POSITIVE_INFINITY || value == Double.NEGATIVE_INFINITY || Double.isNaN(value)) {
-            doubleText(Numbers.toString(value));
-            return;
-        }
         // The digits are written behind room for the header. Once their number is known, they are moved up to it.
         Output o = room(2 * LINE_ROOM);
         long p = o.position;

@@ -1,10 +1,6 @@
 package dev.torc.protocol.text;
 
 import dev.torc.memory.Memory;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +19,14 @@ public final class Numbers {
     /** Longest text of an integer in bytes: a minus and 19 digits. */
     public static final int MAX_LONG_LENGTH = 20;
 
-    /** Longest text that {@link #putDouble} writes, in bytes: {@code -1.2345678901234567e-308}. */
-    public static final int MAX_DOUBLE_LENGTH = 24;
-
-    private static final MathContext SEVENTEEN_DIGITS = new MathContext(17, RoundingMode.HALF_EVEN);
+    /** Longest text that {@link #putDouble} writes, in bytes: a minus, 17 digits and 7 zeros. */
+    public static final int MAX_DOUBLE_LENGTH = 25;
 
     /** Limit up to which every integer has an exact double. */
     private static final long EXACT_DOUBLE = 1L << 53;
 
-    /** Limit below which {@code %.17g} writes an integer in full. */
-    private static final double SCIENTIFIC_FROM = 1e17;
+    /** Limit up to which a double that is an integer is written in full. */
+    private static final double WHOLE_MAX = 0x1p62;
 
     private static final long[] POWERS_OF_TEN = powersOfTen();
     private static final double[] EXACT_POWERS_OF_TEN = {
@@ -118,13 +112,13 @@ public final class Numbers {
     }
 
     /**
-     * Whether the text is a valid SCAN cursor for Redis ({@code strtoul}): digits, at most 2⁶⁴ - 1. Leading zeros and a
-     * sign are allowed, and the empty text counts as 0.
+     * Whether the text is a SCAN cursor for Redis: digits, at most 2⁶⁴ - 1. Blanks, a sign and zeros may stand before
+     * them, but a plain negative integer is refused.
      */
     public static boolean isCursor(long address, int length) {
-        int i = signLength(address, length);
-        if (i == length) {
-            return length == 0;
+        int i = cursorStart(address, length);
+        if (i == length || Memory.getByte(address) == '-' && isLong(address, length)) {
+            return false;
         }
         long value = 0;
         for (; i < length; i++) {
@@ -139,13 +133,22 @@ public final class Numbers {
 
     /** Returns the unsigned cursor in text that {@link #isCursor} accepted. A minus takes the complement, as in C. */
     public static long parseCursor(long address, int length) {
-        int i = signLength(address, length);
-        boolean negative = i == 1 && Memory.getByte(address) == '-';
+        int i = cursorStart(address, length);
+        boolean negative = i > 0 && Memory.getByte(address + i - 1) == '-';
         long value = 0;
         for (; i < length; i++) {
             value = value * 10 + (Memory.getByte(address + i) - '0');
         }
         return negative ? -value : value;
+    }
+
+    /** Returns where a cursor's digits begin. */
+    private static int cursorStart(long address, int length) {
+        int i = 0;
+        while (i < length && " \t\n\013\f\r".indexOf(Memory.getByte(address + i)) >= 0) {
+            i++;
+        }
+        return i + signLength(address + i, length - i);
     }
 
     private static int signLength(long address, int length) {
@@ -267,52 +270,29 @@ public final class Numbers {
     }
 
     /**
-     * Writes a double as Redis's replies do ({@code %.17g}; {@code inf}, {@code -inf}, {@code nan}) and returns the
-     * length, at most {@link #MAX_DOUBLE_LENGTH} bytes. Allocates unless the value is an integer.
+     * Writes a double as Redis's replies do, with the few digits that it needs, or as {@code inf}, {@code -inf} or
+     * {@code nan}. Returns the length, at most {@link #MAX_DOUBLE_LENGTH} bytes. Allocates nothing.
      */
     public static int putDouble(long address, double value) {
-        if (value == (long) value && Math.abs(value) < SCIENTIFIC_FROM && !isNegativeZero(value)) {
-            return putLong(address, (long) value);
-        }
-        byte[] text = toString(value).getBytes(StandardCharsets.ISO_8859_1);
-        Memory.copy(text, 0, address, text.length);
-        return text.length;
+        return value != 0 && value == (long) value && Math.abs(value) <= WHOLE_MAX
+                ? putLong(address, (long) value)
+                : putShortDouble(address, value);
     }
 
-    /** Returns the text that {@link #putDouble} writes. */
-    public static String toString(double value) {
-        if (Double.isNaN(value)) {
-            return "nan";
+    /** Writes a double like {@link #putDouble}, but integers too may get an exponent. Redis's digests use this form. */
+    public static int putShortDouble(long address, double value) {
+        long at = address;
+        if (Double.compare(value, 0) < 0) {
+            Memory.putByte(at++, '-');
         }
-        if (Double.isInfinite(value)) {
-            return value > 0 ? "inf" : "-inf";
+        if (value != 0 && Double.isFinite(value)) {
+            return (int) (ShortDouble.put(at, Math.abs(value)) - address);
         }
-        if (value == 0) {
-            return isNegativeZero(value) ? "-0" : "0";
+        String word = value == 0 ? "0" : Double.isNaN(value) ? "nan" : "inf";
+        for (int i = 0; i < word.length(); i++) {
+            Memory.putByte(at++, word.charAt(i));
         }
-        BigDecimal rounded = new BigDecimal(value).round(SEVENTEEN_DIGITS).stripTrailingZeros();
-        int exponent = rounded.precision() - rounded.scale() - 1;
-        if (exponent >= -4 && exponent < 17) {
-            return rounded.toPlainString();
-        }
-        String digits = rounded.unscaledValue().abs().toString();
-        StringBuilder text = new StringBuilder(MAX_DOUBLE_LENGTH);
-        if (value < 0) {
-            text.append('-');
-        }
-        text.append(digits.charAt(0));
-        if (digits.length() > 1) {
-            text.append('.').append(digits, 1, digits.length());
-        }
-        text.append(exponent < 0 ? "e-" : "e+");
-        if (Math.abs(exponent) < 10) {
-            text.append('0');
-        }
-        return text.append(Math.abs(exponent)).toString();
-    }
-
-    private static boolean isNegativeZero(double value) {
-        return value == 0 && 1 / value < 0;
+        return (int) (at - address);
     }
 
     private static long[] powersOfTen() {

@@ -18,7 +18,7 @@ class ErrorsRedisTest {
 
     @BeforeAll
     static void start() {
-        redis = RedisServer.start(directory, "--save", "");
+        redis = RedisServer.startNewer(directory, "--save", "");
         redis.command("SET", "string", "text");
         redis.command("SET", "max", "9223372036854775807");
         redis.command("RPUSH", "list", "x");

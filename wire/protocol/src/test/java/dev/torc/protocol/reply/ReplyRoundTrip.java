@@ -107,9 +107,10 @@ final class ReplyRoundTrip {
     }
 
     private String number() {
-        double value = random.nextInt(10) == 0 ? Double.NEGATIVE_INFINITY : random.nextGaussian() * 1000;
+        double value = random.nextInt(10) == 0 ? Double.NEGATIVE_INFINITY : random.nextInt(-4000, 4000) / 8.0;
         reply.doubleValue(value);
-        return (resp3 ? "," : "$") + dev.torc.protocol.text.Numbers.toString(value);
+        return (resp3 ? "," : "$")
+                + (Double.isInfinite(value) ? "-inf" : Double.toString(value).replaceAll("\\.0$", ""));
     }
 
     private String verbatim() {

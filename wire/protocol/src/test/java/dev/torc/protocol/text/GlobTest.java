@@ -99,7 +99,7 @@ class GlobTest {
     void agreesWithRedisOnRandomPatterns(@TempDir Path directory) {
         long seed = System.nanoTime();
         Random random = new Random(seed);
-        try (RedisServer redis = RedisServer.start(directory, "--save", "")) {
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {
             List<String> texts = new ArrayList<>();
             for (int i = 0; i < 400; i++) {
                 texts.add(randomText(random, random.nextInt(8)));
@@ -126,7 +126,7 @@ class GlobTest {
     void agreesWithRedisOnRandomPatternsWhenCaseDoesNotMatter(@TempDir Path directory) {
         long seed = System.nanoTime();
         Random random = new Random(seed);
-        try (RedisServer redis = RedisServer.start(directory, "--save", "")) {
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {
             List<String> names = redis.list("COMMAND", "LIST");
             for (int i = 0; i < 1500; i++) {
                 String pattern = casePattern(random, names.get(random.nextInt(names.size())));

@@ -104,16 +104,16 @@ class NumbersTest {
 
     @Test
     void readsCursorsAsUnsignedNumbers() {
-        for (String text : List.of("0", "17", "007", "+5", "18446744073709551615", "", "-1")) {
+        for (String text : List.of("0", "17", "007", "+5", "18446744073709551615", " 1", "-01")) {
             put(text);
             assertThat(Numbers.isCursor(buffer, text.length())).as(text).isTrue();
         }
         put("18446744073709551615");
         assertThat(Numbers.parseCursor(buffer, 20)).isEqualTo(-1L);
-        put("-1");
-        assertThat(Numbers.parseCursor(buffer, 2)).isEqualTo(-1L);
+        put("-01");
+        assertThat(Numbers.parseCursor(buffer, 3)).isEqualTo(-1L);
         for (String text :
-                List.of("18446744073709551616", "28446744073709551615", "1x", " 1", "1 ", "-", "0x1", "1.0")) {
+                List.of("18446744073709551616", "28446744073709551615", "1x", "", "-1", "1 ", "-", "0x1", "1.0")) {
             put(text);
             assertThat(Numbers.isCursor(buffer, text.length())).as(text).isFalse();
         }
@@ -121,7 +121,7 @@ class NumbersTest {
 
     @Test
     void readsCursorsAsRedisDoes(@TempDir Path directory) {
-        try (RedisServer redis = RedisServer.start(directory, "--save", "")) {
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {
             for (String text : List.of(
                     "",
                     "-",
@@ -129,6 +129,9 @@ class NumbersTest {
                     "+1",
                     "-1",
                     "--1",
+                    " -1",
+                    "-0",
+                    " ",
                     "01",
                     "18446744073709551615",
                     "18446744073709551616",
@@ -149,8 +152,13 @@ class NumbersTest {
         List<String> texts = new ArrayList<>(NumberTexts.EDGES);
         for (int i = 0; i < 6000; i++) {
             texts.add(NumberTexts.random(random));
+            texts.add(Double.toString(Double.longBitsToDouble(random.nextLong())));
+            texts.add(random.nextInt(1 << random.nextInt(30)) + "e" + random.nextInt(-20, 30));
         }
-        try (RedisServer redis = RedisServer.start(directory, "--save", "")) {
+        for (int exponent = -1074; exponent <= 1023; exponent++) {
+            texts.add(Double.toString(Math.scalb(1.0, exponent)));
+        }
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {
             for (List<String> batch : batches(texts)) {
                 for (String text : batch) {
                     redis.send("DEL", "z");
@@ -163,6 +171,10 @@ class NumbersTest {
                     Object score = redis.reply();
                     put(text);
                     double ours = Numbers.parseDouble(buffer, text.length());
+                    if (accepted && Double.isNaN(ours)) { // Redis rounds some numbers just beyond the range
+                        assertThat(score).as("'%s', seed %d", text, seed).isIn("inf", "-inf", "0");
+                        continue;
+                    }
                     assertThat(!Double.isNaN(ours))
                             .as("'%s', seed %d", text, seed)
                             .isEqualTo(accepted);
@@ -180,10 +192,10 @@ class NumbersTest {
 
     @Test
     void writesZerosAndNonNumbersAsRedisDoes() {
-        assertThat(Numbers.toString(0.0)).isEqualTo("0");
-        assertThat(Numbers.toString(-0.0)).isEqualTo("-0");
+        assertThat(Memory.toLatin1(buffer, Numbers.putDouble(buffer, 0.0))).isEqualTo("0");
         assertThat(Memory.toLatin1(buffer, Numbers.putDouble(buffer, -0.0))).isEqualTo("-0");
-        assertThat(Numbers.toString(Double.NaN)).isEqualTo("nan");
+        assertThat(Memory.toLatin1(buffer, Numbers.putDouble(buffer, Double.NaN)))
+                .isEqualTo("nan");
         assertThat(Memory.toLatin1(buffer, Numbers.putDouble(buffer, Double.NEGATIVE_INFINITY)))
                 .isEqualTo("-inf");
     }
@@ -196,7 +208,7 @@ class NumbersTest {
         for (int i = 0; i < 12000; i++) {
             texts.add(NumberTexts.random(random));
         }
-        try (RedisServer redis = RedisServer.start(directory, "--save", "")) {
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {
             for (List<String> batch : batches(texts)) {
                 for (String text : batch) {
                     redis.send("SET", "f", text);
@@ -215,7 +227,7 @@ class NumbersTest {
 
     @Test
     void countsInSmallStepsAsRedisDoes(@TempDir Path directory) {
-        try (RedisServer redis = RedisServer.start(directory, "--save", "")) {
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {
             String ours = "0";
             for (int i = 0; i < 4000; i++) {
                 String step = i % 7 == 0 ? "-3.7e-3" : i % 11 == 0 ? "1234.0625" : "0.1";

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * One argument in a command's documentation.
  *
  * @param type string, integer, double, key, pattern, unix-time, pure-token, or oneof and block, which contain arguments
+ * @param displayText how a syntax shows it; usually its name
  * @param keySpec the index of its key spec, or -1
  * @param token the word before it, or the argument itself for a pure-token; may be empty
  * @param flags optional, multiple, multiple_token
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record CommandArgument(
         String name,
         String type,
+        String displayText,
         int keySpec,
         @Nullable String token,
         @Nullable String since,
@@ -37,6 +39,7 @@ public record CommandArgument(
     static CommandArgument read(SpecLines lines) {
         int level = lines.level();
         String[] words = lines.rest().split(" ", -1);
+        String display = words[0];
         int keySpec = -1;
         String token = null;
         String since = null;
@@ -50,6 +53,7 @@ public record CommandArgument(
                 case "key" -> keySpec = Integer.parseInt(value);
                 case "since" -> since = value;
                 case "deprecated" -> deprecated = value;
+                case "display" -> display = value;
                 case "token" -> token = value;
                 default -> throw lines.unexpected();
             }
@@ -63,6 +67,14 @@ public record CommandArgument(
             inside.add(read(lines));
         }
         return new CommandArgument(
-                words[0], words[1], keySpec, token, since, deprecated, List.copyOf(flags), List.copyOf(inside));
+                words[0],
+                words[1],
+                display,
+                keySpec,
+                token,
+                since,
+                deprecated,
+                List.copyOf(flags),
+                List.copyOf(inside));
     }
 }

@@ -139,6 +139,7 @@ public final class KeyFinder {
         switch (spec.fullName()) {
             case "set" -> keys.add(1, hasWord(args, 3, "get") ? SET_GET_FLAGS : STORE_FLAGS);
             case "bitfield" -> keys.add(1, onlyReadsFields(args) ? READ_FLAGS : SET_GET_FLAGS);
+            case "delex" -> keys.add(1, KeyFlag.bitsOf(args.count() > 2 ? KeyFlag.RW : KeyFlag.RM, KeyFlag.DELETE));
             case "sort" -> findSortKeys(args, keys);
             case "sort_ro" -> keys.add(1, READ_FLAGS);
             case "xread", "xreadgroup" -> findStreams(args, keys);

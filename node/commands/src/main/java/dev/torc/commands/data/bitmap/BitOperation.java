@@ -7,14 +7,40 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** BITOP: combines strings bit by bit. Shorter strings count as if they ended in zeros. */
 final class BitOperation {
-    private static final String[] NAMES = {"and", "or", "xor", "not"};
-    private static final int AND = 0;
-    private static final int OR = 1;
-    private static final int XOR = 2;
-    private static final int NOT = 3;
+    private enum Operation {
+        AND,
+        OR,
+        XOR,
+        NOT,
+        /** Bits of the first string that no other has. */
+        DIFF,
+        /** Bits of the other strings that the first does not have. */
+        DIFF1,
+        /** Bits of the first string that another has too. */
+        ANDOR,
+        /** Bits that exactly one string has. */
+        ONE;
+
+        private final String word = name().toLowerCase(Locale.ROOT);
+
+        static @Nullable Operation of(Call call) {
+            for (Operation operation : values()) {
+                if (call.is(1, operation.word)) {
+                    return operation;
+                }
+            }
+            return null;
+        }
+
+        boolean comparesFirst() {
+            return this == DIFF || this == DIFF1 || this == ANDOR;
+        }
+    }
 
     private BitOperation() {}
 
@@ -28,16 +54,17 @@ final class BitOperation {
     }
 
     static void run(Call call) {
-        int operation = 0;
-        while (operation < NAMES.length && !call.is(1, NAMES[operation])) {
-            operation++;
-        }
-        if (operation == NAMES.length) {
+        Operation operation = Operation.of(call);
+        if (operation == null) {
             call.reply().error(Errors.SYNTAX);
             return;
         }
-        if (operation == NOT && call.count() != 4) {
+        if (operation == Operation.NOT && call.count() != 4) {
             call.reply().error(BitmapErrors.BITOP_NOT_ONE_KEY);
+            return;
+        }
+        if (operation.comparesFirst() && call.count() == 4) {
+            call.reply().error("ERR BITOP " + operation + " must be called with at least two source keys.");
             return;
         }
         long[] records = new long[call.count() - 3];
@@ -55,7 +82,7 @@ final class BitOperation {
                 call.partition(target).delete(call.db(), target);
             }
         } else {
-            try (NativeBuffer buffer = NativeBuffer.confined(longest)) {
+            try (NativeBuffer buffer = NativeBuffer.confined((long) longest + Long.BYTES)) {
                 long result = buffer.address();
                 combine(operation, records, result, longest);
                 call.partition(target)
@@ -69,21 +96,50 @@ final class BitOperation {
         return record == 0 ? 0 : Record.valueLength(Record.layout(record));
     }
 
-    private static void combine(int operation, long[] records, long result, int length) {
+    /** @param result has room for a whole word behind its last byte */
+    private static void combine(Operation operation, long[] records, long result, int length) {
+        long[] values = new long[records.length];
+        int[] lengths = new int[records.length];
         for (int k = 0; k < records.length; k++) {
-            long from = records[k] == 0 ? 0 : Record.valueAddress(records[k], Record.layout(records[k]));
-            int own = length(records[k]);
-            for (int i = 0; i < length; i++) {
-                int other = i < own ? Memory.getByte(from + i) : 0;
-                int before = Memory.getByte(result + i);
-                int after = switch (operation) {
-                    case AND -> k == 0 ? other : before & other;
-                    case OR -> before | other;
-                    case XOR -> before ^ other;
-                    default -> ~other;
-                };
-                Memory.putByte(result + i, after);
-            }
+            values[k] = records[k] == 0 ? 0 : Record.valueAddress(records[k], Record.layout(records[k]));
+            lengths[k] = length(records[k]);
         }
+        for (int at = 0; at < length; at += Long.BYTES) {
+            long first = word(values[0], lengths[0], at);
+            long all = first;
+            long odd = first;
+            long others = 0;
+            long several = 0;
+            for (int k = 1; k < values.length; k++) {
+                long word = word(values[k], lengths[k], at);
+                several |= (first | others) & word;
+                all &= word;
+                odd ^= word;
+                others |= word;
+            }
+            long bits = switch (operation) {
+                case AND -> all;
+                case OR -> first | others;
+                case XOR -> odd;
+                case NOT -> ~first;
+                case DIFF -> first & ~others;
+                case DIFF1 -> others & ~first;
+                case ANDOR -> first & others;
+                case ONE -> odd & ~several;
+            };
+            Memory.putLong(result + at, bits);
+        }
+    }
+
+    /** Returns eight bytes of a string, with zeros behind its end. */
+    private static long word(long string, int length, int at) {
+        if (length - at >= Long.BYTES) {
+            return Memory.getLong(string + at);
+        }
+        long word = 0;
+        for (int i = length - 1; i >= at; i--) {
+            word = word << Byte.SIZE | Memory.getUnsignedByte(string + i);
+        }
+        return word;
     }
 }

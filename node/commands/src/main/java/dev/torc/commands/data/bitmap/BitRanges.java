@@ -14,32 +14,26 @@ final class BitRanges {
     private BitRanges() {}
 
     static void count(Call call) {
+        if (call.count() == 3 || call.count() > 5) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        boolean hasRange = call.count() > 3;
+        if (hasRange && !Options.areIntegers(call, 2) || call.count() == 5 && !isUnit(call, 4)) {
+            return;
+        }
         long record = call.find(call.key());
         if (!BitmapCommands.isString(call, record)) {
             return;
         }
-        if (record == 0) {
+        if (record == 0 || hasRange && call.integer(2) < 0 && call.integer(2) > call.integer(3)) {
             call.reply().integer(0);
-            return;
-        }
-        if (call.count() == 3 || call.count() > 5) {
-            call.reply().error(Errors.SYNTAX);
             return;
         }
         long layout = Record.layout(record);
         long first = 0;
         long last = 8L * Record.valueLength(layout) - 1;
-        if (call.count() > 3) {
-            if (!Options.areIntegers(call, 2)) {
-                return;
-            }
-            if (call.integer(2) < 0 && call.integer(3) < 0 && call.integer(2) > call.integer(3)) {
-                call.reply().integer(0);
-                return;
-            }
-            if (call.count() == 5 && !isUnit(call, 4)) {
-                return;
-            }
+        if (hasRange) {
             int unit = call.count() == 5 && call.is(4, "bit") ? 1 : 8;
             long size = (last + 1) / unit;
             first = from(call.integer(2), size) * unit;
@@ -91,6 +85,15 @@ final class BitRanges {
             call.reply().error(BitmapErrors.BAD_BIT_TO_FIND);
             return;
         }
+        if (call.count() > 6) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        if (call.count() > 3 && !call.requireInteger(3)
+                || call.count() == 6 && !isUnit(call, 5)
+                || call.count() > 4 && !call.requireInteger(4)) {
+            return;
+        }
         long record = call.find(call.key());
         if (!BitmapCommands.isString(call, record)) {
             return;
@@ -102,21 +105,7 @@ final class BitRanges {
         long layout = Record.layout(record);
         long first = 0;
         long last = 8L * Record.valueLength(layout) - 1;
-        if (call.count() > 6) {
-            call.reply().error(Errors.SYNTAX);
-            return;
-        }
         if (call.count() > 3) {
-            if (!call.requireInteger(3)) {
-                return;
-            }
-            if (call.count() == 6 && !isUnit(call, 5)) {
-                return;
-            }
-            if (call.count() > 4 && !call.isInteger(4)) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
-                return;
-            }
             int unit = call.count() == 6 && call.is(5, "bit") ? 1 : 8;
             long size = (last + 1) / unit;
             first = from(call.integer(3), size) * unit;

@@ -11,8 +11,18 @@ import dev.torc.values.Collection;
 
 /** HSCAN, SSCAN and ZSCAN: replies with a cursor and some entries. */
 public final class ElementScan {
+    private final Call call;
+    private final Collection of;
+    private final int type;
+    private final ScanOptions options;
+    private int written;
 
-    private ElementScan() {}
+    private ElementScan(Call call, Collection of, int type, ScanOptions options) {
+        this.call = call;
+        this.of = of;
+        this.type = type;
+        this.options = options;
+    }
 
     /** Runs the command for a key of a type. */
     public static void scan(Call call, int type) {
@@ -32,34 +42,48 @@ public final class ElementScan {
             reply.array(0);
             return;
         }
-        ScanOptions options = ScanOptions.parse(call, 3, false);
+        ScanOptions options = ScanOptions.parse(call, 3, type);
         if (options != null) {
-            reply(call, of, type, cursor, options.count(), options.pattern());
+            new ElementScan(call, of, type, options).reply(cursor);
         }
     }
 
-    private static void reply(Call call, Collection of, int type, long cursor, long count, int pattern) {
+    /** Replies with a page. A collection that Redis keeps in a compact form comes whole, as it does there. */
+    private void reply(long cursor) {
+        boolean hasPages = Record.encoding(call.find(call.key(), Access.OBSERVE)) == Record.LARGE;
         Reply reply = call.reply();
         reply.array(2);
-        reply.bulkInteger(of.cursorAfter(cursor, count));
+        reply.bulkInteger(hasPages ? of.cursorAfter(cursor, options.count()) : 0);
         long begin = reply.beginDeferred();
-        int[] found = new int[1];
-        of.scan(cursor, count, entry -> {
-            long name = of.name(entry);
-            int length = of.nameLength(entry);
-            if (pattern != 0 && !Glob.matches(call.address(pattern), call.length(pattern), name, length, false)) {
-                return;
+        if (hasPages) {
+            of.scan(cursor, options.count(), this::write);
+        } else if (type == Record.SET) {
+            SetOrder.forEach(of, this::write);
+        } else {
+            for (int i = 0; i < of.count(); i++) {
+                write(of.entry(i));
             }
-            reply.bulk(name, length);
-            found[0]++;
-            if (type == Record.HASH) {
-                reply.bulk(of.value(entry), of.valueLength(entry));
-                found[0]++;
-            } else if (type == Record.SORTED_SET) {
-                reply.bulk(Numbers.toString(of.score(entry)));
-                found[0]++;
-            }
-        });
-        reply.endArray(begin, found[0]);
+        }
+        reply.endArray(begin, written);
+    }
+
+    private void write(long entry) {
+        long name = of.name(entry);
+        int length = of.nameLength(entry);
+        int pattern = options.pattern();
+        if (pattern != 0 && !Glob.matches(call.address(pattern), call.length(pattern), name, length, false)) {
+            return;
+        }
+        call.reply().bulk(name, length);
+        written++;
+        if (type == Record.SET || options.onlyNames()) {
+            return;
+        }
+        if (type == Record.HASH) {
+            call.reply().bulk(of.value(entry), of.valueLength(entry));
+        } else {
+            call.reply().bulk(call.scratch(), Numbers.putDouble(call.scratch(), of.score(entry)));
+        }
+        written++;
     }
 }

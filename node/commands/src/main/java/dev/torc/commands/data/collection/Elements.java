@@ -24,7 +24,7 @@ public final class Elements {
         }
     }
 
-    /** HDEL, SREM and ZREM. */
+    /** SREM and ZREM. */
     public static void remove(Call call, int type) {
         Collection from = call.open(call.key(), type, Access.WRITE);
         if (from == null) {

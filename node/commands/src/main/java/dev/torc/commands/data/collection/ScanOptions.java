@@ -1,8 +1,10 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
+import dev.torc.store.Record;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -10,36 +12,54 @@ import org.jspecify.annotations.Nullable;
  * The options of SCAN, HSCAN, SSCAN and ZSCAN.
  *
  * @param pattern the argument with the pattern; 0 if every name matches
+ * @param onlyNames whether values or scores are left out
  * @param type the value of TYPE in lower case, or null
  */
-public record ScanOptions(long count, int pattern, @Nullable String type) {
-    private static final long DEFAULT_COUNT = 10;
+public record ScanOptions(
+        long count,
+        int pattern,
+        boolean onlyNames,
+        @Nullable String type) {
+    /** Stands for the keys of a database, where other scans have the type of their collection. */
+    public static final int KEYS = 0;
 
-    /** Reads the arguments from {@code from} on. Returns null after an error reply. */
-    public static @Nullable ScanOptions parse(Call call, int from, boolean allowsType) {
+    private static final long DEFAULT_COUNT = 10;
+    private static final ErrorReply NOVALUES_MISPLACED = ErrorReply.of("ERR NOVALUES option can only be used in HSCAN");
+
+    /**
+     * Reads the arguments from {@code from} on. Returns null after an error reply.
+     *
+     * @param of {@link #KEYS}, or the type of the collection
+     */
+    public static @Nullable ScanOptions parse(Call call, int from, int of) {
         long count = DEFAULT_COUNT;
         int pattern = 0;
+        boolean onlyNames = false;
         String type = null;
-        for (int i = from; i < call.count(); i += 2) {
+        for (int i = from; i < call.count(); i++) {
             boolean more = i + 1 < call.count();
             if (more && call.is(i, "count")) {
                 if (!call.requireInteger(i + 1)) {
                     return null;
                 }
-                count = call.integer(i + 1);
+                count = call.integer(++i);
                 if (count < 1) {
                     call.reply().error(Errors.SYNTAX);
                     return null;
                 }
             } else if (more && call.is(i, "match")) {
-                pattern = Glob.matchesEverything(call.address(i + 1), call.length(i + 1)) ? 0 : i + 1;
-            } else if (more && allowsType && call.is(i, "type")) {
-                type = call.text(i + 1).toLowerCase(Locale.ROOT);
+                i++;
+                pattern = Glob.matchesEverything(call.address(i), call.length(i)) ? 0 : i;
+            } else if (more && of == KEYS && call.is(i, "type")) {
+                type = call.text(++i).toLowerCase(Locale.ROOT);
+            } else if (of == Record.HASH && call.is(i, "novalues")
+                    || of == Record.SORTED_SET && call.is(i, "noscores")) {
+                onlyNames = true;
             } else {
-                call.reply().error(Errors.SYNTAX);
+                call.reply().error(call.is(i, "novalues") ? NOVALUES_MISPLACED : Errors.SYNTAX);
                 return null;
             }
         }
-        return new ScanOptions(count, pattern, type);
+        return new ScanOptions(count, pattern, onlyNames, type);
     }
 }

@@ -13,11 +13,6 @@ final class Decimals {
                 : rounded(value, decimals).toPlainString();
     }
 
-    /** Formats a number without zeros at the end. */
-    static String shortest(double value, int decimals) {
-        return rounded(value, decimals).stripTrailingZeros().toPlainString();
-    }
-
     private static BigDecimal rounded(double value, int decimals) {
         return new BigDecimal(value).setScale(decimals, RoundingMode.HALF_EVEN);
     }

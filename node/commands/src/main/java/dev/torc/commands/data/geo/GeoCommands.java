@@ -108,12 +108,8 @@ public final class GeoCommands {
 
     static void replyPosition(Call call, Cell cell) {
         call.reply().array(2);
-        replyDegrees(call, cell.longitude());
-        replyDegrees(call, cell.latitude());
-    }
-
-    private static void replyDegrees(Call call, double degrees) {
-        call.reply().doubleText(Decimals.shortest(degrees, 17));
+        call.reply().doubleValue(cell.longitude());
+        call.reply().doubleValue(cell.latitude());
     }
 
     private static void hashes(Call call) {

@@ -18,6 +18,10 @@ final class GeoErrors {
 
     static final ErrorReply NEGATIVE_BOX = ErrorReply.of("ERR height or width cannot be negative");
 
+    static final ErrorReply BAD_CORNERS_NUMBER = ErrorReply.of("ERR invalid number of vertices");
+
+    static final ErrorReply TOO_FEW_CORNERS = ErrorReply.of("ERR GEOSEARCH BYPOLYGON must have at least 3 vertices");
+
     static final ErrorReply NO_SUCH_PLACE = ErrorReply.of("ERR could not decode requested zset member");
 
     static final ErrorReply GEO_COUNT_NOT_POSITIVE = ErrorReply.of("ERR COUNT must be > 0");

@@ -5,7 +5,6 @@ import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -15,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** GEOSEARCH, GEOSEARCHSTORE and the older GEORADIUS commands: find places inside a circle or a box. */
+/** GEOSEARCH, GEOSEARCHSTORE and the older GEORADIUS commands: find places inside a circle, a box or a polygon. */
 final class Search {
     /** Most places that one search may find. Each takes some 50 bytes of the heap until it is replied. */
     private static final int FOUND_MAX = 4 << 20;
@@ -26,17 +25,7 @@ final class Search {
 
     private final Call call;
     private final Collection set;
-
-    // ---- the area
-
-    private boolean hasCenter;
-    private double longitude;
-    private double latitude;
-    private boolean hasShape;
-    private boolean isBox;
-    private double width;
-    private double height;
-    private Unit unit = Unit.M;
+    private final AreaArguments area;
 
     // ---- the options
 
@@ -52,6 +41,7 @@ final class Search {
     private Search(Call call, Collection set) {
         this.call = call;
         this.set = set;
+        this.area = new AreaArguments(call, set);
     }
 
     private static @Nullable Search open(Call call, int key) {
@@ -63,7 +53,7 @@ final class Search {
 
     static void around(Call call) {
         Search search = open(call, 1);
-        if (search != null && search.readOptions(2, true) && search.isComplete()) {
+        if (search != null && search.readOptions(2, true) && search.area.requireComplete()) {
             search.run();
         }
     }
@@ -72,7 +62,7 @@ final class Search {
         Search search = open(call, 2);
         if (search != null) {
             search.store = 1;
-            if (search.readOptions(3, true) && search.isComplete()) {
+            if (search.readOptions(3, true) && search.area.requireComplete()) {
                 search.run();
             }
         }
@@ -80,7 +70,7 @@ final class Search {
 
     static void aroundPoint(Call call) {
         Search search = open(call, 1);
-        if (search != null && search.readPoint(2) && search.readRadius(4) && search.readOptions(6, false)) {
+        if (search != null && search.area.readPoint(2) && search.area.readRadius(4) && search.readOptions(6, false)) {
             search.run();
         }
     }
@@ -89,78 +79,13 @@ final class Search {
         Search search = open(call, 1);
         // For a missing key only the options are checked, which decide the kind of reply.
         if (search != null
-                && (search.set.isEmpty() || search.readMember(2) && search.readRadius(3))
+                && (search.set.isEmpty() || search.area.readMember(2) && search.area.readRadius(3))
                 && search.readOptions(5, false)) {
             search.run();
         }
     }
 
     // ---- arguments
-
-    private boolean readPoint(int i) {
-        if (!GeoCommands.isPlace(call, i)) {
-            return false;
-        }
-        longitude = number(i);
-        latitude = number(i + 1);
-        hasCenter = true;
-        return true;
-    }
-
-    private boolean readMember(int i) {
-        hasCenter = true;
-        if (set.isEmpty()) {
-            return true;
-        }
-        long entry = set.find(call.address(i), call.length(i));
-        if (entry == 0) {
-            call.reply().error(GeoErrors.NO_SUCH_PLACE);
-            return false;
-        }
-        Cell cell = Cell.ofScore(set.score(entry));
-        longitude = cell.longitude();
-        latitude = cell.latitude();
-        return true;
-    }
-
-    private double number(int i) {
-        return Numbers.parseDouble(call.address(i), call.length(i));
-    }
-
-    private boolean readRadius(int i) {
-        width = number(i);
-        height = width;
-        if (Double.isNaN(width) || width < 0) {
-            call.reply().error(Double.isNaN(width) ? GeoErrors.BAD_RADIUS : GeoErrors.NEGATIVE_RADIUS);
-            return false;
-        }
-        return readUnit(i + 1);
-    }
-
-    private boolean readBox(int i) {
-        isBox = true;
-        width = number(i) / 2;
-        height = number(i + 1) / 2;
-        if (Double.isNaN(width) || Double.isNaN(height)) {
-            call.reply().error(Double.isNaN(width) ? GeoErrors.BAD_WIDTH : GeoErrors.BAD_HEIGHT);
-            return false;
-        }
-        if (width < 0 || height < 0) {
-            call.reply().error(GeoErrors.NEGATIVE_BOX);
-            return false;
-        }
-        return readUnit(i + 2);
-    }
-
-    private boolean readUnit(int i) {
-        Unit named = Unit.of(call, i);
-        if (named == null) {
-            return false;
-        }
-        unit = named;
-        hasShape = true;
-        return true;
-    }
 
     /** @param isFree whether the options include the area, as those of GEOSEARCH do */
     private boolean readOptions(int first, boolean isFree) {
@@ -188,25 +113,11 @@ final class Search {
                 store = ++i;
             } else if (isFree && store > 0 && call.is(i, "storedist")) {
                 storesDistance = true;
-            } else if (isFree && !hasCenter && left >= 1 && call.is(i, "frommember")) {
-                if (!readMember(++i)) {
+            } else if (isFree) {
+                i = area.readOption(i);
+                if (i == 0) {
                     return false;
                 }
-            } else if (isFree && !hasCenter && left >= 2 && call.is(i, "fromlonlat")) {
-                if (!readPoint(i + 1)) {
-                    return false;
-                }
-                i += 2;
-            } else if (isFree && !hasShape && left >= 2 && call.is(i, "byradius")) {
-                if (!readRadius(i + 1)) {
-                    return false;
-                }
-                i += 2;
-            } else if (isFree && !hasShape && left >= 3 && call.is(i, "bybox")) {
-                if (!readBox(i + 1)) {
-                    return false;
-                }
-                i += 3;
             } else {
                 call.reply().error(Errors.SYNTAX);
                 return false;
@@ -230,21 +141,11 @@ final class Search {
                             + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
             return false;
         }
-        if (any && count == 0 && (!isFree || hasCenter && hasShape)) {
+        if (any && count == 0 && (!isFree || area.isComplete())) {
             call.reply().error(GeoErrors.ANY_WITHOUT_COUNT);
             return false;
         }
         return true;
-    }
-
-    private boolean isComplete() {
-        if (hasCenter && hasShape) {
-            return true;
-        }
-        call.reply()
-                .error("ERR exactly one of " + (hasCenter ? "BYRADIUS and BYBOX" : "FROMMEMBER or FROMLONLAT")
-                        + " can be specified for " + call.textToZero(0));
-        return false;
     }
 
     // ---- the search
@@ -271,15 +172,15 @@ final class Search {
     }
 
     private List<Place> find() {
-        Area area = new Area(longitude, latitude, width * unit.meters, height * unit.meters, isBox);
+        Area within = area.area();
         long limit = any ? Math.min(count, FOUND_MAX + 1L) : FOUND_MAX + 1L;
         List<Place> found = new ArrayList<>();
-        for (Cell cell : Cover.of(area)) {
+        for (Cell cell : Cover.of(within)) {
             int end = set.countBelow(cell.endScore(), false);
             for (int i = set.countBelow(cell.firstScore(), false); i < end && found.size() < limit; i++) {
                 long entry = set.entry(i);
                 Cell place = Cell.ofScore(set.score(entry));
-                double distance = area.distance(place.longitude(), place.latitude());
+                double distance = within.distance(place.longitude(), place.latitude());
                 if (distance != Area.OUTSIDE) {
                     found.add(new Place(entry, distance, place));
                 }
@@ -292,7 +193,7 @@ final class Search {
         CollectionBuffer result = call.newCollection();
         Collection to = result.begin(Record.SORTED_SET);
         for (Place place : places) {
-            double score = storesDistance ? place.distance / unit.meters : set.score(place.entry);
+            double score = storesDistance ? place.distance / area.unit().meters : set.score(place.entry);
             to.put(set.name(place.entry), set.nameLength(place.entry), score);
         }
         Stores.store(call, store, result);
@@ -308,7 +209,7 @@ final class Search {
             }
             reply.bulk(set.name(place.entry), set.nameLength(place.entry));
             if (withDistance) {
-                unit.reply(call, place.distance);
+                area.unit().reply(call, place.distance);
             }
             if (withHash) {
                 reply.integer((long) set.score(place.entry));

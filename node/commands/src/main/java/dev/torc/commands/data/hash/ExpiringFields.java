@@ -1,6 +1,7 @@
 package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.events.ChangedFields;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.memory.Memory;
 import dev.torc.settings.KeyspaceEventsSetting;
@@ -70,13 +71,9 @@ final class ExpiringFields {
                 : (long) hash.score(entry);
     }
 
-    static void tell(Call call, String event) {
-        KeyWatch.of(call.server()).tell(call, KeyspaceEventsSetting.HASH, event, call.key());
-    }
-
     /** Publishes that fields were deleted, and the hash with its last one. */
-    static void tellDeleted(Call call, Collection hash) {
-        tell(call, "hdel");
+    static void tellDeleted(Call call, Collection hash, ChangedFields fields) {
+        fields.tell(call, "hdel");
         if (hash.isEmpty()) {
             KeyWatch.of(call.server()).tell(call, KeyspaceEventsSetting.GENERIC, "del", call.key());
         }

@@ -2,6 +2,7 @@ package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.feature.events.ChangedFields;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -17,13 +18,13 @@ final class FieldExpiry {
 
     /** HEXPIRE, HPEXPIRE, HEXPIREAT and HPEXPIREAT. Fields whose time has passed are deleted. */
     static void expire(Call call, boolean seconds, boolean relative) {
+        Collection opened = HashCommands.write(call);
+        if (opened == null) {
+            return;
+        }
         long expireAtMs = FieldOptions.timeMs(call, 2, seconds, relative);
         FieldOptions options = new FieldOptions();
         if (expireAtMs == FieldOptions.INVALID || !options.parseConditions(call, CONDITIONS)) {
-            return;
-        }
-        Collection opened = HashCommands.write(call);
-        if (opened == null) {
             return;
         }
         Collection hash = opened;
@@ -32,6 +33,7 @@ final class FieldExpiry {
             Declaration.of(call).elementsChanged(options.first, options.count);
         }
         int changed = 0;
+        ChangedFields fields = ChangedFields.of(call);
         call.reply().array(options.count);
         for (int i = options.first; i < options.first + options.count; i++) {
             long entry = hash.find(call.address(i), call.length(i));
@@ -41,6 +43,7 @@ final class FieldExpiry {
                 call.reply().integer(0);
             } else {
                 changed++;
+                fields.add(call, i);
                 if (deletes) {
                     hash.remove(call.address(i), call.length(i));
                 } else {
@@ -51,10 +54,10 @@ final class FieldExpiry {
             }
         }
         if (changed > 0 && deletes) {
-            ExpiringFields.tellDeleted(call, hash);
+            ExpiringFields.tellDeleted(call, hash, fields);
         } else if (changed > 0) {
             ExpiringFields.store(call, opened, hash);
-            ExpiringFields.tell(call, "hexpire");
+            fields.tell(call, "hexpire");
         }
     }
 
@@ -70,11 +73,12 @@ final class FieldExpiry {
     }
 
     static void persist(Call call) {
-        Collection hash = hasFields(call) ? HashCommands.write(call) : null;
-        if (hash == null) {
+        Collection hash = HashCommands.write(call);
+        if (hash == null || !hasFields(call)) {
             return;
         }
         boolean changed = false;
+        ChangedFields fields = ChangedFields.of(call);
         call.reply().array(call.count() - 4L);
         for (int i = 4; i < call.count(); i++) {
             long entry = hash.find(call.address(i), call.length(i));
@@ -83,18 +87,19 @@ final class FieldExpiry {
             } else {
                 hash.expireAt(call.address(i), call.length(i), Kind.NEVER);
                 changed = true;
+                fields.add(call, i);
                 call.reply().integer(1);
             }
         }
         if (changed) {
-            ExpiringFields.tell(call, "hpersist");
+            fields.tell(call, "hpersist");
         }
     }
 
     /** HTTL, HPTTL, HEXPIRETIME and HPEXPIRETIME. Seconds are rounded up. */
     static void timeToLive(Call call, boolean seconds, boolean absolute) {
-        Collection hash = hasFields(call) ? HashCommands.read(call) : null;
-        if (hash == null) {
+        Collection hash = HashCommands.read(call);
+        if (hash == null || !hasFields(call)) {
             return;
         }
         call.reply().array(call.count() - 4L);

@@ -23,6 +23,9 @@ final class FieldOptions {
     /** The condition, in lower case; empty for none. */
     String condition = "";
 
+    /** Valkey's condition of HSETEX on the hash itself: "nx", "xx", or empty for none. */
+    String keyCondition = "";
+
     /** When fields shall expire, Unix milliseconds, or {@link Record#NEVER}. */
     long expireAtMs = Record.NEVER;
 
@@ -66,6 +69,12 @@ final class FieldOptions {
                     return false;
                 }
                 i += time < 0 ? 1 : 2;
+            } else if (!conditions.isEmpty() && (call.is(i, "nx") || call.is(i, "xx"))) {
+                if (!keyCondition.isEmpty() && !call.is(i, keyCondition)) {
+                    call.reply().error(Errors.SYNTAX);
+                    return false;
+                }
+                keyCondition = call.is(i++, "nx") ? "nx" : "xx";
             } else if (found >= 0) {
                 if (!condition.isEmpty()) {
                     call.reply().error(HashErrors.FNX_AND_FXX);

@@ -2,6 +2,7 @@ package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.feature.events.ChangedFields;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -14,8 +15,8 @@ final class FieldsWithExpiry {
     /** Replies with values, and gives their fields a time or takes it away. */
     static void get(Call call) {
         FieldOptions options = new FieldOptions();
-        Collection opened = options.parse(call, "persist", List.of(), 1) ? HashCommands.write(call) : null;
-        if (opened == null) {
+        Collection opened = HashCommands.write(call);
+        if (opened == null || !options.parse(call, "persist", List.of(), 1)) {
             return;
         }
         Collection hash = opened;
@@ -25,6 +26,7 @@ final class FieldsWithExpiry {
             Declaration.of(call).elementsChanged(options.first, options.count);
         }
         int changed = 0;
+        ChangedFields fields = ChangedFields.of(call);
         call.reply().array(options.count);
         for (int i = options.first; i < options.first + options.count; i++) {
             HashCommands.replyValue(call, hash, i);
@@ -35,33 +37,37 @@ final class FieldsWithExpiry {
             if (deletes) {
                 hash.remove(call.address(i), call.length(i));
                 changed++;
+                fields.add(call, i);
             } else if (hasTime || options.keeps && ExpiringFields.expireAtMs(hash, entry) != Record.NEVER) {
                 hash = ExpiringFields.of(call, hash);
                 hash.expireAt(call.address(i), call.length(i), hasTime ? options.expireAtMs : Kind.NEVER);
                 changed++;
+                fields.add(call, i);
             }
         }
         if (changed > 0 && deletes) {
-            ExpiringFields.tellDeleted(call, hash);
+            ExpiringFields.tellDeleted(call, hash, fields);
         } else if (changed > 0) {
             ExpiringFields.store(call, opened, hash);
-            ExpiringFields.tell(call, hasTime ? "hexpire" : "hpersist");
+            fields.tell(call, hasTime ? "hexpire" : "hpersist");
         }
     }
 
     static void getAndDelete(Call call) {
-        Collection hash = FieldExpiry.hasFields(call) ? HashCommands.write(call) : null;
-        if (hash == null) {
+        Collection hash = HashCommands.write(call);
+        if (hash == null || !FieldExpiry.hasFields(call)) {
             return;
         }
-        boolean changed = false;
+        ChangedFields fields = ChangedFields.of(call);
         call.reply().array(call.count() - 4L);
         for (int i = 4; i < call.count(); i++) {
             HashCommands.replyValue(call, hash, i);
-            changed |= hash.remove(call.address(i), call.length(i));
+            if (hash.remove(call.address(i), call.length(i))) {
+                fields.add(call, i);
+            }
         }
-        if (changed) {
-            ExpiringFields.tellDeleted(call, hash);
+        if (hash.changes() > 0) {
+            ExpiringFields.tellDeleted(call, hash, fields);
         }
     }
 
@@ -73,6 +79,10 @@ final class FieldsWithExpiry {
             return;
         }
         Collection hash = opened;
+        if (!options.keyCondition.isEmpty() && hash.isEmpty() != options.keyCondition.equals("nx")) {
+            call.reply().integer(0);
+            return;
+        }
         int end = options.first + 2 * options.count;
         for (int i = options.first; i < end && !options.condition.isEmpty(); i += 2) {
             if (hash.contains(call.address(i), call.length(i)) != options.condition.equals("fxx")) {
@@ -85,15 +95,17 @@ final class FieldsWithExpiry {
         if (hasTime && !deletes) {
             hash = ExpiringFields.of(call, hash);
         }
+        ChangedFields fields = ChangedFields.of(call);
         for (int i = options.first; i < end; i += 2) {
+            fields.add(call, i);
             set(call, hash, i, options, deletes);
         }
         ExpiringFields.store(call, opened, hash);
-        ExpiringFields.tell(call, "hset");
+        fields.tell(call, "hset");
         if (deletes) {
-            ExpiringFields.tellDeleted(call, hash);
+            ExpiringFields.tellDeleted(call, hash, fields);
         } else if (hasTime) {
-            ExpiringFields.tell(call, "hexpire");
+            fields.tell(call, "hexpire");
         }
         call.reply().integer(1);
     }

@@ -7,6 +7,7 @@ import dev.torc.commands.data.collection.ElementScan;
 import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.commands.data.collection.RandomElements;
+import dev.torc.commands.feature.events.ChangedFields;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
@@ -22,7 +23,7 @@ public final class HashCommands {
                 .onCollections("hsetnx", HashCommands::setNx)
                 .onCollections("hget", HashCommands::get)
                 .onCollections("hmget", HashCommands::getSeveral)
-                .onCollections("hdel", call -> Elements.remove(call, Record.HASH))
+                .onCollections("hdel", HashCommands::delete)
                 .onCollections("hlen", call -> Elements.count(call, Record.HASH))
                 .onCollections("hexists", call -> Elements.contains(call, Record.HASH))
                 .onCollections("hstrlen", HashCommands::valueLength)
@@ -86,6 +87,25 @@ public final class HashCommands {
             hash.put(call.address(2), call.length(2), call.address(3), call.length(3));
         }
         call.reply().integer(isNew ? 1 : 0);
+    }
+
+    private static void delete(Call call) {
+        Collection hash = write(call);
+        if (hash == null) {
+            return;
+        }
+        ChangedFields fields = ChangedFields.of(call);
+        int removed = 0;
+        for (int i = 2; i < call.count() && !hash.isEmpty(); i++) {
+            if (hash.remove(call.address(i), call.length(i))) {
+                fields.add(call, i);
+                removed++;
+            }
+        }
+        if (removed > 0) {
+            ExpiringFields.tellDeleted(call, hash, fields);
+        }
+        call.reply().integer(removed);
     }
 
     private static void get(Call call) {

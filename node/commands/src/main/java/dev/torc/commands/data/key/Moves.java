@@ -127,7 +127,7 @@ final class Moves {
             call.reply().integer(0);
             return;
         }
-        copyTo(call, from, record, ObjectCommand.encodingOfCopy(record), to, target);
+        copyTo(call, from, record, to, target);
         call.reply().integer(1);
     }
 
@@ -142,7 +142,7 @@ final class Moves {
         if (source.number() == target.number()) {
             source.move(call.db(), from, record, db, to, call.nowMs());
         } else {
-            copyTo(call, from, record, Record.encoding(record), to, db);
+            copyTo(call, from, record, to, db);
             source.delete(call.db(), from);
         }
         int state = target.evictionState(db, to);
@@ -150,7 +150,8 @@ final class Moves {
     }
 
     /** Copies a value. Both partitions are locked, so the source's record does not move. */
-    private static void copyTo(Call call, Key from, long record, int encoding, Key to, int db) {
+    private static void copyTo(Call call, Key from, long record, Key to, int db) {
+        int encoding = Record.encoding(record);
         long layout = Record.layout(record);
         int type = Record.type(record);
         long expireAtMs = Record.expireAtMs(record, layout);

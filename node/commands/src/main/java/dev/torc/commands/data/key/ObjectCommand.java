@@ -2,35 +2,36 @@ package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
 import dev.torc.protocol.text.Numbers;
+import dev.torc.store.CollectionView;
 import dev.torc.store.Key;
-import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.types.CollectionType;
 import dev.torc.store.types.ValueType;
+import dev.torc.values.Collection;
+import dev.torc.values.EncodingLimits;
+import dev.torc.values.Kind;
 
 /** OBJECT: shows a value's encoding and its use. */
 public final class ObjectCommand {
-    /** The longest string that Redis embeds in its object. */
-    private static final int EMBEDDED_MAX = 44;
-
-    private static final long SHARED_INTEGERS = 10_000;
+    /** Most bytes of a key and its string that Redis keeps together in one object. */
+    private static final int EMBEDDED_MAX = 41;
 
     private ObjectCommand() {}
 
     static void encoding(Call call) {
         long record = find(call);
         if (record != 0) {
-            call.reply().bulk(encodingName(record));
+            call.reply().bulk(encodingName(call, call.key(), record));
         }
     }
 
     /** Returns Redis's name for the encoding of a value like this. */
-    public static String encodingName(long record) {
+    public static String encodingName(Call call, Key key, long record) {
         if (ValueType.ofRecord(record) instanceof CollectionType type) {
-            return type.encodingName(Record.encoding(record) == Record.COMPACT);
+            return encodingName(call, key, type, record);
         }
         long layout = Record.layout(record);
         int length = Record.stringLength(record);
@@ -43,44 +44,27 @@ public final class ObjectCommand {
         if (mayBeInteger && Numbers.isLong(Record.valueAddress(record, layout), length)) {
             return "int";
         }
-        return length <= EMBEDDED_MAX ? "embstr" : "raw";
+        return key.length() + (long) length <= EMBEDDED_MAX ? "embstr" : "raw";
     }
 
+    private static String encodingName(Call call, Key key, CollectionType type, long record) {
+        if (Record.encoding(record) != Record.COMPACT) {
+            return type.encodingName(false);
+        }
+        Collection value = new CollectionView().open(call.partition(key), record);
+        EncodingLimits limits = call.keyspace().encodingLimits();
+        if (type.kind() == Kind.SET && limits.isIntegerSet(value)) {
+            return "intset";
+        }
+        // Earlier releases have stored lists of any length as compact ones.
+        return type.encodingName(type.kind() != Kind.LIST || limits.listFits(value, 1));
+    }
+
+    /** OBJECT REFCOUNT. No two keys share a value. */
     static void referenceCount(Call call) {
-        long record = find(call);
-        if (record != 0) {
-            call.reply().integer(referenceCount(call.keyspace(), record));
+        if (find(call) != 0) {
+            call.reply().integer(1);
         }
-    }
-
-    /**
-     * Returns the reference count that Redis reports: the greatest integer for 0 to 9999, which are shared objects
-     * there, otherwise 1. Redis shares none if the eviction policy keeps a clock in each object. Torc looks at the
-     * current policy, Redis at that of when the value was set.
-     */
-    public static int referenceCount(Keyspace keyspace, long record) {
-        boolean shared = Record.encoding(record) != Record.COPIED
-                && isSmallInteger(record)
-                && !(keyspace.memory().maxmemory() != 0
-                        && keyspace.memory().evictionPolicy().hasClockInValues());
-        return shared ? Integer.MAX_VALUE : 1;
-    }
-
-    /** Returns the encoding that a copy of this record has. */
-    static int encodingOfCopy(long record) {
-        return isSmallInteger(record) ? Record.COPIED : Record.encoding(record);
-    }
-
-    private static boolean isSmallInteger(long record) {
-        if (Record.type(record) != Record.STRING) {
-            return false;
-        }
-        long layout = Record.layout(record);
-        return encodingName(record).equals("int")
-                && Long.compareUnsigned(
-                                Numbers.parseLong(Record.valueAddress(record, layout), Record.valueLength(layout)),
-                                SHARED_INTEGERS)
-                        < 0;
     }
 
     /** OBJECT IDLETIME. The policy allkeys-tinylfu keeps no times: 0, since it is the default and clients ask. */

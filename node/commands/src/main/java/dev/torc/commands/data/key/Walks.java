@@ -37,7 +37,7 @@ final class Walks {
             call.reply().error(Errors.BAD_CURSOR);
             return;
         }
-        ScanOptions options = ScanOptions.parse(call, 2, true);
+        ScanOptions options = ScanOptions.parse(call, 2, ScanOptions.KEYS);
         if (options != null) {
             collect(call, Numbers.parseCursor(call.address(1), call.lengthToZero(1)), options);
         }
@@ -53,9 +53,6 @@ final class Walks {
             cursor = keyspace.walks().scan(call.db(), cursor, step, call.nowMs(), found);
             left -= step;
         } while (cursor != 0 && left > 0 && found.bytes < COLLECTED_BYTES_MAX);
-        if (options.type() != null) {
-            keyspace.countLookups(found.live, found.dead); // Redis looks a key up to know its type
-        }
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(Long.toUnsignedString(cursor));
@@ -79,10 +76,7 @@ final class Walks {
         final List<byte[]> keys = new ArrayList<>();
         /** Bytes of the heap that the keys take. */
         long bytes;
-        /** How many existing keys match the pattern, whatever their type. */
-        long live;
 
-        long dead;
         private final Call call;
         private final int pattern;
         private final @Nullable String type;
@@ -98,18 +92,12 @@ final class Walks {
             if (!isMatched(record)) {
                 return;
             }
-            live++;
             if (type == null || ValueType.ofRecord(record).name().equals(type)) {
                 long layout = Record.layout(record);
                 byte[] key = Memory.toArray(Record.keyAddress(record, layout), Record.keyLength(layout));
                 keys.add(key);
                 bytes += key.length + OBJECT_BYTES;
             }
-        }
-
-        @Override
-        public void expired(long record) {
-            dead += isMatched(record) ? 1 : 0;
         }
 
         private boolean isMatched(long record) {

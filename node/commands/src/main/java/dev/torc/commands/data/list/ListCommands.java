@@ -242,12 +242,16 @@ public final class ListCommands {
         if (!call.requireInteger(2)) {
             return;
         }
+        if (call.integer(2) == Long.MIN_VALUE) {
+            call.reply().error(ListErrors.NO_OPPOSITE);
+            return;
+        }
         Collection list = write(call);
         if (list == null) {
             return;
         }
         long count = call.integer(2);
-        long wanted = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
+        long wanted = count == 0 ? Long.MAX_VALUE : Math.abs(count);
         int removed = 0;
         if (count >= 0) {
             for (int i = 0; i < list.count() && removed < wanted; ) {

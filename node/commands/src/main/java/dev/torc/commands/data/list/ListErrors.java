@@ -11,4 +11,7 @@ final class ListErrors {
             "ERR RANK can't be zero: 1 begins with the first match, 2 with the second, -1 with the last one from the end on");
 
     private ListErrors() {}
+
+    static final ErrorReply NO_OPPOSITE = ErrorReply.of(
+            "ERR value is out of range, value must between " + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
 }

@@ -19,8 +19,8 @@ final class Positions {
                     return;
                 }
                 rank = call.integer(i + 1);
-                if (rank == 0) {
-                    call.reply().error(ListErrors.RANK_ZERO);
+                if (rank == 0 || rank == Long.MIN_VALUE) {
+                    call.reply().error(rank == 0 ? ListErrors.RANK_ZERO : ListErrors.NO_OPPOSITE);
                     return;
                 }
             } else if (more && call.is(i, "count")) {
@@ -52,7 +52,7 @@ final class Positions {
     private static void find(Call call, Collection list, long rank, long count, long most) {
         int size = list.count();
         long looked = most == 0 ? size : Math.min(most, size);
-        long skip = rank == Long.MIN_VALUE ? 0 : Math.abs(rank) - 1; // Redis takes the last match
+        long skip = Math.abs(rank) - 1;
         long begin = count >= 0 ? call.reply().beginDeferred() : 0;
         int found = 0;
         for (int i = 0; i < looked; i++) {

@@ -3,6 +3,7 @@ package dev.torc.commands.data.set;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.Difference;
+import dev.torc.commands.data.collection.SetOrder;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.CollectionBuffer;
@@ -28,9 +29,7 @@ final class Algebra {
             call.finish(sets, visited(operation, sets), copies -> {
                 Collection set = result(call, operation, copies).collection();
                 call.reply().set(set.count());
-                for (int i = set.next(0); i >= 0; i = set.next(i + 1)) {
-                    SetCommands.reply(call.reply(), set, set.entry(i));
-                }
+                SetOrder.forEach(set, entry -> SetCommands.reply(call.reply(), set, entry));
             });
         }
     }

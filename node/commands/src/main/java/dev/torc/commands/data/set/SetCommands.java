@@ -7,6 +7,7 @@ import dev.torc.commands.data.collection.ElementScan;
 import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.commands.data.collection.RandomElements;
+import dev.torc.commands.data.collection.SetOrder;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -99,6 +100,14 @@ public final class SetCommands {
         Collection set = read(call);
         if (set != null) {
             call.reply().set(set.count());
+            replyAll(call, set);
+        }
+    }
+
+    private static void replyAll(Call call, Collection set) {
+        if (SetOrder.needsSorting(set)) {
+            SetOrder.forEach(set, entry -> reply(call.reply(), set, entry));
+        } else {
             EntriesReply.write(call, call.key(), set, SetCommands::reply);
         }
     }
@@ -128,7 +137,7 @@ public final class SetCommands {
             call.reply().nullValue();
         }
         if (n > 1 && n == set.count()) {
-            EntriesReply.write(call, call.key(), set, SetCommands::reply);
+            replyAll(call, set);
             call.partition(call.key()).delete(call.db(), call.key());
             return;
         }

@@ -30,22 +30,21 @@ final class Combination {
     private enum Aggregate {
         SUM,
         MIN,
-        MAX;
+        MAX,
+
+        /** Sums the weights of the sets that have the member, whatever its scores are. */
+        COUNT;
 
         double of(double a, double b) {
             return switch (this) {
-                case SUM -> orZero(a + b);
+                case SUM, COUNT -> orZero(a + b);
                 case MIN -> b < a ? b : a;
                 case MAX -> b > a ? b : a;
             };
         }
     }
 
-    private record Input(Collection set, double weight) {
-        double score(long entry) {
-            return weight * (set.kind() == Kind.SORTED_SET ? set.score(entry) : 1);
-        }
-    }
+    private record Input(Collection set, double weight) {}
 
     private final Call call;
     private final Operation operation;
@@ -227,7 +226,7 @@ final class Combination {
                     Collection set = input.set;
                     for (int i = set.next(0); i >= 0; i = set.next(i + 1)) {
                         long entry = set.entry(i);
-                        double score = orZero(input.score(entry));
+                        double score = orZero(score(input, entry));
                         long found = to.find(set.name(entry), set.nameLength(entry));
                         to.putFound(
                                 found,
@@ -241,7 +240,7 @@ final class Combination {
             case DIFFERENCE -> {
                 Collection set = inputs[0].set;
                 Difference.collect(
-                        sets(), to, entry -> to.put(set.name(entry), set.nameLength(entry), inputs[0].score(entry)));
+                        sets(), to, entry -> to.put(set.name(entry), set.nameLength(entry), score(inputs[0], entry)));
             }
         }
     }
@@ -250,13 +249,13 @@ final class Combination {
         Collection least = inputs[0].set;
         for (int i = least.next(0); i >= 0; i = least.next(i + 1)) {
             long entry = least.entry(i);
-            double score = orZero(inputs[0].score(entry));
+            double score = orZero(score(inputs[0], entry));
             boolean common = true;
             for (int k = 1; k < inputs.length && common; k++) {
                 long found = inputs[k].set.find(least.name(entry), least.nameLength(entry));
                 common = found != 0;
                 if (common) {
-                    score = aggregate.of(score, inputs[k].score(found));
+                    score = aggregate.of(score, score(inputs[k], found));
                 }
             }
             if (common) {
@@ -266,6 +265,11 @@ final class Combination {
                 }
             }
         }
+    }
+
+    private double score(Input input, long entry) {
+        boolean isScored = input.set.kind() == Kind.SORTED_SET && aggregate != Aggregate.COUNT;
+        return input.weight * (isScored ? input.set.score(entry) : 1);
     }
 
     /** Returns 0 for NaN: infinity times 0, and infinities of both signs added, count as 0. */

@@ -2,11 +2,13 @@ package dev.torc.commands.data.sortedset;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.data.collection.ElementScan;
 import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.RandomElements;
 import dev.torc.commands.data.sortedset.Combination.Operation;
 import dev.torc.commands.data.sortedset.RangeCommand.By;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -99,16 +101,35 @@ public final class SortedSetCommands {
     }
 
     private static void rank(Call call, boolean fromEnd) {
-        Collection set = read(call);
-        if (set == null) {
+        boolean withScore = call.count() == 4;
+        if (call.count() > 4) {
+            call.reply().error(Rejection.wrongArity(call.spec()));
             return;
         }
-        long entry = set.find(call.address(2), call.length(2));
-        if (entry == 0) {
-            call.reply().nullValue();
+        if (withScore && !call.is(3, "withscore")) {
+            call.reply().error(Errors.SYNTAX);
+            return;
+        }
+        Collection set = read(call);
+        if (set != null) {
+            replyRank(call.reply(), set, set.find(call.address(2), call.length(2)), fromEnd, withScore);
+        }
+    }
+
+    private static void replyRank(Reply reply, Collection set, long entry, boolean fromEnd, boolean withScore) {
+        if (entry == 0 && withScore) {
+            reply.nullArray();
+        } else if (entry == 0) {
+            reply.nullValue();
         } else {
             int position = set.position(entry);
-            call.reply().integer(fromEnd ? set.count() - 1 - position : position);
+            if (withScore) {
+                reply.array(2);
+            }
+            reply.integer(fromEnd ? set.count() - 1 - position : position);
+            if (withScore) {
+                reply.doubleValue(set.score(entry));
+            }
         }
     }
 }

@@ -29,6 +29,10 @@ final class BoundedCounter {
         if (!options.parse(call)) {
             return;
         }
+        if (!options.byFloat.isFinite()) {
+            call.reply().error(INFINITE_INCREMENT);
+            return;
+        }
         long record = call.find(call.key(), Access.WRITE);
         if (record != 0 && !StringCommands.isString(call, record)) {
             return;
@@ -86,12 +90,8 @@ final class BoundedCounter {
             long layout = Record.layout(record);
             before = LongDouble.parse(Record.valueAddress(record, layout), Record.valueLength(layout));
         }
-        if (before == null || !before.isFinite() || !options.byFloat.isFinite()) {
-            call.reply()
-                    .error(
-                            before == null
-                                    ? Errors.NOT_A_FLOAT
-                                    : before.isFinite() ? INFINITE_INCREMENT : INFINITE_VALUE);
+        if (before == null || !before.isFinite()) {
+            call.reply().error(before == null ? Errors.NOT_A_FLOAT : INFINITE_VALUE);
             return;
         }
         if (!options.allows(record != 0)) {

@@ -79,6 +79,11 @@ final class Comparisons {
             call.reply().error(Rejection.wrongArity(call.spec()));
             return;
         }
+        delete(call);
+    }
+
+    /** Runs DELEX, or Valkey's DELIFEQ, which is DELEX with IFEQ and has three words. */
+    static void delete(Call call) {
         Key key = call.key();
         long record = call.count() == 2 ? call.findKey(key, Access.PEEK) : call.find(key, Access.PEEK);
         if (record == 0) {
@@ -96,6 +101,9 @@ final class Comparisons {
     }
 
     private static Outcome checkToDelete(Call call, long record) {
+        if (call.count() == 3) {
+            return StringCommands.isString(call, record) ? check(call, record, Options.IFEQ, 2) : Outcome.ERROR;
+        }
         int condition = Options.comparison(call, 2);
         if (Record.type(record) != Record.STRING) {
             call.reply().error(StringErrors.COMPARES_STRINGS);

@@ -21,6 +21,7 @@ public final class StringCommands {
                 .on("psetex", SetCommand::pSetEx)
                 .on("getset", SetCommand::getSet)
                 .on("delex", Comparisons::delEx)
+                .on("delifeq", Comparisons::delete)
                 .on("digest", Comparisons::digest)
                 .on("mget", SeveralKeys::mGet)
                 .on("mset", SeveralKeys::mSet)

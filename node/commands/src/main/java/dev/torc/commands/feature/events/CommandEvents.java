@@ -9,6 +9,8 @@ import dev.torc.store.Hasher;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.types.ValueType;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -39,6 +41,37 @@ final class CommandEvents {
                 return;
             }
         }
+    }
+
+    /** Publishes an event of a hash whose arguments from 2 on are pairs of a field and a value. */
+    void publishOfHash(String event, ChangedKey key) {
+        List<byte[]> fields = new ArrayList<>();
+        for (int i = 2; events.wantsFields() && i < arguments.count(); i += 2) {
+            fields.add(Memory.toArray(arguments.address(i), arguments.length(i)));
+        }
+        events.publishOfHash(event, key.db(), key.name(), fields);
+    }
+
+    /** Publishes that the new value of a key has replaced another, if there was one. */
+    void overwritten(ChangedKey key) {
+        FormerTypes types = run.formerTypes();
+        long record = types == null ? 0 : find(key);
+        if (types == null || record == 0) {
+            return;
+        }
+        String type = ValueType.ofRecord(record).name();
+        String before = types.replace(key.name(), type);
+        if (before != null) {
+            publish(KeyspaceEventsSetting.OVERWRITTEN, "overwritten", key);
+            if (!before.equals(type)) {
+                publish(KeyspaceEventsSetting.TYPE_CHANGED, "type_changed", key);
+            }
+        }
+    }
+
+    /** Publishes the same for the key in argument {@code i}, if the command has changed it. */
+    void overwritten(int i) {
+        changed.stream().filter(key -> isArgument(key, i)).forEach(this::overwritten);
     }
 
     boolean isArgument(ChangedKey key, int i) {

@@ -9,6 +9,7 @@ import static dev.torc.settings.KeyspaceEventsSetting.STRING;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.EventSpec;
+import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.memory.Memory;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,7 @@ final class EventNames {
     static {
         add(of -> set(of, hasExpiryOption(of)), "set");
         add(of -> set(of, true), "setex", "psetex");
+        add(of -> set(of, false), "getset");
         add(EventNames::setSeveral, "mset");
         add(EventNames::setSeveralWithExpiry, "msetex");
         add(EventNames::memcached, "memcached");
@@ -61,7 +63,7 @@ final class EventNames {
     /** Publishes the events of a command that has just run. */
     static void tell(KeyEvents events, CommandRun run) {
         switch (run.command().event()) {
-            case EventSpec.Stores event -> store(new CommandEvents(events, run), classOf(event.type()), event.name());
+            case EventSpec.Stores event -> store(new CommandEvents(events, run), event);
             case EventSpec.Takes event -> take(new CommandEvents(events, run), classOf(event.type()), event.name());
             case EventSpec.Own _ -> {}
             case null -> {
@@ -98,9 +100,27 @@ final class EventNames {
         for (ChangedKey key : of.changed) {
             if (of.isGone(key)) {
                 of.publish(GENERIC, "del", key);
+            } else if (ofClass == HASH) {
+                of.publishOfHash(event, key);
             } else {
                 of.publish(ofClass, event, key);
             }
+        }
+    }
+
+    /**
+     * Publishes the events of a command that stores. If it replaces whole values, "overwritten" comes first, but last
+     * for COPY and RESTORE.
+     */
+    private static void store(CommandEvents of, EventSpec.Stores event) {
+        int ofClass = classOf(event.type());
+        boolean replaces = of.run.command().keySpecs().stream().anyMatch(keys -> keys.has(KeyFlag.OW));
+        if (replaces && ofClass != GENERIC) {
+            of.changed.forEach(of::overwritten);
+        }
+        store(of, ofClass, event.name());
+        if (replaces && ofClass == GENERIC) {
+            of.changed.forEach(of::overwritten);
         }
     }
 
@@ -124,8 +144,9 @@ final class EventNames {
 
     private static void set(CommandEvents of, boolean withExpiry) {
         ChangedKey key = of.changed.getFirst();
-        of.publish(STRING, "set", key);
-        if (withExpiry) {
+        of.overwritten(key);
+        store(of, STRING, "set");
+        if (withExpiry && !of.isGone(key)) {
             of.publish(GENERIC, "expire", key);
         }
     }
@@ -146,6 +167,7 @@ final class EventNames {
     /** Publishes an event for each key of MSET; one that is given twice gets two. */
     private static void setSeveral(CommandEvents of) {
         for (int i = 1; i < of.arguments.count(); i += 2) {
+            of.overwritten(i);
             of.publish(STRING, "set", i);
         }
     }
@@ -154,6 +176,7 @@ final class EventNames {
         int end = 2 + 2 * of.integer(1);
         boolean expires = of.hasWord(end, "ex", "px", "exat", "pxat");
         for (int i = 2; i < end; i += 2) {
+            of.overwritten(i);
             if (expires) {
                 of.publish(GENERIC, "expire", i);
             }
@@ -176,6 +199,7 @@ final class EventNames {
     private static void rename(CommandEvents of) {
         of.publish(GENERIC, "rename_from", 1);
         of.publish(GENERIC, "rename_to", 2);
+        of.overwritten(2);
     }
 
     private static void move(CommandEvents of) {

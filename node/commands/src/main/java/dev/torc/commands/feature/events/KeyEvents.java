@@ -1,15 +1,24 @@
 package dev.torc.commands.feature.events;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.torc.commands.feature.pubsub.Message;
 import dev.torc.commands.feature.pubsub.PubSub;
 import dev.torc.memory.Memory;
 import dev.torc.settings.KeyspaceEventsSetting;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Publishes key-space events of the classes in {@code notify-keyspace-events}. Any thread. */
 public final class KeyEvents {
-    private static final int CHANNELS = KeyspaceEventsSetting.KEYSPACE | KeyspaceEventsSetting.KEYEVENT;
+    private static final int FIELD_CHANNELS = KeyspaceEventsSetting.SUBKEYSPACE
+            | KeyspaceEventsSetting.SUBKEYEVENT
+            | KeyspaceEventsSetting.SUBKEYSPACE_ITEM
+            | KeyspaceEventsSetting.SUBKEYSPACE_EVENT;
+    private static final int CHANNELS =
+            KeyspaceEventsSetting.KEYSPACE | KeyspaceEventsSetting.KEYEVENT | FIELD_CHANNELS;
 
     private final PubSub pubSub;
     private volatile int wanted;
@@ -32,8 +41,18 @@ public final class KeyEvents {
         return wanted != 0;
     }
 
+    /** Whether events of one of these classes have a chance to be heard. */
+    boolean wants(int classes) {
+        return (wanted & classes) != 0 && pubSub.hasSubscribers();
+    }
+
+    /** Whether events of hashes name their fields. */
+    boolean wantsFields() {
+        return wants(FIELD_CHANNELS) && wants(KeyspaceEventsSetting.HASH);
+    }
+
     /** Publishes the events of a command that has just run. Its keys are still locked. */
-    public void tell(CommandRun run) {
+    void tell(CommandRun run) {
         EventNames.tell(this, run);
     }
 
@@ -42,7 +61,7 @@ public final class KeyEvents {
     }
 
     /** Publishes that fields of a hash have expired, and perhaps that it is gone with them. */
-    public void fieldsExpired(int db, byte[] key, boolean isGone) {
+    void fieldsExpired(int db, byte[] key, boolean isGone) {
         publish(KeyspaceEventsSetting.HASH, "hexpired", db, key);
         if (isGone) {
             publish(KeyspaceEventsSetting.GENERIC, "del", db, key);
@@ -79,6 +98,36 @@ public final class KeyEvents {
         }
         if ((classes & KeyspaceEventsSetting.KEYEVENT) != 0) {
             pubSub.publish(Message.of(channel("__keyevent@", db, name), key));
+        }
+    }
+
+    /** Publishes an event of a hash, and then which fields it concerns. */
+    void publishOfHash(String event, int db, byte[] key, List<byte[]> fields) {
+        publish(KeyspaceEventsSetting.HASH, event, db, key);
+        if (fields.isEmpty() || !wantsFields()) {
+            return;
+        }
+        String name = new String(key, ISO_8859_1);
+        List<String> names =
+                fields.stream().map(field -> new String(field, ISO_8859_1)).toList();
+        String all = names.stream().map(KeyEvents::withLength).collect(Collectors.joining(","));
+        publishOn(KeyspaceEventsSetting.SUBKEYSPACE, "__subkeyspace@", db, name, event + "|" + all);
+        publishOn(KeyspaceEventsSetting.SUBKEYEVENT, "__subkeyevent@", db, event, withLength(name) + "|" + all);
+        if (!name.contains("\n")) { // a reader could not tell where the key ends
+            for (String field : names) {
+                publishOn(KeyspaceEventsSetting.SUBKEYSPACE_ITEM, "__subkeyspaceitem@", db, name + "\n" + field, event);
+            }
+        }
+        publishOn(KeyspaceEventsSetting.SUBKEYSPACE_EVENT, "__subkeyspaceevent@", db, event + "|" + name, all);
+    }
+
+    private static String withLength(String name) {
+        return name.length() + ":" + name;
+    }
+
+    private void publishOn(int kind, String prefix, int db, String end, String message) {
+        if ((wanted & kind) != 0) {
+            pubSub.publish(Message.of(channel(prefix, db, end.getBytes(ISO_8859_1)), message.getBytes(ISO_8859_1)));
         }
     }
 

@@ -10,6 +10,7 @@ import dev.torc.commands.feature.pubsub.PubSub;
 import dev.torc.commands.feature.tracking.ClientTracking;
 import dev.torc.commands.feature.tracking.Tracking;
 import dev.torc.memory.Memory;
+import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -140,16 +141,23 @@ public final class KeyWatch {
         }
     }
 
+    ChangedFields newChangedFields() {
+        return events.areOn() ? new ChangedFields(events) : ChangedFields.UNHEARD;
+    }
+
     /** Runs a command under its locks and announces its changes. */
     public void run(Call call, CommandHandler handler) {
         ChangedKeys changed = ChangedKeys.ofThread();
         Client client = call.client();
+        int overwrites = KeyspaceEventsSetting.OVERWRITTEN | KeyspaceEventsSetting.TYPE_CHANGED;
+        FormerTypes types = events.wants(overwrites) && call.spec().isWrite() ? new FormerTypes(call) : null;
         Client outer = changed.begin(client, call.spec());
         try {
             handler.run(call);
         } finally {
             if (!changed.keys().isEmpty()) {
-                events.tell(new CommandRun(call.spec(), call, keyspace, client.db(), call.nowMs(), changed.keys()));
+                events.tell(
+                        new CommandRun(call.spec(), call, keyspace, client.db(), call.nowMs(), changed.keys(), types));
             }
             changed.end(outer);
             if (outer == null) {

@@ -65,6 +65,7 @@ final class CommandDocsReply {
         for (CommandArgument argument : arguments) {
             boolean hasKey = argument.keySpec() >= 0;
             reply.map(2
+                    + (argument.arguments().isEmpty() ? 1 : 0)
                     + (hasKey ? 1 : 0)
                     + count(argument.token())
                     + count(argument.since())
@@ -73,6 +74,7 @@ final class CommandDocsReply {
                     + count(argument.arguments()));
             text("name", argument.name(), reply);
             text("type", argument.type(), reply);
+            text("display_text", argument.arguments().isEmpty() ? argument.displayText() : null, reply);
             if (hasKey) {
                 reply.bulk("key_spec_index");
                 reply.integer(argument.keySpec());

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.memory.MemoryRange;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -25,6 +26,7 @@ public final class DataDigest extends ValueVisitor {
     private static final byte[] FIELD_EXPIRES = "!!hexpire!!".getBytes(StandardCharsets.US_ASCII);
 
     private final MessageDigest sha1;
+    private final NativeBuffer text = NativeBuffer.automatic(Numbers.MAX_DOUBLE_LENGTH);
     private final MemoryRange part = new MemoryRange();
 
     /** The digest of the value that is being visited. */
@@ -95,7 +97,8 @@ public final class DataDigest extends ValueVisitor {
 
     @Override
     protected void scored(long name, int length, double score) {
-        pair(array(name, length), Numbers.toString(score).getBytes(StandardCharsets.US_ASCII), false);
+        int digits = Numbers.putShortDouble(text.address(), score);
+        pair(array(name, length), array(text.address(), digits), false);
     }
 
     @Override

@@ -195,9 +195,8 @@ final class DebugCommand {
             int state = partition.evictionState(call.db(), key);
             long idle = partition.evictor().idleMs(state, call.nowMs()) / 1000;
             call.reply()
-                    .simple("Value at:0x" + Long.toHexString(record) + " refcount:"
-                            + ObjectCommand.referenceCount(call.keyspace(), record) + " encoding:"
-                            + ObjectCommand.encodingName(record) + " serializedlength:" + length(record)
+                    .simple("Value at:0x" + Long.toHexString(record) + " refcount:1 encoding:"
+                            + ObjectCommand.encodingName(call, key, record) + " serializedlength:" + length(record)
                             + " lru:" + (call.nowMs() / 1000 - idle & 0xFFFFFF) + " lru_seconds_idle:" + idle);
         } finally {
             partition.unlock();

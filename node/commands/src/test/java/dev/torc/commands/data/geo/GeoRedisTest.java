@@ -26,7 +26,7 @@ class GeoRedisTest {
     @ParameterizedTest
     @ValueSource(doubles = {0.01, 5, 180})
     void searchesFindTheSamePlaces(double spread) throws IOException {
-        try (RedisServer redis = RedisServer.start(directory, "--save", "");
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "");
                 RespConnection raw = new RespConnection("127.0.0.1", redis.port());
                 CommandFixture torc = new CommandFixture()) {
             SplittableRandom random = new SplittableRandom(SEED);

@@ -30,7 +30,7 @@ class HyperLogLogRedisTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "200", "3000", "100000"})
     void stringsAreTheSameBytes(String sparseMax) throws IOException {
-        try (RedisServer redis = RedisServer.start(directory, "--save", "", "--hll-sparse-max-bytes", sparseMax);
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "", "--hll-sparse-max-bytes", sparseMax);
                 RespConnection raw = new RespConnection("127.0.0.1", redis.port());
                 CommandFixture torc = new CommandFixture()) {
             assertThat(torc.server().settings().set(List.of("hll-sparse-max-bytes", sparseMax), true))
@@ -78,7 +78,7 @@ class HyperLogLogRedisTest {
     @ParameterizedTest
     @ValueSource(ints = {10, 3000})
     void damagedOnesAreRefused(int elements) throws IOException {
-        try (RedisServer redis = RedisServer.start(directory, "--save", "");
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "");
                 RespConnection raw = new RespConnection("127.0.0.1", redis.port());
                 CommandFixture torc = new CommandFixture()) {
             SplittableRandom random = new SplittableRandom(SEED);

@@ -30,7 +30,7 @@ class ExpiredKeysTest {
     @Test
     void samplingLeavesThemWhereTheyAre() {
         for (int i = 0; i < 1000; i++) {
-            commands.run("SET", "k" + i, "v", "PXAT", "1");
+            commands.run("MSETEX", "1", "k" + i, "v", "PXAT", "1");
         }
         assertThat(commands.run("DBSIZE")).isEqualTo(":1000\r\n");
         assertThat(commands.run("GET", "k7")).isEqualTo("$-1\r\n");
@@ -39,7 +39,7 @@ class ExpiredKeysTest {
 
     @Test
     void whoAsksWhatMemoryHoldsIsShownThem() {
-        commands.run("SET", "k", "v", "PXAT", "1");
+        commands.run("MSETEX", "1", "k", "v", "PXAT", "1");
         assertThat(commands.run("MEMORY", "USAGE", "k")).startsWith(":");
         assertThat(commands.run("DBSIZE")).isEqualTo(":1\r\n");
         assertThat(sum(PartitionStats::expired)).isZero();
@@ -55,7 +55,7 @@ class ExpiredKeysTest {
             {"COPY", "k", "dead", "REPLACE"},
             {"RENAME", "k", "dead"}
         }) {
-            commands.run("SET", "dead", "v", "PXAT", "1");
+            commands.run("MSETEX", "1", "dead", "v", "PXAT", "1");
             long before = sum(PartitionStats::expired);
             commands.run(replacing);
             assertThat(sum(PartitionStats::expired))

@@ -19,9 +19,9 @@ class LookupCountsRedisTest {
     Path directory;
 
     @Test
-    void scanLooksUpWhatItAsksTheTypeOf() {
+    void scanCountsLookupsAsRedisDoes() {
         try (CommandFixture commands = new CommandFixture();
-                RedisServer redis = RedisServer.start(directory, "--save", "", "--enable-debug-command", "yes")) {
+                RedisServer redis = RedisServer.startNewer(directory, "--save", "", "--enable-debug-command", "yes")) {
             redis.command("DEBUG", "SET-ACTIVE-EXPIRE", "0");
             for (String line : List.of(
                     "SET user:1 a",

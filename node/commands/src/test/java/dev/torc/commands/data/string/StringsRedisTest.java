@@ -26,7 +26,7 @@ class StringsRedisTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void generatedCommandsGetRedissReplies(int protocol) throws IOException {
-        try (RedisServer redis = RedisServer.start(directory, "--save", "", "--proto-max-bulk-len", "1mb");
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "", "--proto-max-bulk-len", "1mb");
                 RespConnection raw = new RespConnection("127.0.0.1", redis.port());
                 CommandFixture torc = new CommandFixture()) {
             assertThat(torc.server().settings().set(List.of("proto-max-bulk-len", "1mb"), true))

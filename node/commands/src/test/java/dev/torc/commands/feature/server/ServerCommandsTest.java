@@ -130,7 +130,7 @@ class ServerCommandsTest {
 
     @Test
     void lolwutDrawsWithinItsSize() {
-        assertThat(commands.run("LOLWUT")).endsWith("Redis ver. 7.0.15\n\r\n");
+        assertThat(commands.run("LOLWUT")).endsWith("Redis ver. 8.8.0\n\r\n");
         assertThat(commands.run("LOLWUT", "VERSION", "5", "1", "1", "1").lines())
                 .hasSize(1 + 4);
         assertThat(commands.run("LOLWUT", "VERSION", "6", "1000", "1000", "1000")
