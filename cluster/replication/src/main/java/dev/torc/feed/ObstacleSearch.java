@@ -2,6 +2,7 @@ package dev.torc.feed;
 
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Downgrade;
+import dev.torc.store.CollectionView;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.Record;
@@ -42,8 +43,12 @@ public final class ObstacleSearch {
 
     private void search(Downgrade to, List<HashRange> ranges) throws BeyondLevelException {
         List<String> obstacles = new ArrayList<>();
+        CollectionView view = new CollectionView();
         HashRange.visit(keyspace, ranges, obstacles::isEmpty, (db, hash, record) -> {
             String obstacle = to.obstacle(db, Record.type(record));
+            if (obstacle == null && Record.type(record) == Record.STREAM) {
+                obstacle = to.obstacle(view.open(keyspace.partitionOf(hash), record));
+            }
             if (obstacle != null) {
                 found = hash;
                 obstacles.add(obstacle);

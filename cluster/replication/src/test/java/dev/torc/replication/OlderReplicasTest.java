@@ -136,6 +136,48 @@ class OlderReplicasTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "xadd s idmp p m * f v",
+                "xadd s idmpauto p * f v",
+                "xidmprecord s p m 1-1",
+                "xcfgset s idmp-maxsize 5",
+                "xnack s g fail ids 1 1-1",
+                "xreadgroup group g c claim 0 streams s >"
+            })
+    void theSecondLevelGetsNoProducersAndNoClaimQueue(String command) throws IOException {
+        primary.ask(XADD);
+        primary.ask("xgroup create s g 0");
+        try (OlderReplica replica = linked(FormatLevel.STREAMS)) {
+            assertThat(primary.ask(command)).startsWith("-OLDNODE").contains("format level 2 (expected: 3;");
+            OlderServers older = OlderServers.of(primary.server().state());
+            awaitTrue(() -> {
+                older.replicas(FormatLimit.NONE); // as if the replica had come while the command ran
+                return !primary.ask(command).startsWith("-");
+            });
+            assertThatThrownBy(replica::nextCause).isInstanceOf(EOFException.class);
+        }
+        try (OlderReplica late = new OlderReplica(primary, FormatLevel.STREAMS)) {
+            assertThat(late.follow()).startsWith("-OLDNODE").contains("XADD IDMP", "format level 2 (expected: 3;");
+        }
+    }
+
+    @Test
+    void aStreamWithProducersIsNotCarriedInBesideTheSecondLevel() throws IOException {
+        try (RespConnection client = new RespConnection("127.0.0.1", primary.port)) {
+            client.expect("XADD", "s", "IDMP", "p", "m", "*", "f", "v");
+            String payload = client.expect("DUMP", "s").text();
+            String effects =
+                    client.expect("ENTRY", "GET", "s").items().getFirst().text();
+            client.expect("FLUSHALL");
+            try (OlderReplica _ = linked(FormatLevel.STREAMS)) {
+                assertThat(client.call("RESTORE", "s", "0", payload).text()).startsWith("OLDNODE");
+                assertThat(client.call("ENTRY", "APPLY", "s", effects).text()).startsWith("OLDNODE");
+            }
+        }
+    }
+
     /** Level 0 stands for a replica that does not answer, and level 3 for another server at the replica's address. */
     @ParameterizedTest
     @ValueSource(ints = {0, FormatLevel.ANNOUNCED})

@@ -5,7 +5,15 @@ import dev.torc.store.Change;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
+import dev.torc.store.Record;
+import dev.torc.store.types.StreamType;
 import dev.torc.store.types.ValueType;
+import dev.torc.values.Collection;
+import dev.torc.values.CollectionHead;
+import dev.torc.values.Kind;
+import dev.torc.values.Operations;
+import dev.torc.values.View;
+import dev.torc.values.stream.Rows;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +27,7 @@ public final class Downgrade {
 
     private static final int FIRST_NOTE_MAX = 500;
 
-    private static final int LEVEL_OF_ALL_TYPES = ValueType.levelOfAll();
+    private static final int LEVEL_OF_ALL_DATA = Math.max(ValueType.levelOfAll(), FormatLevel.STREAM_EXTRAS);
 
     private final int level;
     private final Effects effects = new Effects();
@@ -35,7 +43,7 @@ public final class Downgrade {
 
     /** Returns false if the server reads all effects as they are. */
     public boolean isNeeded() {
-        return level < LEVEL_OF_ALL_TYPES;
+        return level < LEVEL_OF_ALL_DATA;
     }
 
     /** Returns the words for a key that the server cannot hold, such as {@code a stream}, or null if it can. */
@@ -45,6 +53,32 @@ public final class Downgrade {
         }
         ValueType held = ValueType.exists(type) ? ValueType.of(type) : null; // effects without a value have no type
         return held != null && held.formatLevel() > level ? held.description() : null;
+    }
+
+    /** Returns the words for a stream that the server cannot hold although it has streams, or null. */
+    public @Nullable String obstacle(Collection stream) {
+        return level < FormatLevel.STREAM_EXTRAS && Rows.hasExtras(stream) ? StreamType.WITH_EXTRAS : null;
+    }
+
+    /** Returns whether an effect gives a stream producers or a claim queue. Its value may be malformed. */
+    public static boolean hasStreamExtras(Change change) {
+        long value = change.value();
+        int length = change.valueLength();
+        if (change.type() != Record.STREAM) {
+            return false;
+        }
+        if (change.effect() == Change.Effect.SET && CollectionHead.isPacked(Kind.STREAM, value, length)) {
+            View view = new View();
+            view.of(value, length);
+            return Rows.hasExtras(new Collection(view, 0).open(Kind.STREAM, null));
+        }
+        boolean[] found = {false};
+        if (change.effect() == Change.Effect.EDIT && Operations.areWellFormed(Kind.STREAM, value, length)) {
+            Operations.visit(Kind.STREAM, value, length, (_, name, nameLength, row, rowLength) -> {
+                found[0] |= Rows.isExtra(name, nameLength, row, rowLength);
+            });
+        }
+        return found[0];
     }
 
     /** Returns the words for a note that the server cannot hold, or null if it can. */
@@ -73,9 +107,13 @@ public final class Downgrade {
     }
 
     private @Nullable String obstacle(Change change) {
-        return change.effect() == Change.Effect.NOTE
-                ? obstacle(Memory.toLatin1(change.value(), change.valueLength()))
-                : obstacle(change.db(), change.type());
+        if (change.effect() == Change.Effect.NOTE) {
+            return obstacle(Memory.toLatin1(change.value(), change.valueLength()));
+        }
+        String ofType = obstacle(change.db(), change.type());
+        return ofType == null && level < FormatLevel.STREAM_EXTRAS && hasStreamExtras(change)
+                ? StreamType.WITH_EXTRAS
+                : ofType;
     }
 
     /** Changes a copy of a frame in place, and gives it a new checksum. */

@@ -115,8 +115,8 @@ final class BlockWriter {
     }
 
     /**
-     * Serialises everything of a large entry except its key and value, and hands the block to the file's writer at
-     * once.
+     * Serialises everything of a large entry except its type, key and value, and hands the block to the file's writer
+     * at once.
      */
     private boolean saveHead(Cut.Large large, Copies from) {
         Block to = blockFor(0);
@@ -127,7 +127,6 @@ final class BlockWriter {
             long layout = Record.layout(large.record());
             long expireAtMs = Record.expireAtMs(large.record(), layout);
             head(to, large.db(), Record.extension(large.record(), layout), expireAtMs, from.largeHistory());
-            rdb.entryHead(Record.type(large.record()), Record.keyLength(layout));
             to.used = (int) (rdb.position() - to.address);
         }
         to.largeHistory = from.largeHistory();

@@ -57,26 +57,44 @@ final class FileEncoder implements Encoder {
     public void write(Block block, SnapshotSink sink) throws IOException {
         put(sink, block.address, block.used);
         Cut.Large large = block.large;
-        if (large != null) {
-            long layout = Record.layout(large.record());
-            put(sink, Record.keyAddress(large.record(), layout), Record.keyLength(layout));
-            rdb.to(block.address, Block.BYTES);
-            long value = Record.valueAddress(large.record(), layout);
+        if (large == null) {
+            return;
+        }
+        int type = Record.type(large.record());
+        long layout = Record.layout(large.record());
+        if (type == Record.STRING) {
+            rdb.to(block.address, Block.BYTES).entryHead(type, Record.keyLength(layout));
+            key(sink, large, block.address);
             if (Record.isAway(large.record())) {
                 away(sink, large, block.address);
-            } else if (Record.type(large.record()) == Record.STRING) {
-                value(sink, value, Record.valueLength(layout), block.address);
             } else {
-                Kind kind = Kind.of(Record.type(large.record()));
-                try (FrozenCollection collection = FrozenCollection.of(large, RdbWriter.isBackwards(kind), pages)) {
-                    if (kind == Kind.STREAM) {
-                        stream(sink, collection, block.address);
-                    } else {
-                        elements(sink, kind, collection, block.address);
-                    }
-                }
+                value(sink, Record.valueAddress(large.record(), layout), Record.valueLength(layout), block.address);
+            }
+            return;
+        }
+        Kind kind = Kind.of(type);
+        try (FrozenCollection collection = FrozenCollection.of(large, RdbWriter.isBackwards(kind), pages)) {
+            rdb.to(block.address, Block.BYTES);
+            if (kind == Kind.STREAM) {
+                collection.read(rows -> rdb.streamHead(streams.begin(rows), Record.keyLength(layout)));
+                key(sink, large, block.address);
+                streamPieces(sink, collection, block.address);
+                streams.beginActiveTimes();
+                streamPieces(sink, collection, block.address);
+            } else {
+                rdb.entryHead(type, Record.keyLength(layout));
+                key(sink, large, block.address);
+                elements(sink, kind, collection, block.address);
             }
         }
+    }
+
+    /** Writes the entry's head, which the block's memory holds, and then its key. */
+    private void key(SnapshotSink sink, Cut.Large large, long block) throws IOException {
+        long layout = Record.layout(large.record());
+        put(sink, block, rdb.position() - block);
+        put(sink, Record.keyAddress(large.record(), layout), Record.keyLength(layout));
+        rdb.to(block, Block.BYTES);
     }
 
     /** Writes a string that is on the SSD only. */
@@ -91,9 +109,8 @@ final class FileEncoder implements Encoder {
         }
     }
 
-    /** Writes a stream's value. Each piece is made under the partition's lock, which takes some microseconds. */
-    private void stream(SnapshotSink sink, FrozenCollection collection, long block) throws IOException {
-        streams.begin();
+    /** Writes a stream's pieces. Each piece is made under the partition's lock, which takes some microseconds. */
+    private void streamPieces(SnapshotSink sink, FrozenCollection collection, long block) throws IOException {
         boolean[] hasMore = {true};
         while (hasMore[0]) {
             collection.read(rows -> hasMore[0] = streams.next(rows));

@@ -90,7 +90,7 @@ final class RdbLoader {
             }
             ChunkWindows.View following = isLast ? window : windows.next(window, used, reader.offset());
             long summed = used - (isLast && reader.hasChecksum() ? Long.BYTES : 0);
-            decoder.reader().window(window.address(), summed, offset, false);
+            decoder.reader().items(window.address(), summed, offset);
             replay.submit(window.chunk(), window.length(), new Part(decoder, window.address(), summed));
             if (isLast) {
                 return;

@@ -88,7 +88,7 @@ class StreamReplayTest {
         if (!group.open(text, 5)) {
             stream.create();
             group.create(text, 5, StreamId.MIN, 0);
-            group.createConsumer(text, 4, NOW_MS);
+            group.createConsumer(text, 4, NOW_MS, NOW_MS);
         }
         stream.begin(1);
         stream.field(text, 4, text + 4, random.nextInt(8));

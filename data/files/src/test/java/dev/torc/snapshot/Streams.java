@@ -5,6 +5,7 @@ import dev.torc.values.Collection;
 import dev.torc.values.stream.Entry;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Producers;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.ArrayList;
@@ -34,6 +35,18 @@ final class Streams {
             String name = Memory.toLatin1(group.nameAt(i), group.nameLengthAt(i));
             group.open(i);
             groups.add(name + " " + group.lastDelivered() + " " + group.entriesRead() + consumers(group));
+            for (int at = 0; at < group.releasedCount(); at++) {
+                groups.add("released " + group.queued(group.firstQueued() + at));
+            }
+        }
+        Producers producers = stream.producers();
+        for (int i = producers.first(); i < producers.end(); i++) {
+            groups.add(Memory.toLatin1(producers.nameAt(i), producers.nameLengthAt(i)) + " " + producers.added());
+            long producer = producers.number(i);
+            for (int at = producers.firstMessage(producer, 0); at < producers.endOfMessages(producer); at++) {
+                groups.add(Memory.toLatin1(producers.messageAt(at), producers.messageLengthAt(at))
+                        + producers.entryAt(at));
+            }
         }
         return "STREAM " + stream.lastId() + " " + stream.maxDeletedId() + " " + stream.entriesAdded() + " " + entries
                 + " " + groups;
@@ -42,7 +55,9 @@ final class Streams {
     private static List<String> consumers(Group group) {
         List<String> consumers = new ArrayList<>();
         for (int i = group.firstConsumer(); i < group.endOfConsumers(); i++) {
-            consumers.add(Memory.toLatin1(group.nameAt(i), group.nameLengthAt(i)) + pending(group, group.consumer(i)));
+            consumers.add(Memory.toLatin1(group.nameAt(i), group.nameLengthAt(i))
+                    + group.activeMs(i)
+                    + pending(group, group.consumer(i)));
         }
         return consumers;
     }
@@ -69,6 +84,8 @@ final class Streams {
                 add(data, random, stream);
             } else if (choice < 14 && stream.length() > 0) {
                 stream.remove(List.of(stream.id(stream.first() + random.nextInt(stream.length()))));
+            } else if (choice == 14 && stream.entriesAdded() % 3 == 2) {
+                remember(data, random, stream);
             } else {
                 changeGroup(data, random, stream);
             }
@@ -94,12 +111,28 @@ final class Streams {
         int consumerLength = random.nextInt(7);
         long consumer = group.consumer(name, consumerLength);
         if (consumer == Group.NOBODY) {
-            group.createConsumer(name, consumerLength, Data.NOW);
+            group.createConsumer(name, consumerLength, Data.NOW, random.nextBoolean() ? Group.NEVER : Data.NOW);
         } else if (random.nextInt(30) == 0) {
             group.destroy(name, 6);
         } else {
             StreamId id = new StreamId(random.nextInt(50), 0);
             group.put(new Pending(id, consumer, Data.NOW, random.nextInt(5)));
+            if (random.nextInt(20) == 0) {
+                group.beginQueue(name, 6);
+                group.put(new Pending(id, group.released(), 0, 1));
+            }
+        }
+    }
+
+    private static void remember(Data data, SplittableRandom random, Stream stream) {
+        Producers producers = stream.producers();
+        long name = data.value("p" + random.nextInt(3) + "message" + random.nextInt(10, 99));
+        long producer = producers.find(name, 2);
+        if (producer == Producers.NONE) {
+            producer = producers.create(name, 2, new Producers.Window(60, 20));
+        }
+        if (producers.entryOf(producer, name + 2, 9, 0) == null) {
+            producers.remember(producer, name + 2, 9, stream.lastId(), 0);
         }
     }
 }

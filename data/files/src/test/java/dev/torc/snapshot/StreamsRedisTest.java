@@ -3,6 +3,7 @@ package dev.torc.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.RedisServer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,58 @@ class StreamsRedisTest {
         }
         try (RedisServer redis = RedisServer.start(directory, "--save", "", "--sanitize-dump-payload", "yes")) {
             assertThat(contents(redis)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void filesWithProducersAndReleasedEntriesGoBothWays() throws Exception {
+        TreeMap<String, Object> expected;
+        String[] again = {"XADD", "s0", "IDMP", "p", "m29", "*", "f", "v"};
+        String[] claim = {"XREADGROUP", "GROUP", "g", "c", "CLAIM", "0", "COUNT", "1", "STREAMS", "s0", ">"};
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {
+            for (int i = 0; i < 4; i++) {
+                String key = "s" + i;
+                fill(redis, key, i < 2 ? 3_000 : 10);
+                redis.text("XADD", key, "9000000000000-0", "f", "v");
+                redis.text("XCFGSET", key, "IDMP-MAXSIZE", "20");
+                for (int n = 0; n < 30; n++) {
+                    redis.text("XADD", key, "IDMP", "p", "m" + n, "*", "f", "v");
+                    redis.text("XADD", key, "IDMPAUTO", "q" + n, "*", "f", "v");
+                }
+                if (i % 2 == 0) {
+                    redis.text("XNACK", key, "g", "FAIL", "FORCE", "IDS", "2", "9000000000000-7", "9000000000000-3");
+                }
+            }
+            expected = contents(redis);
+            assertThat(redis.text("SAVE")).isEqualTo("OK");
+        }
+        try (Data data = new Data(1)) {
+            data.load(Files.readAllBytes(directory.resolve("dump.rdb")));
+            Files.write(directory.resolve("dump.rdb"), data.save(Data.PLAIN));
+        }
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "", "--sanitize-dump-payload", "yes")) {
+            assertThat(contents(redis)).isEqualTo(expected);
+            assertThat(redis.text(again)).isEqualTo("9000000000000-59");
+            assertThat(redis.text(claim)).startsWith("[[s0, [[9000000000000-7,");
+        }
+    }
+
+    /** Redis 7.0 has no active times. A file of Torc has them in a field that it skips. */
+    @Test
+    void anOlderRedisLoadsStreamsWithActiveTimes() throws Exception {
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {
+            fill(redis, "large", 3_000);
+            fill(redis, "small", 5);
+            redis.text("SAVE");
+        }
+        try (Data data = new Data(1)) {
+            data.load(Files.readAllBytes(directory.resolve("dump.rdb")));
+            Files.write(directory.resolve("dump.rdb"), data.save(Data.PLAIN));
+        }
+        assertThat(Files.readString(directory.resolve("dump.rdb"), StandardCharsets.ISO_8859_1))
+                .contains("torc-active");
+        try (RedisServer redis = RedisServer.start(directory, "--save", "")) {
+            assertThat(contents(redis)).containsOnlyKeys("large", "small");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.torc.memory.CheckedMode;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Change.Effect;
+import dev.torc.values.Collection;
 import dev.torc.values.Operations;
 import dev.torc.values.ShortScores;
 import org.jspecify.annotations.Nullable;
@@ -214,12 +215,14 @@ final class ChangeReporter {
     }
 
     /** Reports that a collection was changed: by a command, or because fields have expired. */
-    void edit(int db, Key key, int type, int sizeBefore, Operations operations, int count, Cause cause) {
+    void edit(int db, Key key, int type, int sizeBefore, Operations operations, Collection edited, Cause cause) {
         if (cause == Cause.COMMAND) {
-            count(db, key);
-            stats.addChanges(count - 1);
-        } else {
+            stats.addChanges(edited.countedChanges());
+        }
+        if (edited.changesContents() || sizeBefore == Change.MISSING || edited.isEmpty()) {
             tell(db, key.hash(), key.address(), key.length(), cause);
+        } else if (listener != null) {
+            listener.detailsChanged(db, key.hash(), key.address(), key.length());
         }
         ChangeSink sink = keyspace.sink();
         if (sink != null) {

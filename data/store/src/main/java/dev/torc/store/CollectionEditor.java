@@ -77,7 +77,7 @@ public final class CollectionEditor implements AutoCloseable {
         }
         long record = space.record();
         if (collection.changes() > 0) {
-            partition.reporter().edit(db, key, type, sizeBefore, log, collection.changes(), cause);
+            partition.reporter().edit(db, key, type, sizeBefore, log, collection, cause);
         }
         log.clear();
         if (collection.isEmpty()) {

@@ -14,6 +14,9 @@ public final class FormatLevel {
     /** The first level that a server announces. The managers keep a cluster's users and functions. */
     public static final int ANNOUNCED = 3;
 
+    /** The level from which streams have producers and claim queues. */
+    public static final int STREAM_EXTRAS = ANNOUNCED;
+
     /** The level of this version. */
     public static final int CURRENT = ANNOUNCED;
 

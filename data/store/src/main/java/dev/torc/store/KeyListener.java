@@ -13,6 +13,12 @@ public interface KeyListener {
     /** Called when a key is being changed. The address is valid only during the call. */
     void changed(int db, long hash, long key, int keyLength, Cause cause);
 
+    /**
+     * Called instead of {@link #changed} when only a stream's groups, producers or counters change. As in Redis, that
+     * neither breaks WATCH nor invalidates copies. Only the listener receives this.
+     */
+    default void detailsChanged(int db, long hash, long key, int keyLength) {}
+
     /** Called when a key without a record gets one. {@link #changed} follows. Only observers receive this. */
     default void added(int db, long key, int keyLength) {}
 

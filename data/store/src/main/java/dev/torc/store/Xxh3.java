@@ -3,8 +3,8 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 
 /**
- * XXH3 with 64 bits, seed 0 and the default secret: the digest that Redis shows of strings, so that clients can compute
- * it too.
+ * XXH3 with seed 0 and the default secret. With 64 bits it is the digest that Redis shows of strings, so that clients
+ * can compute it too.
  *
  * <p>Source: the algorithm's specification, <i>xxHash fast digest algorithm</i>, github.com/Cyan4973/xxHash,
  * doc/xxhash_spec.md.
@@ -46,7 +46,69 @@ public final class Xxh3 {
         if (length <= 128) {
             return upTo128(at, length);
         }
-        return length <= MIDDLE_MAX ? upTo240(at, length) : longer(at, length);
+        return length <= MIDDLE_MAX ? upTo240(at, length) : merged(lanes(at, length), 11, length * PRIME64_1);
+    }
+
+    /** A hash of 128 bits. */
+    public record Wide(long low, long high) {}
+
+    /** Returns the 128-bit hash of at least 4 bytes. */
+    public static Wide wide(long at, int length) {
+        if (length < 4) {
+            throw new IllegalArgumentException("length " + length + " (expected: at least 4)");
+        }
+        if (length <= 16) {
+            return length <= 8 ? wideUpTo8(at, length) : wideUpTo16(at, length);
+        }
+        if (length > MIDDLE_MAX) {
+            long[] lanes = lanes(at, length);
+            return new Wide(
+                    merged(lanes, 11, length * PRIME64_1),
+                    merged(lanes, SECRET_BYTES - STRIPE - 11, ~(length * PRIME64_2)));
+        }
+        Wide sum = new Wide(length * PRIME64_1, 0);
+        if (length <= 128) {
+            for (int i = (length - 1) / 32; i >= 0; i--) {
+                sum = mixedTwice(sum, at + 16L * i, at + length - 16L * (i + 1), 32 * i);
+            }
+        } else {
+            for (int i = 0; i < length / 32; i++) {
+                sum = mixedTwice(sum, at + 32L * i, at + 32L * i + 16, i < 4 ? 32 * i : 32 * (i - 4) + 3);
+                sum = i == 3 ? new Wide(avalanche(sum.low), avalanche(sum.high)) : sum;
+            }
+            sum = mixedTwice(sum, at + length - 16, at + length - 32, 136 - 17 - 16);
+        }
+        return new Wide(
+                avalanche(sum.low + sum.high),
+                -avalanche(sum.low * PRIME64_1 + sum.high * PRIME64_4 + length * PRIME64_2));
+    }
+
+    private static Wide wideUpTo8(long at, int length) {
+        long both = (Memory.getInt(at) & 0xFFFFFFFFL) + ((long) Memory.getInt(at + length - 4) << 32);
+        long keyed = both ^ secret(16) ^ secret(24);
+        long factor = PRIME64_1 + ((long) length << 2);
+        long low = keyed * factor;
+        long high = Math.unsignedMultiplyHigh(keyed, factor) + (low << 1);
+        low ^= high >>> 3;
+        low = (low ^ low >>> 35) * PRIME_MX2;
+        return new Wide(low ^ low >>> 28, avalanche(high));
+    }
+
+    private static Wide wideUpTo16(long at, int length) {
+        long last = Memory.getLong(at + length - 8);
+        long keyed = Memory.getLong(at) ^ last ^ secret(32) ^ secret(40);
+        last ^= secret(48) ^ secret(56);
+        long high = Math.unsignedMultiplyHigh(keyed, PRIME64_1) + last + (last & 0xFFFFFFFFL) * (PRIME32_2 - 1);
+        long low = (keyed * PRIME64_1 + ((long) (length - 1) << 54)) ^ Long.reverseBytes(high);
+        return new Wide(
+                avalanche(low * PRIME64_2), avalanche(Math.unsignedMultiplyHigh(low, PRIME64_2) + high * PRIME64_2));
+    }
+
+    /** Mixes two runs of 16 bytes into both halves of a sum. */
+    private static Wide mixedTwice(Wide sum, long first, long second, int secretAt) {
+        return new Wide(
+                (sum.low + mixed(first, secretAt)) ^ (Memory.getLong(second) + Memory.getLong(second + 8)),
+                (sum.high + mixed(second, secretAt + 16)) ^ (Memory.getLong(first) + Memory.getLong(first + 8)));
     }
 
     private static long upTo16(long at, int length) {
@@ -98,7 +160,7 @@ public final class Xxh3 {
         return avalanche(sum + mixed(at + length - 16, 136 - 17));
     }
 
-    private static long longer(long at, int length) {
+    private static long[] lanes(long at, int length) {
         long[] lanes = {
             PRIME32_3, PRIME64_1, PRIME64_2, PRIME64_3, PRIME64_4, PRIME32_2, PRIME64_5, PRIME32_1,
         };
@@ -111,9 +173,14 @@ public final class Xxh3 {
             }
         }
         accumulate(lanes, at + length - STRIPE, SECRET_BYTES - STRIPE - 7);
-        long sum = length * PRIME64_1;
+        return lanes;
+    }
+
+    private static long merged(long[] lanes, int secretAt, long start) {
+        long sum = start;
         for (int i = 0; i < 4; i++) {
-            sum += foldedProduct(lanes[2 * i] ^ secret(11 + 16 * i), lanes[2 * i + 1] ^ secret(19 + 16 * i));
+            sum += foldedProduct(
+                    lanes[2 * i] ^ secret(secretAt + 16 * i), lanes[2 * i + 1] ^ secret(secretAt + 8 + 16 * i));
         }
         return avalanche(sum);
     }

@@ -33,9 +33,17 @@ import org.jspecify.annotations.Nullable;
  * or to those of a few nodes of about 1 KB in a large one.
  */
 public final class Collection extends CollectionCursor {
+    /** Lowest first byte of the name of a stream's entry. Rows with lower ones hold groups and other details. */
+    public static final int STREAM_ENTRY_MIN = 16;
+
     private @Nullable Operations log;
     private boolean changed;
     private int changes;
+    private boolean changesContents;
+
+    /** The sum of {@link #countAs}, or -1. */
+    private int counted;
+
     private int longestAdded;
     private boolean hasAddedText;
 
@@ -57,6 +65,8 @@ public final class Collection extends CollectionCursor {
         log = to;
         changed = false;
         changes = 0;
+        changesContents = false;
+        counted = -1;
         longestAdded = 0;
         hasAddedText = false;
         openHead(of);
@@ -84,6 +94,25 @@ public final class Collection extends CollectionCursor {
     /** Returns the number of changes since {@link #open}. */
     public int changes() {
         return changes;
+    }
+
+    /** Returns whether a change since {@link #open} concerns more than a stream's details, such as its groups. */
+    public boolean changesContents() {
+        return changesContents;
+    }
+
+    private void noteName(long name, int length) {
+        changesContents |= kind != Kind.STREAM || length == 0 || Memory.getUnsignedByte(name) >= STREAM_ENTRY_MIN;
+    }
+
+    /** Adds to the number of changes that users are told, for a command whose {@link #changes} mean nothing to them. */
+    public void countAs(int more) {
+        counted = Math.max(0, counted) + more;
+    }
+
+    /** Returns the number of changes for {@code rdb_changes_since_last_save}. */
+    public int countedChanges() {
+        return counted < 0 ? changes : counted;
     }
 
     /**
@@ -256,8 +285,7 @@ public final class Collection extends CollectionCursor {
     }
 
     /**
-     * Replaces the value of a stream's row by one of the same length. This is not journaled, so replicas do not hear of
-     * it.
+     * Replaces the first bytes of the value of a stream's row. This is not journaled, so replicas do not hear of it.
      */
     public void overwrite(long name, int length, long value, int valueLength) {
         space.own();
@@ -487,6 +515,7 @@ public final class Collection extends CollectionCursor {
             ownMember(score, bytes, code);
         }
         changes++;
+        noteName(name, length);
         if (log != null) {
             // No failure is possible from here on. Log before removing, as the name may lie in the entry.
             log.remove(name, length);
@@ -586,6 +615,8 @@ public final class Collection extends CollectionCursor {
         if (entries == 0) {
             return;
         }
+        long last = kind == Kind.STREAM ? entry(from + entries - 1) : 0;
+        noteName(last == 0 ? 0 : name(last), last == 0 ? 0 : nameLength(last));
         reserveLog(0);
         space.own();
         forgetPositions();
@@ -654,6 +685,7 @@ public final class Collection extends CollectionCursor {
 
     private void note(int operation, int position, double score, long name, int length, long value, int valueLength) {
         changes++;
+        noteName(name, length);
         if (log != null) {
             long to = log.entry(operation, position, (int) kind.form.sizeFor(length, valueLength));
             kind.form.write(to, score, name, length, value, valueLength);

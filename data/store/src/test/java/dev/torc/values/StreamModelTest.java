@@ -8,11 +8,17 @@ import dev.torc.values.stream.Entry;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamCheck;
 import dev.torc.values.stream.StreamId;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +46,12 @@ class StreamModelTest {
     private static final class ModelGroup {
         StreamId delivered = StreamId.MIN;
         final TreeMap<String, TreeMap<StreamId, Long>> consumers = new TreeMap<>();
+
+        /** The entries that were given back, the first one first. */
+        final Set<StreamId> released = new LinkedHashSet<>();
+
+        /** The pending entries that have a consumer, in the order of their deliveries; null without a claim queue. */
+        @Nullable Set<StreamId> queue;
     }
 
     @AfterEach
@@ -68,6 +80,7 @@ class StreamModelTest {
                 log.clear();
                 for (Collection each : List.of(replica, rows)) {
                     each.check();
+                    assertThat(new StreamCheck().problem(each)).isEmpty();
                     stream.open(each);
                     compare();
                 }
@@ -144,7 +157,7 @@ class StreamModelTest {
         long number = group.consumer(consumer.address(), consumer.length());
         assertThat(number != 0).isEqualTo(model.consumers.containsKey(consumerKey));
         if (number == 0) {
-            number = group.createConsumer(consumer.address(), consumer.length(), 1);
+            number = group.createConsumer(consumer.address(), consumer.length(), 1, Group.NEVER);
             model.consumers.put(consumerKey, new TreeMap<>());
         }
         int choice = random.nextInt(100);
@@ -153,7 +166,7 @@ class StreamModelTest {
             groups.remove(key);
         } else if (choice == 1) {
             group.removeConsumer(number, consumer.address(), consumer.length());
-            model.consumers.remove(consumerKey);
+            model.consumers.remove(consumerKey).keySet().forEach(id -> leaveQueue(model, id));
         } else if (choice < 5) {
             group.seen(number, consumer.address(), consumer.length(), 1);
         } else if (choice < 60 && entries.higherKey(model.delivered) != null) {
@@ -168,8 +181,14 @@ class StreamModelTest {
                 String other = model.consumers.lastKey();
                 Text otherName = Text.of(other);
                 deliver(model, other, group.consumer(otherName.address(), otherName.length()), id, choice);
+            } else if (choice < 73 && !key.equals("group0")) {
+                release(model, name, id);
+                model.consumers.get(consumerKey).remove(id);
+            } else if (choice < 76 && !model.released.isEmpty()) {
+                deliver(model, consumerKey, number, model.released.iterator().next(), choice);
             } else {
                 group.remove(group.pending(id));
+                leaveQueue(model, id);
                 model.consumers.get(consumerKey).remove(id);
             }
         }
@@ -179,6 +198,29 @@ class StreamModelTest {
         group.put(new Pending(id, number, 1_700_000_000_000L, times));
         model.consumers.values().forEach(pending -> pending.remove(id));
         model.consumers.get(consumer).put(id, times);
+        leaveQueue(model, id);
+        if (model.queue != null) {
+            model.queue.add(id);
+        }
+    }
+
+    private void release(ModelGroup model, Text name, StreamId id) {
+        group.beginQueue(name.address(), name.length());
+        group.put(new Pending(id, group.released(), 0, 1));
+        if (model.queue == null) {
+            TreeSet<StreamId> all = new TreeSet<>();
+            model.consumers.values().forEach(pending -> all.addAll(pending.keySet()));
+            model.queue = new LinkedHashSet<>(all);
+        }
+        leaveQueue(model, id);
+        model.released.add(id);
+    }
+
+    private static void leaveQueue(ModelGroup model, StreamId id) {
+        model.released.remove(id);
+        if (model.queue != null) {
+            model.queue.remove(id);
+        }
     }
 
     private void compare() {
@@ -221,6 +263,14 @@ class StreamModelTest {
             }
         });
         assertThat(group.endOfConsumers() - group.firstConsumer()).isEqualTo(model.consumers.size());
+        model.released.forEach(id -> expected.put(id, group.released() + " 1"));
+        List<StreamId> queue = new ArrayList<>(model.released);
+        queue.addAll(model.queue == null ? Set.of() : model.queue);
+        assertThat(IntStream.range(group.firstQueued(), group.endOfQueue())
+                        .mapToObj(group::queued)
+                        .toList())
+                .isEqualTo(queue);
+        assertThat(group.releasedCount()).isEqualTo(model.released.size());
         TreeMap<StreamId, String> found = new TreeMap<>();
         for (int i = group.firstPending(StreamId.MIN); i < group.endOfPending(); i++) {
             Pending pending = group.pending(i);

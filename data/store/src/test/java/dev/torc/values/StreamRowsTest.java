@@ -6,6 +6,8 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Producers;
+import dev.torc.values.stream.Rows;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ class StreamRowsTest {
             Text name = Text.of("group");
             group.create(name.address(), name.length(), new StreamId(MS, 0), 1);
             Text consumer = Text.of("me");
-            long number = group.createConsumer(consumer.address(), consumer.length(), MS);
+            long number = group.createConsumer(consumer.address(), consumer.length(), MS, MS + 2);
             group.put(new Pending(new StreamId(MS, 0), number, MS + 1, 3));
 
             assertThat(text(rows))
@@ -38,11 +40,40 @@ class StreamRowsTest {
                             "00 = 618bcfe56800618bcfe57b88201110101112",
                             "0101 = 020474656d7005636f756e74",
                             "0267726f7570 = 11618bcfe568001012",
-                            "03116d65 = 120068e5cf8b010000",
+                            "03116d65 = 120068e5cf8b0100000268e5cf8b010000",
                             "0412 = 6d65",
                             "0511618bcfe5680010 = 12618bcfe5680113",
                             "0612618bcfe5680010 = ",
                             "3013882011 = 010070ff");
+        }
+    }
+
+    @Test
+    void ofProducersAndClaimQueuesAreWrittenAsEver() {
+        try (PageHeap pages = new PageHeap(1 << 30);
+                Stream stream = new Stream(pages)) {
+            Collection rows = new Collection(new BufferSpace(pages), 1).open(Kind.STREAM, null);
+            stream.open(rows).create(Producers.Window.DEFAULT);
+            Text name = Text.of("g");
+            stream.group().create(name.address(), name.length(), StreamId.MIN, 0);
+            assertThat(Rows.hasExtras(rows)).isFalse();
+            stream.group().beginQueue(name.address(), name.length());
+            assertThat(Rows.hasExtras(rows)).isTrue();
+            stream.group().put(new Pending(new StreamId(5, 1), stream.group().released(), 0, 3));
+            long producer = stream.producers().create(name.address(), name.length(), new Producers.Window(1, 7));
+            Text message = Text.of("m");
+            stream.producers().remember(producer, message.address(), message.length(), new StreamId(5, 1), 0);
+
+            assertThat(text(rows))
+                    .containsExactly(
+                            "00 = 1010101010101211171110",
+                            "0267 = 1110101111",
+                            "05111511 = 11101311",
+                            "06111511 = ",
+                            "07111011 = 1511",
+                            "0867 = 12",
+                            "09126d = 23ed11",
+                            "0a1223ed11 = 15116d");
         }
     }
 

@@ -29,8 +29,6 @@ public final class NewerServersSettings extends SettingGroup {
         tuning("array-sparse-kmin", "5", "Elements below which it is stored sparsely again");
         tuning("hash-seed", "", "Seed of the hash that orders keys");
         tuning("cluster-config-save-behavior", "sync", "How nodes.conf is written");
-        tuning("stream-idmp-duration", "100", "Seconds for which ids of messages are kept");
-        tuning("stream-idmp-maxsize", "100", "Ids of messages that are kept for a producer");
         tuning("vset-force-single-threaded-execution", "no", "How vector sets are searched");
         tuning("lookahead", "16", "Commands of a client that are parsed ahead");
         tuning("prefetch-batch-max-size", "16", "Keys that are read ahead together");

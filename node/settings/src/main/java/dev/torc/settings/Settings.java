@@ -38,6 +38,7 @@ public final class Settings {
     public final ClusterSettings cluster = new ClusterSettings();
     public final RegionSettings regions = new RegionSettings();
     public final DataTypeSettings dataTypes = new DataTypeSettings();
+    public final ProducerSettings producers = new ProducerSettings();
     private final NewerServersSettings newerServers = new NewerServersSettings();
 
     private final List<SettingGroup> groups;
@@ -67,6 +68,7 @@ public final class Settings {
                 cluster,
                 regions,
                 dataTypes,
+                producers,
                 newerServers);
         for (SettingGroup group : groups) {
             for (Setting<?> setting : group.settings()) {

@@ -35,6 +35,7 @@ final class CollectionWriter {
     private long[] integers = new long[0];
 
     private @Nullable StreamPieces streams;
+    private int oldestStream = Rdb.TYPE_STREAM_2;
 
     CollectionWriter(RdbWriter out) {
         this.out = out;
@@ -48,8 +49,9 @@ final class CollectionWriter {
     int write(int type, int encoding, long value, int length) {
         Kind kind = open(Kind.of(type), value, length).kind();
         if (kind == Kind.STREAM) {
-            stream();
-            return Rdb.plainCode(kind);
+            int code = streams().begin(collection, oldestStream);
+            streamPieces();
+            return code;
         }
         boolean hasTimes = kind == Kind.EXPIRING_HASH && collection.score(collection.entry(0)) != Kind.NEVER;
         Kind written = kind == Kind.EXPIRING_HASH && !hasTimes ? Kind.HASH : kind;
@@ -102,9 +104,19 @@ final class CollectionWriter {
         return (kind.hasValue() || kind.isScored() ? 2L : 3L) * length;
     }
 
-    private void stream() {
+    /** Makes streams have at least this type, for a reader that is known to have it. */
+    void oldestStream(int code) {
+        oldestStream = code;
+    }
+
+    /** Writes the active times that the last value lacks. That value must be a stream, and still be in its place. */
+    void activeTimes() {
+        streams().beginActiveTimes();
+        streamPieces();
+    }
+
+    private void streamPieces() {
         StreamPieces pieces = streams();
-        pieces.begin();
         while (pieces.next(collection)) {
             if (pieces.isString()) {
                 out.string(pieces.address(), (int) pieces.length());

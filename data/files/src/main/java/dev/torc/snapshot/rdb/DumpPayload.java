@@ -30,11 +30,12 @@ public final class DumpPayload {
      */
     public static void write(RdbWriter writer, int type, int encoding, long value, int length, long extension) {
         long start = writer.position();
-        writer.typedValue(type, encoding, value, length);
+        int code = writer.typedValue(type, encoding, value, length);
         if (extension != 0) {
             writer.extension(extension);
         }
-        writer.footer(start, Rdb.VERSION);
+        writer.activeTimes(type); // releases look for the extension only in the first field
+        writer.footer(start, Rdb.versionFor(code));
     }
 
     /**
@@ -43,7 +44,10 @@ public final class DumpPayload {
      * @param extension the record's extension, or 0 for none
      */
     public static NativeBuffer of(int type, int encoding, PackedValue value, long extension) {
-        RdbWriter writer = new RdbWriter(false);
+        return of(new RdbWriter(false), type, encoding, value, extension);
+    }
+
+    static NativeBuffer of(RdbWriter writer, int type, int encoding, PackedValue value, long extension) {
         NativeBuffer buffer = NativeBuffer.confined(room(writer, type, value.address(), value.length()));
         try {
             write(writer.to(buffer), type, encoding, value.address(), value.length(), extension);
@@ -85,7 +89,7 @@ public final class DumpPayload {
                 names = entry.templates().withId(all, entry.offset());
             }
         }
-        long length = entry.valueEnd() - start;
+        long length = entry.valueEnd() - start + RdbWriter.ITEM_ROOM + (long) Long.BYTES * entry.activeTimes();
         for (byte[] name : names) {
             length += RdbWriter.ITEM_ROOM + name.length;
         }
@@ -107,7 +111,13 @@ public final class DumpPayload {
             if (entry.extension() != 0) {
                 writer.extension(entry.extension());
             }
-            writer.footer(buffer.address(), Math.max(entry.version(), Rdb.VERSION));
+            if (entry.activeTimes() > 0) {
+                writer.activeTimesHead(entry.activeTimes());
+                for (int i = 0; i < entry.activeTimes(); i++) {
+                    writer.word(entry.activeMs(i));
+                }
+            }
+            writer.footer(buffer.address(), Math.max(entry.version(), Rdb.versionFor(entry.code())));
             return buffer.toArray(0, (int) (writer.position() - buffer.address()));
         }
     }

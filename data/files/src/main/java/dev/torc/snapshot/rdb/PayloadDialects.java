@@ -28,18 +28,23 @@ public final class PayloadDialects {
         if (!knows(dialect, read.code()) || hasKeyMeta && !knows(dialect, Rdb.TYPE_STREAM_4)) {
             return null;
         }
+        if (read.activeTimes() > 0 && oldestStream(dialect) == Rdb.TYPE_STREAM_3) {
+            return null; // the server would skip the field, but has a type with these times
+        }
         return DumpPayload.withVersion(payload, dialect.isTorc() ? read.version() : version(dialect, read.code()));
     }
 
     /**
-     * Returns the payload of a record's value in the plainest encoding, or null if the server does not know even that.
+     * Returns the payload of a record's value in the plainest encoding that holds it, or null if the server does not
+     * know even that.
      *
      * @param extension the record's extension, or 0 for none
      * @param leftOut gets the words for what the server cannot hold
      */
     public static byte @Nullable [] write(
             int type, PackedValue value, long extension, Dialect dialect, Consumer<String> leftOut) {
-        try (NativeBuffer written = DumpPayload.of(type, Record.LARGE, value, extension)) {
+        RdbWriter writer = new RdbWriter(false).oldestStream(oldestStream(dialect));
+        try (NativeBuffer written = DumpPayload.of(writer, type, Record.LARGE, value, extension)) {
             byte[] payload = written.toArray();
             int code = payload[0];
             if (knows(dialect, code)) {
@@ -78,6 +83,10 @@ public final class PayloadDialects {
         }
     }
 
+    private static int oldestStream(Dialect dialect) {
+        return !dialect.isTorc() && knows(dialect, Rdb.TYPE_STREAM_3) ? Rdb.TYPE_STREAM_3 : Rdb.TYPE_STREAM_2;
+    }
+
     private static boolean knows(Dialect dialect, int code) {
         return switch (dialect.product()) {
             case TORC -> code <= Rdb.TYPE_ARRAY || code > Rdb.VALKEY; // as the releases do
@@ -89,7 +98,7 @@ public final class PayloadDialects {
 
     private static int version(Dialect dialect, int code) {
         return switch (dialect.product()) {
-            case TORC -> Rdb.VERSION;
+            case TORC -> Rdb.versionFor(code);
             case VALKEY -> code > Rdb.VALKEY ? Rdb.VERSION_VALKEY : Release.V7_2.rdbVersion;
             case REDIS -> Release.of(dialect).rdbVersion;
         };

@@ -140,6 +140,9 @@ final class Rdb {
      */
     static final String HIDDEN = "torc-hidden";
 
+    /** Name of a field behind a stream of {@link #TYPE_STREAM_2} that says when its consumers last got entries. */
+    static final String ACTIVE = "torc-active";
+
     static final int LENGTH_32 = 0x80;
     static final int LENGTH_64 = 0x81;
 
@@ -170,6 +173,16 @@ final class Rdb {
             case HASH -> TYPE_HASH;
             case STREAM -> TYPE_STREAM_2;
             case EXPIRING_HASH -> TYPE_HASH_EXPIRING;
+        };
+    }
+
+    /** Returns the version for a payload of Torc with this type. Servers refuse newer streams under an older one. */
+    static int versionFor(int code) {
+        return switch (code) {
+            case TYPE_STREAM_3 -> 11;
+            case TYPE_STREAM_4 -> 13;
+            case TYPE_STREAM_5 -> 14;
+            default -> VERSION;
         };
     }
 

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,13 @@ public final class RdbReader {
     private long end;
     private long base;
     private boolean last;
+    private boolean endsWithItem;
+
+    /** Where the entry's value ends. The field {@link Rdb#ACTIVE} may follow. */
+    private long valueEnd;
+
+    private long activeTimesAt;
+    private int activeTimes;
     private boolean starved;
     private int version;
 
@@ -110,6 +118,13 @@ public final class RdbReader {
         end = address + length;
         base = offset - address;
         last = isLast;
+        endsWithItem = isLast;
+    }
+
+    /** Sets a window that another reader has passed through, and that ends where one of its items ends. */
+    public void items(long address, long length, long offset) {
+        window(address, length, offset, false);
+        endsWithItem = true;
     }
 
     /** Returns the offset in the file at which the next item starts. */
@@ -297,7 +312,36 @@ public final class RdbReader {
         }
         if (!starved) {
             readValue();
+            readActiveTimes();
         }
+    }
+
+    /** Reads the field {@link Rdb#ACTIVE}, if it follows a stream. */
+    private void readActiveTimes() {
+        boolean mayFollow = code == Rdb.TYPE_STREAM_2 && (at < end || !endsWithItem);
+        if (!mayFollow || !has(1) || Memory.getUnsignedByte(at) != Rdb.AUX) {
+            return;
+        }
+        int name = Rdb.ACTIVE.length();
+        if (has(2)
+                && Memory.getByte(at + 1) == name
+                && has(2 + name)
+                && Memory.toLatin1(at + 2, name).equals(Rdb.ACTIVE)) {
+            at += 2 + name;
+            int length = (int) Math.min(length(), Record.VALUE_MAX);
+            activeTimesAt = bytes(length);
+            activeTimes = starved ? 0 : length / Long.BYTES;
+        }
+    }
+
+    /** Returns for how many consumers the field {@link Rdb#ACTIVE} behind the entry's stream has a time. */
+    int activeTimes() {
+        return activeTimes;
+    }
+
+    /** Returns the time of one of the {@link #activeTimes}. */
+    long activeMs(int consumer) {
+        return Memory.getLong(activeTimesAt + (long) Long.BYTES * Objects.checkIndex(consumer, activeTimes));
     }
 
     private boolean isKeyMeta(int opcode) {
@@ -325,6 +369,12 @@ public final class RdbReader {
     /** Reads a string, or skips a collection. {@link CollectionReader} can then read the collection. */
     private void readValue() {
         collection = at;
+        activeTimes = 0;
+        passValue();
+        valueEnd = at;
+    }
+
+    private void passValue() {
         switch (code) {
             case Rdb.TYPE_STRING -> string(value, Record.VALUE_MAX);
             case Rdb.TYPE_LIST_QUICKLIST -> pass(1, 0);
@@ -483,7 +533,7 @@ public final class RdbReader {
 
     /** Returns the address in the window at which the entry's value ends. */
     long valueEnd() {
-        return at;
+        return valueEnd;
     }
 
     /** Describes a value that Torc cannot store. */
@@ -567,10 +617,12 @@ public final class RdbReader {
             throw new RdbFormatException("the payload ends within what starts", 0);
         }
         extension = 0;
+        readActiveTimes();
         if (at < end && unsignedByte() == Rdb.AUX) {
             string(key, Record.KEY_MAX);
             string(field, Record.VALUE_MAX);
             extension = starved ? 0 : extensionIn(field);
+            readActiveTimes();
         }
     }
 

@@ -195,12 +195,35 @@ public final class RdbWriter {
         long code = at++;
         string(key, keyLength);
         target.putByte(code, value(type, encoding, value, valueLength));
+        activeTimes(type);
     }
 
-    /** Writes the type's code and the value, as DUMP has them. */
-    void typedValue(int type, int encoding, long value, int length) {
-        long code = at++;
-        target.putByte(code, value(type, encoding, value, length));
+    /** Writes the type's code and the value, as DUMP has them. Returns the code. */
+    int typedValue(int type, int encoding, long value, int length) {
+        long head = at++;
+        int code = value(type, encoding, value, length);
+        target.putByte(head, code);
+        return code;
+    }
+
+    /** Makes streams have at least this type, for a reader that is known to have it. */
+    RdbWriter oldestStream(int code) {
+        collections.oldestStream(code);
+        return this;
+    }
+
+    /** Writes the field {@link Rdb#ACTIVE}, if the last value is a stream that needs it. */
+    void activeTimes(int type) {
+        if (type == Record.STREAM) {
+            collections.activeTimes();
+        }
+    }
+
+    /** Begins the field {@link Rdb#ACTIVE}. The caller writes the times. */
+    void activeTimesHead(int consumers) {
+        target.putByte(at++, Rdb.AUX);
+        shortText(Rdb.ACTIVE);
+        length((long) Long.BYTES * consumers);
     }
 
     /** Ends a payload of DUMP that began at {@code start} with a version and the checksum. */
@@ -232,6 +255,12 @@ public final class RdbWriter {
     /** Writes the type and the key's length. The caller then writes the key's bytes and the value. */
     public void entryHead(int type, int keyLength) {
         target.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : Rdb.plainCode(Kind.of(type)));
+        length(keyLength);
+    }
+
+    /** Writes the head of a stream's entry, with the code that {@link StreamPieces#begin} has returned. */
+    public void streamHead(int code, int keyLength) {
+        target.putByte(at++, code);
         length(keyLength);
     }
 

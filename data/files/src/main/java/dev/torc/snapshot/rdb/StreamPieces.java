@@ -8,16 +8,22 @@ import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 
 /**
- * Encodes a stream's value as redis-server 7.0 writes it, in pieces. This object's memory holds one piece at a time.
- * The stream may be unlocked between two pieces, but it must not change.
+ * Encodes a stream's value as Redis writes it, in pieces. This object's memory holds one piece at a time. The stream
+ * may be unlocked between two pieces, but it must not change.
  *
  * <pre>
  * number of blocks; of each: its first id (16 bytes), a {@link StreamBlock}
  * length; last, first and greatest deleted id; entries added
  * number of groups; of each: name, last delivered id, entries read,
  *    number of pending entries; of each: id (16 bytes), time of delivery (8 bytes), deliveries
- *    number of consumers; of each: name, time when last seen (8 bytes), number of pending entries, their ids
+ *    number of consumers; of each: name, time when last seen (8 bytes), from Redis 7.2 on when last active (8 bytes),
+ *       number of pending entries, their ids
+ *    from Redis 8.8 on: number of entries that were given back, their ids
+ * from Redis 8.6 on: {@link ProducerPieces}
  * </pre>
+ *
+ * <p>A stream gets the oldest type that holds it, so that as many servers as possible can read it. Active times alone
+ * are no reason for a newer type: they follow in a field that other servers skip, see {@link #beginActiveTimes}.
  */
 public final class StreamPieces {
     private static final int ENTRIES_MAX = 100;
@@ -42,6 +48,12 @@ public final class StreamPieces {
         PENDING,
         CONSUMER,
         CONSUMER_PENDING,
+        RELEASED_COUNT,
+        RELEASED,
+        WINDOW,
+        PRODUCERS,
+        ACTIVE_HEAD,
+        ACTIVE,
         END
     }
 
@@ -49,11 +61,19 @@ public final class StreamPieces {
     private final Group group = new Group(stream);
     private final StreamBlock block = new StreamBlock();
     private final RdbWriter out = new RdbWriter(false);
+    private final ProducerPieces producers = new ProducerPieces(stream.producers(), this::to);
     private NativeBuffer memory = NativeBuffer.EMPTY;
     private long length;
     private boolean isString;
     private Step step = Step.END;
     private int blockEntries;
+    private int code;
+
+    /** The number of consumers that were written. */
+    private int consumers;
+
+    /** Whether a consumer was written without its active time, which differs from the time when it was seen. */
+    private boolean lacksActiveTimes;
 
     /** Position of the next entry to write. */
     private int entry;
@@ -74,9 +94,31 @@ public final class StreamPieces {
         return room;
     }
 
-    /** Starts again with the first piece. */
-    public void begin() {
+    /** Starts again with the first piece. Returns the code of the type in which the stream is written. */
+    public int begin(Collection rows) {
+        return begin(rows, Rdb.TYPE_STREAM_2);
+    }
+
+    /** @param oldestCode the stream is written in no older type than this */
+    int begin(Collection rows, int oldestCode) {
+        stream.open(rows);
+        code = stream.producers().areUsed() ? Rdb.TYPE_STREAM_4 : oldestCode;
+        for (int i = Group.first(stream), end = Group.end(stream); i < end; i++) {
+            code = group.open(i).releasedCount() > 0 ? Rdb.TYPE_STREAM_5 : code;
+        }
+        consumers = 0;
+        lacksActiveTimes = false;
         step = Step.START;
+        return code;
+    }
+
+    /**
+     * Goes on after the value's last piece with the field {@link Rdb#ACTIVE}, if the value lacks active times. It has 8
+     * bytes for each consumer, in their order.
+     */
+    public void beginActiveTimes() {
+        step = lacksActiveTimes ? Step.ACTIVE_HEAD : Step.END;
+        lacksActiveTimes = false;
     }
 
     /** Writes the next piece to {@link #address}. Returns false if there is none. */
@@ -96,6 +138,21 @@ public final class StreamPieces {
             case PENDING -> pending();
             case CONSUMER -> consumer();
             case CONSUMER_PENDING -> consumerPending();
+            case RELEASED_COUNT -> releasedCount();
+            case RELEASED -> released();
+            case WINDOW -> {
+                producers.begin();
+                finish(Step.PRODUCERS);
+            }
+            case PRODUCERS -> finish(producers.next() ? Step.PRODUCERS : Step.END);
+            case ACTIVE_HEAD -> {
+                to(HEAD_BYTES).activeTimesHead(consumers);
+                groupPosition = Group.first(stream);
+                consumer = 0;
+                consumerEnd = 0;
+                finish(Step.ACTIVE);
+            }
+            case ACTIVE -> activeTimes();
             case END -> {
                 return false;
             }
@@ -116,12 +173,12 @@ public final class StreamPieces {
         return length;
     }
 
-    private void to(long bytes) {
+    private RdbWriter to(long bytes) {
         if (memory.size() < bytes) {
             memory = NativeBuffer.automatic(bytes + bytes / 2);
         }
-        out.to(memory);
         isString = false;
+        return out.to(memory);
     }
 
     private void finish(Step next) {
@@ -175,7 +232,8 @@ public final class StreamPieces {
     }
 
     private void nextGroup() {
-        finish(groupPosition == Group.end(stream) ? Step.END : Step.GROUP);
+        Step behind = code >= Rdb.TYPE_STREAM_4 ? Step.WINDOW : Step.END;
+        finish(groupPosition == Group.end(stream) ? behind : Step.GROUP);
     }
 
     private void name(int position) {
@@ -217,6 +275,8 @@ public final class StreamPieces {
     private void nextConsumer() {
         if (consumer < consumerEnd) {
             finish(Step.CONSUMER);
+        } else if (code == Rdb.TYPE_STREAM_5) {
+            finish(Step.RELEASED_COUNT);
         } else {
             groupPosition++;
             nextGroup();
@@ -227,6 +287,12 @@ public final class StreamPieces {
         name(consumer);
         group.open(groupPosition);
         out.word(group.seenMs(consumer));
+        if (code >= Rdb.TYPE_STREAM_3) {
+            out.word(group.activeMs(consumer));
+        } else {
+            lacksActiveTimes |= group.activeMs(consumer) != group.seenMs(consumer);
+        }
+        consumers++;
         pending = group.firstPendingOf(group.consumer(consumer), StreamId.MIN);
         pendingEnd = group.endOfPendingOf(group.consumer(consumer));
         out.length(pendingEnd - pending);
@@ -244,5 +310,38 @@ public final class StreamPieces {
             consumer++;
             nextConsumer();
         }
+    }
+
+    private void releasedCount() {
+        pending = group.open(groupPosition).firstQueued();
+        pendingEnd = pending + group.releasedCount();
+        to(HEAD_BYTES).length(pendingEnd - pending);
+        finish(Step.RELEASED);
+    }
+
+    private void released() {
+        to(PENDING * PENDING_BYTES);
+        for (int left = PENDING; left > 0 && pending < pendingEnd; left--) {
+            id(group.queued(pending++));
+        }
+        if (pending < pendingEnd) {
+            finish(Step.RELEASED);
+        } else {
+            groupPosition++;
+            nextGroup();
+        }
+    }
+
+    private void activeTimes() {
+        to(PENDING * Long.BYTES);
+        if (consumer == consumerEnd) {
+            consumer = group.open(groupPosition++).firstConsumer();
+            consumerEnd = group.endOfConsumers();
+        }
+        for (int left = PENDING; left > 0 && consumer < consumerEnd; left--) {
+            out.word(group.activeMs(consumer++));
+            consumers--;
+        }
+        finish(consumers > 0 ? Step.ACTIVE : Step.END);
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
 import dev.torc.store.Record;
@@ -8,6 +9,8 @@ import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Producers;
+import dev.torc.values.stream.Producers.Window;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 
@@ -25,6 +28,9 @@ final class StreamReader implements AutoCloseable {
     /** Walks through the shared names for one entry. */
     private final PackedStrings entryNames = new PackedStrings();
 
+    /** The number of the stream's consumers that were read. */
+    private int consumers;
+
     StreamReader(PageHeap pages) {
         this.stream = new Stream(pages);
         this.group = new Group(stream);
@@ -35,6 +41,7 @@ final class StreamReader implements AutoCloseable {
     void read(RdbReader from, Collection to) {
         stream.open(to);
         stream.create();
+        consumers = 0;
         for (long left = from.length(); left > 0; left--) {
             from.string(string, Record.VALUE_MAX);
             require(string.length() == 2 * Long.BYTES);
@@ -54,6 +61,9 @@ final class StreamReader implements AutoCloseable {
         }
         for (long left = from.length(); left > 0; left--) {
             group(from);
+        }
+        if (from.code() >= Rdb.TYPE_STREAM_4) {
+            producers(from);
         }
     }
 
@@ -124,6 +134,7 @@ final class StreamReader implements AutoCloseable {
         from.string(string, Record.VALUE_MAX);
         long name = string.decoded(scratch);
         require(!group.open(name, string.length()));
+        byte[] groupName = from.code() == Rdb.TYPE_STREAM_5 ? Memory.toArray(name, string.length()) : new byte[0];
         StreamId last = id(from);
         long read = from.code() == Rdb.TYPE_STREAM ? stream.entriesUpTo(last) : from.number();
         group.create(name, string.length(), last, read);
@@ -138,7 +149,7 @@ final class StreamReader implements AutoCloseable {
             pending -= consumer(from);
         }
         if (from.code() == Rdb.TYPE_STREAM_5) {
-            pending -= givenBack(from);
+            pending -= released(from, groupName);
         }
         require(pending == 0); // all pending entries belong to exactly one consumer
     }
@@ -148,25 +159,23 @@ final class StreamReader implements AutoCloseable {
         long name = string.decoded(scratch);
         require(group.consumer(name, string.length()) == Group.NOBODY);
         long seenMs = Memory.getLong(from.bytes(Long.BYTES));
-        if (from.code() >= Rdb.TYPE_STREAM_3) {
-            from.bytes(
-                    Long.BYTES); // skips the time at which the consumer last got entries, which Redis 7.0 does not have
-        }
-        long consumer = group.createConsumer(name, string.length(), seenMs);
+        long activeMs = from.code() >= Rdb.TYPE_STREAM_3
+                ? Memory.getLong(from.bytes(Long.BYTES))
+                : consumers < from.activeTimes() ? from.activeMs(consumers) : seenMs;
+        consumers++;
+        long consumer = group.createConsumer(name, string.length(), seenMs, activeMs);
         return pendingOf(consumer, from.length(), from);
     }
 
-    /**
-     * Reads pending entries that no consumer has any more. Here each pending entry has one, so they get a consumer
-     * without a name, as XPENDING of Redis shows them: XCLAIM and XAUTOCLAIM find them.
-     */
-    private long givenBack(RdbReader from) {
+    /** Reads the ids of the pending entries that were given back, in the order in which that happened. */
+    private long released(RdbReader from, byte[] groupName) {
         long count = from.length();
-        if (count == 0) {
-            return 0;
+        if (count > 0) {
+            try (NativeBuffer name = NativeBuffer.copyOf(groupName)) {
+                group.beginQueue(name.address(), groupName.length);
+            }
         }
-        long nobody = group.consumer(0, 0);
-        return pendingOf(nobody == Group.NOBODY ? group.createConsumer(0, 0, 0) : nobody, count, from);
+        return pendingOf(group.released(), count, from);
     }
 
     /** Reads the ids of a consumer's pending entries. */
@@ -176,9 +185,45 @@ final class StreamReader implements AutoCloseable {
             if (before == null || before.consumer() != Group.NOBODY) {
                 throw damaged();
             }
-            group.put(new Pending(before.id(), consumer, before.deliveredMs(), before.deliveries()), before);
+            long deliveredMs = consumer == group.released() ? 0 : before.deliveredMs();
+            group.put(new Pending(before.id(), consumer, deliveredMs, before.deliveries()), before);
         }
         return pending;
+    }
+
+    // ---- producers
+
+    private void producers(RdbReader from) {
+        long durationS = from.number();
+        long maxSize = from.number();
+        require(Window.isValid(durationS, maxSize));
+        Window window = new Window((int) durationS, (int) maxSize);
+        Producers producers = stream.producers();
+        for (long left = from.length(); left > 0; left--) {
+            from.string(string, Record.VALUE_MAX);
+            long name = string.decoded(scratch);
+            require(producers.find(name, string.length()) == Producers.NONE);
+            messages(from, producers.create(name, string.length(), window));
+        }
+        long added = from.number();
+        long duplicates = from.number();
+        if (!producers.areUsed() && added == 0 && duplicates == 0 && window.equals(Window.DEFAULT)) {
+            stream.create(window); // Redis writes all this for each stream, and such a one fits older formats
+            return;
+        }
+        if (!producers.areUsed()) {
+            producers.configure(window);
+        }
+        producers.count(added, duplicates);
+    }
+
+    private void messages(RdbReader from, long producer) {
+        for (long left = from.length(); left > 0; left--) {
+            from.string(string, Record.VALUE_MAX);
+            long message = string.decoded(scratch);
+            require(stream.producers().entryOf(producer, message, string.length(), 0) == null);
+            stream.producers().remember(producer, message, string.length(), id(from), 0);
+        }
     }
 
     private static void require(boolean good) {

@@ -5,6 +5,7 @@ import dev.torc.values.Collection;
 import dev.torc.values.stream.Entry;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Producers;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.io.IOException;
@@ -17,7 +18,8 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * Writes the commands that build a stream. No command sets a consumer's idle time, so it begins anew.
+ * Writes the commands that build a stream. No command sets a consumer's times or counts duplicates, so these begin
+ * anew.
  *
  * <p>An entry can be pending although it was deleted, but XCLAIM takes only entries that exist. So placeholders stand
  * in for such entries until the groups are whole.
@@ -26,12 +28,17 @@ final class StreamCommands {
     private final Stream stream;
     private final BuildCommands to;
     private final int version;
+
+    /** Whether the server has XNACK and XIDMPRECORD. */
+    private final boolean hasExtras;
+
     private final NavigableSet<StreamId> placeholders = new TreeSet<>();
 
     StreamCommands(Collection rows, BuildCommands to) {
         this.stream = new Stream().open(rows);
         this.to = to;
         this.version = to.dialect().version();
+        this.hasExtras = to.dialect().product() == Dialect.Product.REDIS && version >= 808;
     }
 
     void write() throws IOException {
@@ -40,6 +47,7 @@ final class StreamCommands {
         for (int i = Group.first(stream); i < Group.end(stream); i++) {
             group(i);
         }
+        producers();
         removePlaceholders();
         if (version >= 700) {
             to.command(
@@ -61,6 +69,15 @@ final class StreamCommands {
                 StreamId id = group.pending(at).id();
                 if (!stream.contains(id)) {
                     placeholders.add(id);
+                }
+            }
+        }
+        Producers producers = stream.producers();
+        for (int i = producers.first(); hasExtras && i < producers.end(); i++) {
+            long producer = producers.number(i);
+            for (int at = producers.firstMessage(producer, 0); at < producers.endOfMessages(producer); at++) {
+                if (!stream.contains(producers.entryAt(at))) {
+                    placeholders.add(producers.entryAt(at));
                 }
             }
         }
@@ -100,7 +117,7 @@ final class StreamCommands {
         } else {
             to.command("XGROUP CREATE", name, group.lastDelivered());
         }
-        Map<Long, byte[]> consumers = new HashMap<>();
+        Map<Long, byte[]> consumers = new HashMap<>(Map.of(group.released(), new byte[0]));
         for (int i = group.firstConsumer(); i < group.endOfConsumers(); i++) {
             long number = group.consumer(i);
             byte[] consumer = nameAt(group, i);
@@ -113,6 +130,12 @@ final class StreamCommands {
         }
         for (int at = group.firstPending(StreamId.MIN), end = group.endOfPending(); at < end; at++) {
             Pending entry = group.pending(at);
+            if (entry.consumer() == group.released()) {
+                if (hasExtras) {
+                    continue;
+                }
+                to.leaveOut("the marks of XNACK, whose entries get a consumer without a name");
+            }
             to.command(
                     "XCLAIM",
                     name,
@@ -126,11 +149,38 @@ final class StreamCommands {
                     "JUSTID",
                     "FORCE");
         }
+        for (int at = group.firstQueued(), end = at + group.releasedCount(); hasExtras && at < end; at++) {
+            Pending entry = Objects.requireNonNull(group.pending(group.queued(at)));
+            to.command("XNACK", name, "FAIL", "IDS", 1, entry.id(), "RETRYCOUNT", entry.deliveries(), "FORCE");
+        }
+    }
+
+    private void producers() throws IOException {
+        Producers producers = stream.producers();
+        if (!producers.areUsed()) {
+            return;
+        }
+        if (!hasExtras) {
+            to.leaveOut("the idempotent ids and settings of a stream");
+            return;
+        }
+        Producers.Window window = producers.window(Producers.Window.DEFAULT);
+        to.command("XCFGSET", "IDMP-DURATION", window.durationS(), "IDMP-MAXSIZE", window.maxSize());
+        for (int i = producers.first(); i < producers.end(); i++) {
+            long producer = producers.number(i);
+            byte[] name = bytes(producers.nameAt(i), producers.nameLengthAt(i));
+            for (int at = producers.firstMessage(producer, 0); at < producers.endOfMessages(producer); at++) {
+                byte[] message = bytes(producers.messageAt(at), producers.messageLengthAt(at));
+                to.command("XIDMPRECORD", name, message, producers.entryAt(at));
+            }
+        }
     }
 
     private static byte[] nameAt(Group group, int position) {
-        int length = group.nameLengthAt(position);
-        long name = group.nameAt(position);
+        return bytes(group.nameAt(position), group.nameLengthAt(position));
+    }
+
+    private static byte[] bytes(long name, int length) {
         return new MemoryRange().set(name, length).toArray(name, length);
     }
 

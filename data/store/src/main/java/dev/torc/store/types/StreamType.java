@@ -14,6 +14,9 @@ import java.io.IOException;
 public final class StreamType extends CollectionType {
     public static final StreamType TYPE = new StreamType();
 
+    /** The words for a stream that {@linkplain dev.torc.values.stream.Rows#hasExtras needs format level 3}. */
+    public static final String WITH_EXTRAS = "a stream that XADD IDMP, XCFGSET, XNACK or XREADGROUP CLAIM has used";
+
     private StreamType() {
         super(Kind.STREAM, "stream", "a stream", FormatLevel.STREAMS, 6, "stream", "stream");
     }
@@ -40,7 +43,10 @@ public final class StreamType extends CollectionType {
         new StreamCommands(value, to).write();
     }
 
-    /** Leaves out times and counters. Redis's replicas have other ones than their primary, and Redis 6 lacks some. */
+    /**
+     * Leaves out times and counters. Redis's replicas have other ones than their primary, and Redis 6 lacks some. The
+     * messages of producers count as such, because each server frees the expired ones at its own time.
+     */
     private static void visitGroup(Group group, int position, ValueVisitor visitor) {
         visitor.detail(group.nameAt(position), group.nameLengthAt(position));
         visitor.detail(group.lastDelivered());
@@ -54,6 +60,9 @@ public final class StreamType extends CollectionType {
             for (int at = first; at < end; at++) {
                 visitor.detail(group.idOfPendingOf(at));
             }
+        }
+        for (int at = group.firstQueued(), end = at + group.releasedCount(); at < end; at++) {
+            visitor.detail(group.queued(at));
         }
     }
 

@@ -19,7 +19,7 @@ import dev.torc.values.Varints;
  */
 public final class Entry {
     /** Lowest first byte of an entry's name. The names of other rows start with lower bytes. */
-    static final int KIND = 1 << 4;
+    static final int KIND = Collection.STREAM_ENTRY_MIN;
 
     private static final int DIGITS_MAX = 24;
 

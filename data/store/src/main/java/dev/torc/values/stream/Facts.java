@@ -4,7 +4,7 @@ import dev.torc.values.Collection;
 
 /**
  * Data about a stream, in addition to its entries. The stream's first row stores all fields of this class as numbers,
- * in their order.
+ * in their order. It ends early if the stream has no window for producers, or never had a producer.
  *
  * <p>Adding an entry changes none of them. The last id is that of the last entry, and the number of entries ever added
  * is the number of present entries plus {@link #removed}.
@@ -26,10 +26,31 @@ final class Facts {
     /** Number of entries that were added and later deleted or trimmed. */
     long removed;
 
-    /** The number that the newest group or consumer got. Numbers are never reused. */
+    /** The number that the newest group, consumer or producer got. Numbers are never reused. */
     long given;
 
+    /** The two numbers of the {@link Producers.Window}; 0 if the stream has none. */
+    int durationS;
+
+    int maxSize;
+
+    /** Whether the row has the two counters of {@link Producers}. Only then may the stream have producers. */
+    boolean hasProducers;
+
+    long messages;
+    long duplicates;
+
+    void window(Producers.Window window) {
+        durationS = window.durationS();
+        maxSize = window.maxSize();
+    }
+
     void read(Collection rows) {
+        durationS = 0;
+        maxSize = 0;
+        hasProducers = false;
+        messages = 0;
+        duplicates = 0;
         if (rows.isEmpty()) {
             base = 0;
             last = StreamId.MIN;
@@ -41,7 +62,9 @@ final class Facts {
         if (!StreamCheck.hasFacts(rows)) {
             throw StreamCheck.broken("its first row is missing");
         }
-        long at = rows.value(rows.entry(0));
+        long row = rows.entry(0);
+        long at = rows.value(row);
+        long end = at + rows.valueLength(row);
         base = Numbers.get(at);
         at += Numbers.size(at);
         last = Entry.id(at);
@@ -50,11 +73,28 @@ final class Facts {
         at = Entry.behindId(at);
         removed = Numbers.get(at);
         given = Numbers.get(at + Numbers.size(at));
+        at = Numbers.skip(at, 2);
+        if (at < end) {
+            durationS = (int) Numbers.get(at);
+            maxSize = (int) Numbers.get(at + Numbers.size(at));
+            at = Numbers.skip(at, 2);
+        }
+        if (at < end) {
+            hasProducers = true;
+            messages = Numbers.get(at);
+            duplicates = Numbers.get(at + Numbers.size(at));
+        }
     }
 
     void write(Collection rows, RowBytes name, RowBytes value) {
         name.begin(KIND);
         value.begin().number(base).id(last).id(deleted).number(removed).number(given);
+        if (durationS != 0) {
+            value.number(durationS).number(maxSize);
+        }
+        if (hasProducers) {
+            value.number(messages).number(duplicates);
+        }
         rows.put(name.address(), name.length(), value.address(), value.length());
     }
 

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A consumer group, stored in rows of a {@link Stream}. {@link #open} points this object at one group after another.
  * Consumers and pending entries have positions in the rows, which are valid until the next change.
+ *
+ * <p>A group's <em>claim queue</em> has its pending entries in the order of their deliveries, behind those that were
+ * given back. It costs a third row for each entry, so a group has none until {@link #beginQueue}.
  */
 public final class Group {
     /** Value of {@link #entriesRead} if the number is not known. */
@@ -15,19 +18,26 @@ public final class Group {
     /** Stands for a missing consumer. Real consumers have numbers from 1 on. */
     public static final long NOBODY = 0;
 
+    /** The active time of a consumer that never got an entry. */
+    public static final long NEVER = -1;
+
     static final int KIND = 2;
     static final int CONSUMER = 3;
     static final int CONSUMER_NAME = 4;
     static final int PENDING = 5;
     static final int PENDING_OF = 6;
+    static final int QUEUED = 7;
 
     private final Stream stream;
+    private final Timeline queue;
+    private boolean hasQueue;
     private long number;
     private StreamId lastDelivered = StreamId.MIN;
     private long entriesRead;
 
     public Group(Stream stream) {
         this.stream = stream;
+        this.queue = new Timeline(stream, QUEUED);
     }
 
     private Collection rows() {
@@ -36,25 +46,6 @@ public final class Group {
 
     private int rank(RowBytes name) {
         return stream.rank(name);
-    }
-
-    private long find(RowBytes name) {
-        return rows().find(name.address(), name.length());
-    }
-
-    private void put(RowBytes name, RowBytes value) {
-        rows().put(name.address(), name.length(), value.address(), value.length());
-        stream.changed();
-    }
-
-    private void remove(RowBytes name) {
-        rows().remove(name.address(), name.length());
-        stream.changed();
-    }
-
-    private void cut(int from, int to) {
-        rows().cut(from, to - from);
-        stream.changed();
     }
 
     private RowBytes named(int kind, long of) {
@@ -75,7 +66,7 @@ public final class Group {
 
     /** Opens the group with this name. Returns false if there is none. */
     public boolean open(long name, int length) {
-        long row = find(stream.name.begin(KIND).rest(name, length));
+        long row = stream.find(stream.name.begin(KIND).rest(name, length));
         if (row != 0) {
             read(row);
         }
@@ -108,11 +99,13 @@ public final class Group {
         at += Numbers.size(at);
         lastDelivered = Entry.id(at);
         entriesRead = Numbers.get(Entry.behindId(at)) - 1;
+        hasQueue = Numbers.skip(at, 3) < rows().value(row) + rows().valueLength(row);
     }
 
     /** Creates a group and opens it. There must be none with this name. */
     public void create(long name, int length, StreamId id, long read) {
         number = stream.nextNumber();
+        hasQueue = false;
         set(name, length, id, read);
     }
 
@@ -121,7 +114,8 @@ public final class Group {
         lastDelivered = id;
         entriesRead = read;
         stream.name.begin(KIND).rest(name, length);
-        put(stream.name, stream.value.begin().number(number).id(id).number(read + 1));
+        stream.value.begin().number(number).id(id).number(read + 1);
+        stream.put(stream.name, hasQueue ? stream.value.number(1) : stream.value);
     }
 
     /** Removes the open group with all that belongs to it. */
@@ -130,12 +124,14 @@ public final class Group {
         // Rows removed in the loop come after the consumers, so i stays right.
         for (int i = firstConsumer(); i < end; i++) {
             long consumer = consumer(i);
-            cut(firstPendingOf(consumer, StreamId.MIN), endOfPendingOf(consumer));
-            remove(named(CONSUMER_NAME, consumer));
+            stream.cut(firstPendingOf(consumer, StreamId.MIN), endOfPendingOf(consumer));
+            stream.remove(named(CONSUMER_NAME, consumer));
         }
-        cut(firstPending(StreamId.MIN), endOfPending());
-        cut(firstConsumer(), endOfConsumers());
-        remove(stream.name.begin(KIND).rest(name, length));
+        stream.cut(firstQueued(), endOfQueue());
+        stream.cut(firstPendingOf(released(), StreamId.MIN), endOfPendingOf(released()));
+        stream.cut(firstPending(StreamId.MIN), endOfPending());
+        stream.cut(firstConsumer(), endOfConsumers());
+        stream.remove(stream.name.begin(KIND).rest(name, length));
     }
 
     public StreamId lastDelivered() {
@@ -175,20 +171,32 @@ public final class Group {
         return Memory.getLong(value + Numbers.size(value));
     }
 
+    /** Returns when the consumer at a position last got entries, in Unix milliseconds, or {@link #NEVER}. */
+    public long activeMs(int position) {
+        long row = rows().entry(position); // a row of format level 2 has one time, which stands for both
+        return Memory.getLong(rows().value(row) + rows().valueLength(row) - Long.BYTES);
+    }
+
     /** Returns the number of the consumer with this name, or {@link #NOBODY}. */
     public long consumer(long name, int length) {
-        long row = find(named(CONSUMER, number).rest(name, length));
+        long row = stream.find(named(CONSUMER, number).rest(name, length));
         return row == 0 ? NOBODY : Numbers.get(rows().value(row));
     }
 
     /** Creates a consumer and returns its number. There must be none with this name. */
-    public long createConsumer(long name, int length, long nowMs) {
+    public long createConsumer(long name, int length, long seenMs, long activeMs) {
         long consumer = stream.nextNumber();
-        named(CONSUMER, number).rest(name, length);
-        put(stream.name, stream.value.begin().number(consumer).word(nowMs));
+        times(consumer, name, length, seenMs, activeMs);
         named(CONSUMER_NAME, consumer);
-        put(stream.name, stream.value.begin().rest(name, length));
+        stream.put(stream.name, stream.value.begin().rest(name, length));
         return consumer;
+    }
+
+    /** Sets when a consumer last asked for entries, and when it last got some. */
+    public void times(long consumer, long name, int length, long seenMs, long activeMs) {
+        named(CONSUMER, number).rest(name, length);
+        stream.put(
+                stream.name, stream.value.begin().number(consumer).word(seenMs).word(activeMs));
     }
 
     /**
@@ -207,16 +215,19 @@ public final class Group {
         for (int left = endOfPendingOf(consumer) - first; left > 0; left--) {
             // Rows of the group stand before those of the consumer, so removing one moves the consumer's next row here.
             StreamId id = idOfPendingOf(first);
-            remove(named(PENDING, number).id(id));
+            if (hasQueue) {
+                leaveQueue(pending(id));
+            }
+            stream.remove(named(PENDING, number).id(id));
         }
-        cut(firstPendingOf(consumer, StreamId.MIN), endOfPendingOf(consumer));
-        remove(named(CONSUMER_NAME, consumer));
-        remove(named(CONSUMER, number).rest(name, length));
+        stream.cut(firstPendingOf(consumer, StreamId.MIN), endOfPendingOf(consumer));
+        stream.remove(named(CONSUMER_NAME, consumer));
+        stream.remove(named(CONSUMER, number).rest(name, length));
     }
 
     /** Finds the row with a consumer's name, for {@link #name} and {@link #nameLength}. */
     public long nameOf(long consumer) {
-        long row = find(named(CONSUMER_NAME, consumer));
+        long row = stream.find(named(CONSUMER_NAME, consumer));
         if (row == 0) {
             throw StreamCheck.broken("the name of a consumer is missing");
         }
@@ -265,7 +276,7 @@ public final class Group {
 
     /** Returns the group's pending entry with this id, or null. */
     public @Nullable Pending pending(StreamId id) {
-        long row = find(named(PENDING, number).id(id));
+        long row = stream.find(named(PENDING, number).id(id));
         return row == 0 ? null : pending(row);
     }
 
@@ -273,17 +284,19 @@ public final class Group {
         long name = rows().name(row) + 1;
         long at = rows().value(row);
         long time = at + Numbers.size(at);
+        long turn = Numbers.skip(time, 2);
         return new Pending(
                 Entry.id(name + Numbers.size(name)),
                 Numbers.get(at),
                 Numbers.get(time),
-                Numbers.get(time + Numbers.size(time)));
+                Numbers.get(time + Numbers.size(time)),
+                turn < rows().value(row) + rows().valueLength(row) ? Numbers.get(turn) : 0);
     }
 
     /** Adds a pending entry, or changes the one with the same id. That one may belong to another consumer. */
     public void put(Pending pending) {
         Pending before = pending(pending.id());
-        if (before != null) {
+        if (before != null || hasQueue) {
             put(pending, before);
             return;
         }
@@ -295,11 +308,16 @@ public final class Group {
 
     /** @param before the group's pending entry with the same id, or null */
     public void put(Pending pending, @Nullable Pending before) {
-        put(named(PENDING, number).id(pending.id()), valueOf(pending));
+        leaveQueue(before);
+        long turn = hasQueue
+                ? queue.add(number, timeInQueue(pending), stream.value.begin().id(pending.id()))
+                : 0;
+        RowBytes value = valueOf(pending);
+        stream.put(named(PENDING, number).id(pending.id()), turn == 0 ? value : value.number(turn));
         long owner = before == null ? NOBODY : before.consumer();
         if (owner != pending.consumer()) {
             if (owner != NOBODY) {
-                remove(named(PENDING_OF, owner).id(pending.id()));
+                stream.remove(named(PENDING_OF, owner).id(pending.id()));
             }
             putForConsumer(pending);
         }
@@ -314,12 +332,71 @@ public final class Group {
     }
 
     private void putForConsumer(Pending pending) {
-        put(named(PENDING_OF, pending.consumer()).id(pending.id()), stream.value.begin());
+        stream.put(named(PENDING_OF, pending.consumer()).id(pending.id()), stream.value.begin());
     }
 
     /** Removes a pending entry. */
     public void remove(Pending pending) {
-        remove(named(PENDING, number).id(pending.id()));
-        remove(named(PENDING_OF, pending.consumer()).id(pending.id()));
+        leaveQueue(pending);
+        stream.remove(named(PENDING, number).id(pending.id()));
+        stream.remove(named(PENDING_OF, pending.consumer()).id(pending.id()));
+    }
+
+    // ---- the claim queue
+
+    /**
+     * Returns the number that stands for the consumer of entries that were given back. It is the group's own, and has
+     * no name. Only a group that has a queue may use it, with a delivery time of 0.
+     */
+    public long released() {
+        return number;
+    }
+
+    /** Returns the number of pending entries that were given back. They are the first ones in the queue. */
+    public int releasedCount() {
+        return hasQueue ? queue.after(number, 0) - firstQueued() : 0;
+    }
+
+    public boolean hasQueue() {
+        return hasQueue;
+    }
+
+    /** Gives the group a claim queue, if it has none. This visits each pending entry. */
+    public void beginQueue(long name, int length) {
+        if (!hasQueue) {
+            hasQueue = true;
+            set(name, length, lastDelivered, entriesRead);
+            for (int at = firstPending(StreamId.MIN), end = endOfPending(); at < end; at++) {
+                Pending pending = pending(at);
+                put(pending, pending);
+            }
+        }
+    }
+
+    public int firstQueued() {
+        return queue.first(number);
+    }
+
+    public int endOfQueue() {
+        return queue.end(number);
+    }
+
+    /** Returns the id of the pending entry at a position of the queue. */
+    public StreamId queued(int position) {
+        return Entry.id(rows().value(rows().entry(position)));
+    }
+
+    private void leaveQueue(@Nullable Pending pending) {
+        if (pending != null && pending.turn() != 0) {
+            queue.remove(number, timeInQueue(pending), pending.turn());
+        }
+    }
+
+    private long timeInQueue(Pending pending) {
+        return timeInQueue(number, pending.consumer(), pending.deliveredMs());
+    }
+
+    static long timeInQueue(long group, long consumer, long deliveredMs) {
+        return consumer == group ? 0 : Math.max(0, deliveredMs) + 1;
     }
 }

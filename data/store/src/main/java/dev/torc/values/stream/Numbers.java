@@ -42,6 +42,15 @@ final class Numbers {
         return Memory.getUnsignedByte(at) >>> 4;
     }
 
+    /** Returns the address behind so many numbers. */
+    static long skip(long from, int count) {
+        long at = from;
+        for (int i = 0; i < count; i++) {
+            at += size(at);
+        }
+        return at;
+    }
+
     /** Returns whether a number has the bytes that {@link #put} gives it. */
     static boolean isShortest(long at) {
         int bytes = (Long.SIZE - Long.numberOfLeadingZeros(get(at)) + 3) / Byte.SIZE;

@@ -1,6 +1,7 @@
 package dev.torc.values.stream;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
@@ -23,16 +24,73 @@ public final class Rows {
         long end = value + valueLength;
         int kind = Memory.getUnsignedByte(name);
         return switch (kind) {
-            case Facts.KIND -> nameLength == 1 && numbers(value, end, 7) == end;
+            case Facts.KIND -> nameLength == 1 && isFacts(value, end);
             case FieldNames.KIND ->
                 nameLength == 2 && isNumberOfNames(Memory.getByte(name + 1)) && fieldNames(value, end) == end;
-            case Group.KIND -> numbers(value, end, 4) == end;
-            case Group.CONSUMER -> numbers(name + 1, nameEnd, 1) != BAD && numbers(value, end, 1) == end - Long.BYTES;
+            case Group.KIND -> numbers(value, end, 4) == end || numbers(value, end, 5) == end;
+            case Group.CONSUMER -> numbers(name + 1, nameEnd, 1) != BAD && areTimes(numbers(value, end, 1), end);
             case Group.CONSUMER_NAME -> numbers(name + 1, nameEnd, 1) == nameEnd;
-            case Group.PENDING -> numbers(name + 1, nameEnd, 3) == nameEnd && numbers(value, end, 3) == end;
+            case Group.PENDING -> numbers(name + 1, nameEnd, 3) == nameEnd && isPending(name, value, end);
             case Group.PENDING_OF -> numbers(name + 1, nameEnd, 3) == nameEnd && valueLength == 0;
+            case Group.QUEUED -> isInTimeline(name, nameEnd) && numbers(value, end, 2) == end;
+            case Producers.KIND -> numbers(value, end, 1) == end && isCounted(value);
+            case Producers.MESSAGE_NAME -> numbers(name + 1, nameEnd, 1) != BAD && numbers(value, end, 2) == end;
+            case Producers.MESSAGE ->
+                isInTimeline(name, nameEnd) && isCounted(Numbers.skip(name + 1, 1)) && numbers(value, end, 2) != BAD;
             default -> numbers(name, nameEnd, 2) == nameEnd && valueLength > 0 && isEntry(value, end);
         };
+    }
+
+    private static boolean isFacts(long value, long end) {
+        long window = numbers(value, end, 7);
+        return window == end
+                || (numbers(window, end, 2) == end || numbers(window, end, 4) == end)
+                        && Producers.Window.isValid(Numbers.get(window), Numbers.get(Numbers.skip(window, 1)));
+    }
+
+    private static boolean areTimes(long from, long end) {
+        return end - from == Long.BYTES || end - from == 2 * Long.BYTES;
+    }
+
+    /** An entry that was given back has its group's number for a consumer, and must stand in the claim queue. */
+    private static boolean isPending(long name, long value, long end) {
+        long turn = numbers(value, end, 3);
+        return turn == end
+                ? Numbers.get(value) != Numbers.get(name + 1)
+                : numbers(turn, end, 1) == end && isCounted(turn);
+    }
+
+    private static boolean isInTimeline(long name, long nameEnd) {
+        return numbers(name + 1, nameEnd, 3) == nameEnd && isCounted(Numbers.skip(name + 1, 2));
+    }
+
+    /** Returns whether a number is above 0, and far from an overflow. */
+    private static boolean isCounted(long number) {
+        return Numbers.get(number) >= 1 && Numbers.get(number) <= Producers.EXPIRY_MAX_MS;
+    }
+
+    /** Returns whether a row belongs to producers or to a claim queue, which format level 2 does not have. */
+    public static boolean isExtra(long name, int nameLength, long value, int valueLength) {
+        int kind = nameLength == 0 ? Entry.KIND : Memory.getUnsignedByte(name);
+        return switch (kind) {
+            case Facts.KIND -> numbers(value, value + valueLength, 11) != BAD;
+            case Group.KIND -> numbers(value, value + valueLength, 5) != BAD;
+            default -> kind >= Group.QUEUED && kind < Entry.KIND;
+        };
+    }
+
+    /** Returns whether a stream has a row that {@link #isExtra}. Its facts and groups tell that. */
+    public static boolean hasExtras(Collection rows) {
+        for (int i = 0; i < rows.count(); i++) {
+            long row = rows.entry(i);
+            if (isExtra(rows.name(row), rows.nameLength(row), rows.value(row), rows.valueLength(row))) {
+                return true;
+            }
+            if (rows.nameLength(row) == 0 || Memory.getUnsignedByte(rows.name(row)) > Group.KIND) {
+                break;
+            }
+        }
+        return false;
     }
 
     private static boolean isNumberOfNames(int number) {
@@ -82,8 +140,8 @@ public final class Rows {
     }
 
     /**
-     * Records that a run of a stream's rows is added to the rows before it. A consumer and a pending entry each have a
-     * second row, which is added with the first one. So the stream is valid after each run.
+     * Records that a run of a stream's rows is added to the rows before it. A consumer, a pending entry and a
+     * producer's message have further rows, which are added with one of them. So the stream is valid after each run.
      *
      * @return the number of added rows
      */
@@ -95,8 +153,20 @@ public final class Rows {
             long name = rows.name(row);
             long value = rows.value(row);
             int kind = Memory.getUnsignedByte(name);
-            if (kind != Group.CONSUMER_NAME && kind != Group.PENDING_OF) {
-                to.put(Kind.STREAM, 0, 0, name, rows.nameLength(row), value, rows.valueLength(row));
+            if (kind == Group.CONSUMER_NAME
+                    || kind == Group.PENDING_OF
+                    || kind == Group.QUEUED
+                    || kind == Producers.MESSAGE_NAME) {
+                continue;
+            }
+            to.put(Kind.STREAM, 0, 0, name, rows.nameLength(row), value, rows.valueLength(row));
+            byte[] twin = Twins.of(rows, row);
+            if (twin != null) {
+                long rest = Numbers.skip(name + 1, 1); // the entry's id, or the message's time and turn
+                try (NativeBuffer copy = NativeBuffer.copyOf(twin)) {
+                    int restLength = (int) (name + rows.nameLength(row) - rest);
+                    to.put(Kind.STREAM, 0, 0, copy.address(), twin.length, rest, restLength);
+                }
             }
             if (kind == Group.CONSUMER || kind == Group.PENDING) {
                 long rest = name + 1 + Numbers.size(name + 1); // the consumer's name, or the entry's id

@@ -25,6 +25,7 @@ public final class Stream implements AutoCloseable {
     private final FieldNames fieldNames = new FieldNames();
     private final Entry entry = new Entry();
     private final Group group = new Group(this);
+    private final Producers producers = new Producers(this);
 
     /** Memory in which a row's name is assembled. */
     final RowBytes name;
@@ -64,7 +65,7 @@ public final class Stream implements AutoCloseable {
         return this;
     }
 
-    private Facts facts() {
+    Facts facts() {
         if (!areFactsRead) {
             facts.read(rows);
             areFactsRead = true;
@@ -90,12 +91,37 @@ public final class Stream implements AutoCloseable {
         }
     }
 
-    private void writeFacts() {
+    void writeFacts() {
         facts().write(rows, name, value);
         changed();
     }
 
-    /** Returns a number for a new group or consumer. No other one of this stream ever had it. */
+    /** Creates the stream like {@link #create()}, and sets the window in which it will remember producers' messages. */
+    public void create(Producers.Window window) {
+        facts().window(window);
+        writeFacts();
+    }
+
+    long find(RowBytes row) {
+        return rows.find(row.address(), row.length());
+    }
+
+    void put(RowBytes row, RowBytes rowValue) {
+        rows.put(row.address(), row.length(), rowValue.address(), rowValue.length());
+        changed();
+    }
+
+    void remove(RowBytes row) {
+        rows.remove(row.address(), row.length());
+        changed();
+    }
+
+    void cut(int from, int to) {
+        rows.cut(from, to - from);
+        changed();
+    }
+
+    /** Returns a number for a new group, consumer or producer. No other one of this stream ever had it. */
     long nextNumber() {
         facts().given++;
         writeFacts();
@@ -112,6 +138,10 @@ public final class Stream implements AutoCloseable {
     /** Returns the object that reads and changes this stream's groups. */
     public Group group() {
         return group;
+    }
+
+    public Producers producers() {
+        return producers;
     }
 
     private boolean hasEntries() {
@@ -258,7 +288,9 @@ public final class Stream implements AutoCloseable {
         }
         StreamId first = firstId();
         StreamId deleted = maxDeletedId();
-        if (toLast > 0 || !deleted.equals(StreamId.MIN) && deleted.compareTo(first) >= 0) {
+        if (toLast > 0
+                || !id.equals(StreamId.MIN) && id.compareTo(deleted) < 0
+                || !deleted.equals(StreamId.MIN) && deleted.compareTo(first) >= 0) {
             return Group.UNKNOWN;
         }
         int toFirst = id.compareTo(first);
@@ -301,13 +333,26 @@ public final class Stream implements AutoCloseable {
 
     /** Deletes entries. Returns how many of them existed. */
     public int remove(List<StreamId> ids) {
+        return remove(ids, true);
+    }
+
+    /** Removes entries as a part of trimming. They must exist, and their ids must ascend. */
+    public void trim(List<StreamId> ids) {
+        if (!ids.isEmpty() && id(first() + ids.size() - 1).equals(ids.getLast())) {
+            trim(ids.size());
+        } else {
+            remove(ids, false);
+        }
+    }
+
+    private int remove(List<StreamId> ids, boolean isDeletion) {
         StreamId last = lastId();
         int found = 0;
         for (StreamId id : ids) {
             if (find(id) != 0) {
                 rows.remove(name.address(), name.length());
                 changed();
-                facts().deleted = id.compareTo(facts().deleted) > 0 ? id : facts().deleted;
+                facts().deleted = isDeletion && id.compareTo(facts().deleted) > 0 ? id : facts().deleted;
                 found++;
             }
         }

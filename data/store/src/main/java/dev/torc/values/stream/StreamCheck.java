@@ -34,6 +34,9 @@ public final class StreamCheck {
                 entry(i);
             }
             groups(true);
+            for (int i = stream.rank(stream.name.begin(Group.PENDING)), end = stream.first(); i < end; i++) {
+                Twins.check(rows, rows.entry(i));
+            }
             return "";
         } catch (IllegalStateException e) {
             return String.valueOf(e.getMessage());
@@ -46,6 +49,9 @@ public final class StreamCheck {
         stream.open(rows);
         if (facts.given < 0 || facts.given > GIVEN_MAX) {
             throw broken("it has given too many numbers");
+        }
+        if (!facts.hasProducers && stream.producers().first() != stream.first()) {
+            throw broken("it has producers, but no counters for them");
         }
         int names = Group.first(stream) - 1;
         if (names > 0 && Memory.getByte(rows.name(rows.entry(names)) + 1) != names) {
@@ -75,7 +81,7 @@ public final class StreamCheck {
             requireNew(Numbers.get(stream.rows().value(stream.rows().entry(i))), numbers);
             rowsOfGroups += rowsOf(stream.group().open(i), numbers, withPending);
         }
-        if (Group.first(stream) + rowsOfGroups != stream.first()) {
+        if (Group.first(stream) + rowsOfGroups != stream.producers().first()) {
             throw broken("consumers or pending entries belong to no group");
         }
     }
@@ -88,7 +94,7 @@ public final class StreamCheck {
 
     /** Checks a group, and returns the number of rows that belong to it. */
     private int rowsOf(Group group, Set<Long> numbers, boolean withPending) {
-        int pending = 0;
+        int pending = pendingOf(group, group.released(), withPending);
         int first = group.firstConsumer();
         int end = group.endOfConsumers();
         for (int i = first; i < end; i++) {
@@ -99,19 +105,33 @@ public final class StreamCheck {
             if (length != group.nameLengthAt(i) || !Memory.equal(group.name(row), group.nameAt(i), length)) {
                 throw broken("a consumer has two names");
             }
-            int from = group.firstPendingOf(consumer, StreamId.MIN);
-            int last = group.endOfPendingOf(consumer);
-            for (int at = from; withPending && at < last; at++) {
-                Pending entry = group.pending(group.idOfPendingOf(at));
-                if (entry == null || entry.consumer() != consumer) {
-                    throw broken("a consumer has a pending entry that its group does not give it");
-                }
-            }
-            pending += last - from;
+            pending += pendingOf(group, consumer, withPending);
         }
         if (pending != group.endOfPending() - group.firstPending(StreamId.MIN)) {
             throw broken("a pending entry belongs to no consumer");
         }
-        return 1 + 2 * (end - first) + 2 * pending;
+        return 1 + 2 * (end - first) + 2 * pending + queued(group);
+    }
+
+    /** Checks the length of a group's claim queue, and returns it. */
+    static int queued(Group group) {
+        int queued = group.endOfQueue() - group.firstQueued();
+        if (queued != (group.hasQueue() ? group.endOfPending() - group.firstPending(StreamId.MIN) : 0)) {
+            throw broken("a claim queue differs from its group's pending entries");
+        }
+        return queued;
+    }
+
+    /** Counts a consumer's pending entries. */
+    private static int pendingOf(Group group, long consumer, boolean compares) {
+        int first = group.firstPendingOf(consumer, StreamId.MIN);
+        int end = group.endOfPendingOf(consumer);
+        for (int at = first; compares && at < end; at++) {
+            Pending entry = group.pending(group.idOfPendingOf(at));
+            if (entry == null || entry.consumer() != consumer) {
+                throw broken("a consumer has a pending entry that its group does not give it");
+            }
+        }
+        return end - first;
     }
 }

@@ -14,8 +14,8 @@ import java.util.Set;
 
 /**
  * Checks that operations from a client leave a valid stream valid. Adding entries, trimming, delivering and
- * acknowledging cost only the rows that they name. A new group or consumer costs all groups and consumers. Other
- * changes are rare, and get a whole {@link StreamCheck}.
+ * acknowledging cost the rows that they name, and a look at each group. A new group or consumer costs all groups and
+ * consumers. Other changes are rare, and get a whole {@link StreamCheck}.
  *
  * <p>Create the object and {@link #add} all operations before the first one is applied, and ask it after the last one.
  * Their bytes must stay where they are.
@@ -42,6 +42,9 @@ public final class StreamEditCheck {
     /** The named rows that are no entries. */
     private final List<Named> named = new ArrayList<>();
 
+    /** The names of the rows that were {@link Twins} of named ones before the operations. */
+    private final List<byte[]> twins = new ArrayList<>();
+
     private final int firstBefore;
 
     /** @param rows a valid stream */
@@ -57,6 +60,11 @@ public final class StreamEditCheck {
             }
             if (kind(name) < Entry.KIND) {
                 named.add(new Named(name, nameLength, numberIn(rows, name, nameLength)));
+                long row = rows.find(name, nameLength);
+                byte[] twin = row == 0 ? null : Twins.of(rows, row);
+                if (twin != null) {
+                    twins.add(twin);
+                }
             } else {
                 entries.add(new Named(name, nameLength, 0));
             }
@@ -113,6 +121,7 @@ public final class StreamEditCheck {
             }
             entries(rows);
             pending(rows);
+            twins(rows);
             return "";
         } catch (IllegalStateException e) {
             return String.valueOf(e.getMessage());
@@ -128,6 +137,26 @@ public final class StreamEditCheck {
         for (Named row : entries) {
             if (rows.find(row.name, row.length) != 0) {
                 check.entry(rows.rank(0, row.name, row.length));
+            }
+        }
+    }
+
+    private void twins(Collection rows) {
+        for (Named row : named) {
+            long found = rows.find(row.name, row.length);
+            if (found != 0) {
+                Twins.check(rows, found);
+            }
+        }
+        for (byte[] name : twins) {
+            long found = Twins.find(rows, name);
+            if (found != 0) {
+                Twins.check(rows, found);
+            }
+        }
+        if (named.stream().anyMatch(row -> kind(row.name) == Group.KIND || kind(row.name) == Group.PENDING)) {
+            for (int i = Group.first(stream), end = Group.end(stream); i < end; i++) {
+                StreamCheck.queued(stream.group().open(i));
             }
         }
     }
@@ -150,8 +179,10 @@ public final class StreamEditCheck {
             if (found != 0) {
                 long consumer = kind == Group.PENDING ? Numbers.get(rows.value(found)) : owner;
                 balance.merge(new Held(consumer, id), -sign(kind), Integer::sum);
-                if (kind == Group.PENDING && members.add(List.of(owner, consumer))) {
+                if (kind == Group.PENDING && consumer != owner && members.add(List.of(owner, consumer))) {
                     requireMember(rows, owner, consumer);
+                } else if (kind == Group.PENDING && consumer == owner && members.add(List.of(owner, owner))) {
+                    requireGroup(owner);
                 }
             }
         }
@@ -162,6 +193,15 @@ public final class StreamEditCheck {
 
     private static int sign(int kind) {
         return kind == Group.PENDING ? 1 : -1;
+    }
+
+    private void requireGroup(long number) {
+        for (int i = Group.first(stream), end = Group.end(stream); i < end; i++) {
+            if (stream.group().open(i).released() == number) {
+                return;
+            }
+        }
+        throw StreamCheck.broken("a pending entry belongs to no group");
     }
 
     private void requireMember(Collection rows, long group, long consumer) {

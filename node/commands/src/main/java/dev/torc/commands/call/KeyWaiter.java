@@ -1,6 +1,5 @@
 package dev.torc.commands.call;
 
-import dev.torc.protocol.reply.ErrorReply;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface KeyWaiter {
     /**
-     * Called when a key has got a value of the awaited type, before anybody else sees it.
+     * Called when a key has got a value of the awaited type, before anybody else sees it. If the command
+     * {@link #needsKey}, it is also called when the value has gone.
      *
      * @param key the argument with the key's name
      * @return whether the command has replied. If false, it must have written and changed nothing, and it waits on
@@ -17,11 +17,35 @@ public interface KeyWaiter {
     boolean ready(Call call, int key);
 
     /**
-     * Returns what the client hears when a key was deleted, expired or got a value of another type; null: it waits on.
-     * Expired keys are noticed within a second.
+     * Returns whether the command ends when a key is deleted, expires or gets a value of another type. Expired keys are
+     * noticed within a second.
      */
-    default @Nullable ErrorReply errorWithoutKey() {
-        return null;
+    default boolean needsKey() {
+        return false;
+    }
+
+    /** Returns the kind of error that ends the command without its key, or null unless it {@link #needsKey}. */
+    default @Nullable String errorWithoutKey() {
+        return needsKey() ? "NOGROUP" : null;
+    }
+
+    /** Returns whether time alone can make the command ready, see {@link #dueMs}. */
+    default boolean canBecomeDue() {
+        return false;
+    }
+
+    /** Returns when the command must be {@linkplain #again tried again}, in Unix milliseconds. Needs no lock. */
+    default long dueMs() {
+        return Long.MAX_VALUE;
+    }
+
+    /**
+     * Called when the command is due, or a key that it needs has expired. It replies, or begins to wait again.
+     *
+     * @param mayRun false while writes are held back; the command must then wait again, and be due at once
+     */
+    default void again(Call call, boolean mayRun) {
+        timeOver(call);
     }
 
     /**

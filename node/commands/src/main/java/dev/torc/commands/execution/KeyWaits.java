@@ -1,6 +1,7 @@
 package dev.torc.commands.execution;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.KeyWaiter;
 import dev.torc.commands.call.KeyWaiting;
 import dev.torc.commands.call.ServerState;
@@ -8,6 +9,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.feature.interest.BlockedClients;
 import dev.torc.commands.feature.interest.BlockedCommand;
 import dev.torc.commands.feature.interest.HeapShare;
@@ -18,10 +20,13 @@ import dev.torc.commands.feature.interest.WaitQueue;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Hasher;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +47,9 @@ public final class KeyWaits implements KeyWaiting {
     private final Execution execution;
     private final Admission admission;
     private final TreeSet<BlockedCommand> byDeadline;
+
+    /** The waiting commands that time alone can make ready, in the order in which they came. */
+    private final Set<BlockedCommand> timed = new LinkedHashSet<>();
 
     /** When it was last checked whether commands have lost keys that they need. */
     private long keysSeenNs;
@@ -89,6 +97,9 @@ public final class KeyWaits implements KeyWaiting {
             WaitQueue.add(command, i, partition, call.db(), key.hash(), name);
         }
         byDeadline.add(command);
+        if (waiter.canBecomeDue()) {
+            timed.add(command);
+        }
         client.blocked(command);
         call.waitOn();
     }
@@ -111,9 +122,21 @@ public final class KeyWaits implements KeyWaiting {
             view = cluster.view();
             redirect();
         }
+        if (!timed.isEmpty() && !server.pause().isOn(server.wallMs())) {
+            endThoseThatAreDue();
+        }
         if (now - keysSeenNs >= NS_PER_SECOND) {
             keysSeenNs = now;
             endThoseWithoutKeys();
+        }
+    }
+
+    private void endThoseThatAreDue() {
+        long nowMs = server.wallMs();
+        for (BlockedCommand command : timed) {
+            if (command.waiter.dueMs() <= nowMs) {
+                command.end(Outcome.Plain.AGAIN);
+            }
         }
     }
 
@@ -121,9 +144,8 @@ public final class KeyWaits implements KeyWaiting {
     private void endThoseWithoutKeys() {
         long nowMs = server.wallMs();
         for (BlockedCommand command : byDeadline) {
-            ErrorReply error = command.waiter.errorWithoutKey();
-            if (error != null && command.hasLostKey(nowMs)) {
-                command.end(new Outcome.Refused(error, false));
+            if (command.waiter.needsKey() && command.hasLostKey(nowMs)) {
+                command.end(Outcome.Plain.AGAIN);
             }
         }
     }
@@ -175,6 +197,7 @@ public final class KeyWaits implements KeyWaiting {
                     client.closeAfterReply(refused.last());
                 }
                 case Outcome.Plain.TIME_OVER -> timeOver(command, nowMs);
+                case Outcome.Plain.AGAIN -> again(command, nowMs);
                 case Outcome.Plain.GONE -> {}
             }
         } finally {
@@ -196,6 +219,36 @@ public final class KeyWaits implements KeyWaiting {
         }
     }
 
+    /** Runs a command that is due. While writes are held back, or its slots are frozen, it only waits again. */
+    private void again(BlockedCommand command, long nowMs) {
+        execution.begin();
+        call.arguments(command.request);
+        boolean isHeld = server.pause().isOn(nowMs) || isFrozen(command);
+        String denied = isHeld ? null : admission.refusalAfterWaiting(command);
+        String refusal = isHeld || denied != null ? denied : admission.refusal(command.spec, nowMs);
+        if (refusal != null) {
+            call.reply().error(refusal);
+            execution.refused(command);
+            return;
+        }
+        boolean mayRun = !isHeld && !isFrozen(command); // the check above lets slots pass that have frozen meanwhile
+        call.resume(command.client, command.spec, nowMs);
+        CommandHandler handler = CommandHandler.onCollections(c -> command.waiter.again(c, mayRun));
+        execution.run(command.spec, handler, call.hash(call.keys().position(0)), nowMs);
+    }
+
+    /** Returns whether the call's keys are in slots that are changing their owner. */
+    private boolean isFrozen(BlockedCommand command) {
+        Cluster cluster = server.cluster();
+        KeyPositions keys = call.keys(command.spec);
+        for (int i = 0; cluster != null && i < keys.count(); i++) {
+            if (cluster.view().isFrozen(Hasher.slot(call.hash(keys.position(i))))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Forgets the command of a client that has disconnected. */
     void forget(BlockedCommand command) {
         byDeadline.remove(command);
@@ -203,6 +256,7 @@ public final class KeyWaits implements KeyWaiting {
     }
 
     private void close(BlockedCommand command) {
+        timed.remove(command);
         command.close();
         share.give(command.heapBytes);
     }

@@ -159,10 +159,7 @@ final class ReadyKeys {
             call.resume(command.client, command.spec, nowMs);
             int argument = command.argument(key);
             CommandHandler handler = CommandHandler.onCollections(c -> {
-                ErrorReply gone = isReady ? null : command.waiter.errorWithoutKey();
-                if (gone != null) {
-                    c.reply().error(gone);
-                } else if (!command.waiter.ready(c, argument)) {
+                if (!command.waiter.ready(c, argument)) {
                     c.waitOn();
                 }
             });

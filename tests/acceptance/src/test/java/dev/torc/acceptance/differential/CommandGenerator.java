@@ -113,7 +113,7 @@ final class CommandGenerator {
     private static final int THEME_SHARE = 3;
 
     /** Arguments of streams' commands whose replies depend on the clock or on the size of Redis's blocks. */
-    private static final Set<String> UNSTEADY = Set.of("*", "~", "BLOCK", "LIMIT");
+    private static final Set<String> UNSTEADY = Set.of("*", "~", "BLOCK", "CLAIM", "LIMIT");
 
     private static final String STREAMS = "stream";
 

@@ -8,13 +8,7 @@ import java.util.Set;
  */
 final class OlderFamilies {
     private static final Set<String> NAMES = Set.of("""
-            streams consumer-groups stream
-
-            connection client protocol config server info debug persistence replication users tracking
-
-            command
-
-            blocking
+            connection client protocol config server info debug persistence replication users tracking command
             """.strip().split("\\s+"));
 
     private OlderFamilies() {}

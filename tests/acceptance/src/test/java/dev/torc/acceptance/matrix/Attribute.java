@@ -26,6 +26,13 @@ final class Attribute {
             + " XGROUP CREATECONSUMER $ busy cy; XREADGROUP GROUP busy ann COUNT 7 STREAMS $ >;"
             + " XCLAIM $ busy bob 0 5-1 TIME 1700000000000 RETRYCOUNT 9 JUSTID";
 
+    /** Gives entries of the busy group back, one of them twice. The claim queue does not follow the ids. */
+    private static final String RELEASES = "XNACK $ busy FAIL FORCE IDS 3 5-1 4-1 3-1; XNACK $ busy FATAL IDS 1 5-1";
+
+    /** Gives a stream two producers. Its ids lie in the future, so they are equal on all servers, and never expire. */
+    private static final String PRODUCERS = "XADD $ " + FAR + "-* f v; XCFGSET $ IDMP-DURATION 900 IDMP-MAXSIZE 2;"
+            + " XADD $ IDMP ann m1 * f 1; XADD $ IDMP ann m2 * f 2; XADD $ IDMP ann m2 * f 2; XADD $ IDMPAUTO bob * f 3";
+
     private static final String FLAGS = "MEMCACHED $ 'set $ 4000000000 0 0' ''";
     private static final String FIELDS =
             "HPEXPIREAT $ " + FAR + " FIELDS 2 e2 e3; HPEXPIREAT $ 4000000000000 FIELDS 1 e0";
@@ -43,6 +50,8 @@ final class Attribute {
             ofKeys("TTL, and spared").prefix(SPARED).then(TTL),
             ofKeys("fields' TTLs", HASH).then(FIELDS),
             ofKeys("groups", STREAM).then(GROUPS),
+            ofKeys("released entries", STREAM).twice().then(GROUPS, RELEASES),
+            ofKeys("producers", STREAM).twice().then(PRODUCERS),
             ofKeys("tags").twice().then(TAG).proof(INVALIDATE),
             ofKeys("soft expiry", STRING).options("FRESH", "1"),
             ofKeys("flags", STRING).first(FLAGS).options("KEEPFLAGS"),
@@ -71,6 +80,12 @@ final class Attribute {
             ofKeys("entries read meanwhile", STREAM)
                     .then(GROUPS)
                     .meanwhile("XACK $ busy 5-1", "XREADGROUP GROUP idle di COUNT 2 STREAMS $ >"),
+            ofKeys("entries released meanwhile", STREAM)
+                    .then(GROUPS)
+                    .meanwhile(RELEASES, "XCLAIM $ busy di 0 3-1 JUSTID", "XACKDEL $ busy DELREF IDS 1 4-1"),
+            ofKeys("producers meanwhile", STREAM)
+                    .then(PRODUCERS)
+                    .meanwhile("XADD $ IDMP ann m2 * f 2", "XADD $ IDMPAUTO bob * f 3", "XADD $ IDMP ann m3 * f 4"),
             ofServers("function", CALL).then(library(1)),
             ofServers("function replaced meanwhile", CALL).then(library(1)).meanwhile(library(2)),
             ofServers("function deleted meanwhile", CALL).then(library(1)).meanwhile("FUNCTION DELETE %"),

@@ -29,7 +29,7 @@ record Type(String name, Family family, String encoding, String build, List<Stri
         SET("SMEMBERS $", "SADD $ ~9 12", "SREM $ e2 2"),
         SORTED_SET("ZRANGE $ 0 -1 WITHSCORES", "ZADD $ -inf ~9 2.5 e1", "ZINCRBY $ 0.1 e0", "ZPOPMAX $"),
         HASH("HGETALL $; HPEXPIRETIME $ FIELDS 4 e0 e1 e2 e3", "HSET $ ~9 ~9 e1 new", "HDEL $ e2"),
-        STREAM("XINFO STREAM $ FULL COUNT 0", "XADD $ 9000-* g ~9", "XDEL $ 4-1", "XTRIM $ MINID 3");
+        STREAM("XINFO STREAM $ FULL COUNT 0", "XADD $ " + FAR + "-* g ~9", "XDEL $ 4-1", "XTRIM $ MINID 3");
 
         /** Commands that read the whole value. */
         final String reads;

@@ -4,6 +4,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Producers.Window;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.io.IOException;
@@ -41,6 +42,24 @@ final class StreamReply {
         for (RespValue described : field(full, "groups").items()) {
             addGroup(described);
         }
+        if (full.get("idmp-duration") != null) { // since Redis 8.6
+            addWindow(full);
+        }
+    }
+
+    /** No command shows the idempotent ids themselves. */
+    private void addWindow(RespValue full) throws IOException {
+        long durationS = field(full, "idmp-duration").integer();
+        long maxSize = field(full, "idmp-maxsize").integer();
+        long added = field(full, "iids-added").integer();
+        if (!Window.isValid(durationS, maxSize)) {
+            throw new IOException("XINFO STREAM has a window of " + durationS + " seconds and " + maxSize + " ids");
+        }
+        Window window = new Window((int) durationS, (int) maxSize);
+        if (added > 0 || !window.equals(Window.DEFAULT)) {
+            stream.producers().configure(window);
+            stream.producers().count(added, field(full, "iids-duplicates").integer());
+        }
     }
 
     private void addGroup(RespValue described) throws IOException {
@@ -58,6 +77,15 @@ final class StreamReply {
         for (RespValue consumer : field(described, "consumers").items()) {
             addConsumer(consumer);
         }
+        for (RespValue pending : field(described, "pending").items()) {
+            StreamId id = id(pending.item(0));
+            if (group.pending(id) == null) { // no consumer has it, so it was given back
+                try (NativeBuffer name = copy(field(described, "name"))) {
+                    group.beginQueue(name.address(), (int) name.size());
+                }
+                group.put(new Pending(id, group.released(), 0, pending.item(3).integer()), null);
+            }
+        }
     }
 
     private void addConsumer(RespValue described) throws IOException {
@@ -66,7 +94,9 @@ final class StreamReply {
             consumer = group.createConsumer(
                     name.address(),
                     (int) name.size(),
-                    field(described, "seen-time").integer());
+                    field(described, "seen-time").integer(),
+                    field(described, described.get("active-time") == null ? "seen-time" : "active-time")
+                            .integer());
         }
         for (RespValue pending : field(described, "pending").items()) {
             long deliveredMs = pending.item(1).integer();

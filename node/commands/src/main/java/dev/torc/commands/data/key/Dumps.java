@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.snapshot.rdb.CollectionReader;
@@ -17,6 +18,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
+import dev.torc.values.stream.Rows;
 import org.jspecify.annotations.Nullable;
 
 /** DUMP and RESTORE: values in the format of RDB files. */
@@ -154,6 +156,11 @@ final class Dumps {
                 long entries = call.length(3) / PAYLOAD_BYTES_AN_ENTRY;
                 CollectionBuffer value = call.build(new Collection[0], entries, none -> collection(call, reader));
                 if (value == null) {
+                    return;
+                }
+                String tooNew = OlderServers.of(call.server()).limit().refusalOfStreamExtras();
+                if (tooNew != null && reader.type() == Record.STREAM && Rows.hasExtras(value.collection())) {
+                    call.reply().error(tooNew);
                     return;
                 }
                 store(call, key, value, 0, 0, reader.extension(), options, expireAtMs);

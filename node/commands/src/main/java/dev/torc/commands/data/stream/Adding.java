@@ -12,11 +12,11 @@ final class Adding {
     private Adding() {}
 
     static void add(Call call) {
-        Trimming trimming = new Trimming();
-        if (!trimming.read(call, true)) {
+        AddOptions options = new AddOptions();
+        if (!options.read(call, true)) {
             return;
         }
-        int id = trimming.behind();
+        int id = options.behind;
         boolean choosesAll = id < call.count() && call.is(id, "*");
         boolean choosesSeq = id < call.count() && choosesSeq(call, id);
         StreamId given = null;
@@ -25,8 +25,12 @@ final class Adding {
             if (given == null) {
                 return;
             }
+            if (options.producer != 0 && id < call.count()) {
+                call.reply().error(StreamErrors.IDMP_WITH_ID);
+                return;
+            }
         }
-        if (!trimming.check(call, true)) {
+        if (!options.trimming.check(call, true)) {
             return;
         }
         int fields = call.count() - id - 1;
@@ -39,11 +43,18 @@ final class Adding {
             return;
         }
         Stream stream = StreamCommands.write(call);
-        if (stream == null) {
+        if (stream == null || options.producer != 0 && !StreamCommands.allowsExtras(call)) {
             return;
         }
-        if (!stream.exists() && trimming.onlyIfThere()) {
+        if (!stream.exists() && options.onlyIfThere) {
             call.reply().nullValue();
+            return;
+        }
+        Message message = options.message(call);
+        StreamId known = message == null ? null : message.recognise(call, stream);
+        if (known != null) {
+            stream.rows().countAs(1);
+            EntryReplies.id(call.reply(), known);
             return;
         }
         StreamId last = stream.lastId();
@@ -56,13 +67,23 @@ final class Adding {
             call.reply().error(StreamErrors.STREAM_ID_TOO_SMALL);
             return;
         }
-        stream.begin(fields / 2);
-        for (int i = id + 1; i < call.count(); i += 2) {
+        append(call, stream, options, next, message);
+    }
+
+    private static void append(Call call, Stream stream, AddOptions options, StreamId next, @Nullable Message message) {
+        stream.begin((call.count() - options.behind - 1) / 2);
+        for (int i = options.behind + 1; i < call.count(); i += 2) {
             stream.field(call.address(i), call.length(i), call.address(i + 1), call.length(i + 1));
         }
+        StreamCommands.create(call, stream);
         stream.add(next);
+        stream.rows().countAs(1);
+        if (message != null) {
+            message.remember(call, stream, next);
+        }
+        stream.producers().sweep(call.nowMs());
         StreamEvents.tell(call, "xadd", call.key());
-        if (trimming.apply(call, stream) > 0) {
+        if (options.trimming.apply(call, stream) > 0) {
             StreamEvents.tell(call, "xtrim", call.key());
         }
         EntryReplies.id(call.reply(), next);

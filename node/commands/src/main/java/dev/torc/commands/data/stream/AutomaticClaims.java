@@ -64,7 +64,7 @@ final class AutomaticClaims {
 
     private static void run(Call call, Stream stream, StreamId start, long count, boolean onlyIds) {
         Group group = stream.group();
-        long consumer = Group.NOBODY;
+        long consumer = Consumers.asking(call, 1, stream, CONSUMER);
         long minIdleMs = Math.max(0, call.integer(MIN_IDLE));
         List<StreamId> claimed = new ArrayList<>();
         List<StreamId> deleted = new ArrayList<>();
@@ -78,18 +78,17 @@ final class AutomaticClaims {
                 deleted.add(pending.id());
                 continue;
             }
-            if (Claims.isIdle(call, pending, minIdleMs)) {
-                if (consumer == Group.NOBODY) {
-                    int end = stream.end();
-                    consumer = Consumers.asking(call, 1, group, CONSUMER);
-                    at += stream.end() - end; // rows of a new consumer move the pending entries
-                }
-                long deliveries = pending.deliveries() + (onlyIds ? 0 : 1);
+            if (Claims.isIdle(call, group, pending, minIdleMs)) {
+                long deliveries = onlyIds ? pending.deliveries() : Pending.oneMore(pending.deliveries());
                 group.put(new Pending(pending.id(), consumer, call.nowMs(), deliveries), pending);
                 claimed.add(pending.id());
             }
             at++;
         }
+        if (!claimed.isEmpty()) {
+            Consumers.gotEntries(call, group, consumer, CONSUMER);
+        }
+        stream.rows().countAs(claimed.size() + deleted.size());
         call.reply().array(3);
         EntryReplies.id(
                 call.reply(), at < group.endOfPending() ? group.pending(at).id() : StreamId.MIN);

@@ -108,25 +108,31 @@ final class Claims {
 
     private void run(Call call, Stream stream) {
         Group group = stream.group();
-        if (lastId.compareTo(group.lastDelivered()) > 0) {
+        boolean movesOn = lastId.compareTo(group.lastDelivered()) > 0;
+        if (movesOn) {
             group.set(call.address(GROUP), call.length(GROUP), lastId, group.entriesRead());
         }
-        long consumer = Group.NOBODY;
+        long consumer = Consumers.asking(call, 1, stream, CONSUMER);
         long begin = call.reply().beginDeferred();
         int claimed = 0;
+        int deleted = 0;
         for (StreamId id : ids) {
             Pending before = group.pending(id);
             if (!stream.contains(id)) {
                 if (before != null) {
                     group.remove(before);
+                    deleted++;
                 }
-            } else if (before == null ? creates : isIdle(call, before, minIdleMs)) {
-                consumer = consumer == Group.NOBODY ? Consumers.asking(call, 1, group, CONSUMER) : consumer;
+            } else if (before == null ? creates : isIdle(call, group, before, minIdleMs)) {
                 group.put(new Pending(id, consumer, deliveredMs, deliveriesAfter(before)), before);
                 show(call, stream, id, onlyIds);
                 claimed++;
             }
         }
+        if (claimed > 0) {
+            Consumers.gotEntries(call, group, consumer, CONSUMER);
+        }
+        stream.rows().countAs(Math.max(claimed + deleted, movesOn ? 1 : 0));
         call.reply().endArray(begin, claimed);
     }
 
@@ -134,12 +140,15 @@ final class Claims {
         if (deliveries >= 0) {
             return deliveries;
         }
-        return (before == null ? 1 : before.deliveries()) + (onlyIds ? 0 : 1);
+        long counted = before == null ? 1 : before.deliveries();
+        return onlyIds ? counted : Pending.oneMore(counted);
     }
 
-    /** Returns whether the entry's last delivery is at least so long ago. */
-    static boolean isIdle(Call call, Pending pending, long minIdleMs) {
-        return minIdleMs == 0 || call.nowMs() - pending.deliveredMs() >= minIdleMs;
+    /** Returns whether the entry's last delivery is at least so long ago, or the entry was given back. */
+    static boolean isIdle(Call call, Group group, Pending pending, long minIdleMs) {
+        return minIdleMs == 0
+                || pending.consumer() == group.released()
+                || call.nowMs() - pending.deliveredMs() >= minIdleMs;
     }
 
     static void show(Call call, Stream stream, StreamId id, boolean onlyIds) {

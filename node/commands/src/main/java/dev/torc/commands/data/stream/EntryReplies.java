@@ -15,6 +15,10 @@ final class EntryReplies {
 
     static void entry(Reply to, Entry entry) {
         to.array(2);
+        idAndFields(to, entry);
+    }
+
+    static void idAndFields(Reply to, Entry entry) {
         id(to, entry.id());
         to.array(2L * entry.fields());
         while (entry.next()) {

@@ -90,12 +90,15 @@ final class GroupInfo {
         int end = group.endOfConsumers();
         reply.array(end - first);
         for (int i = first; i < end; i++) {
-            reply.map(3);
+            reply.map(4);
             name(reply, group, i);
             reply.bulk("pending");
             reply.integer(pendingOf(group, group.consumer(i)));
             reply.bulk("idle");
             reply.integer(Math.max(0, call.nowMs() - group.seenMs(i)));
+            reply.bulk("inactive");
+            long activeMs = group.activeMs(i);
+            reply.integer(activeMs == Group.NEVER ? -1 : Math.max(0, call.nowMs() - activeMs));
         }
     }
 
@@ -107,13 +110,15 @@ final class GroupInfo {
         reply.array(end - first);
         for (int i = first; i < end; i++) {
             Group group = stream.group().open(i);
-            reply.map(7);
+            reply.map(8);
             name(reply, group, i);
             reply.bulk("last-delivered-id");
             EntryReplies.id(reply, group.lastDelivered());
             progress(reply, stream, group);
             reply.bulk("pel-count");
             reply.integer(pending(group));
+            reply.bulk("nacked-count");
+            reply.integer(group.releasedCount());
             pendingOfGroup(reply, group, count);
             reply.bulk("consumers");
             int firstConsumer = group.firstConsumer();
@@ -132,10 +137,9 @@ final class GroupInfo {
         reply.array(n);
         for (int i = first; i < first + n; i++) {
             Pending pending = group.pending(i);
-            long row = group.nameOf(pending.consumer());
             reply.array(4);
             EntryReplies.id(reply, pending.id());
-            reply.bulk(group.name(row), group.nameLength(row));
+            Consumers.name(reply, group, pending);
             reply.integer(pending.deliveredMs());
             reply.integer(pending.deliveries());
         }
@@ -143,10 +147,12 @@ final class GroupInfo {
 
     private static void consumer(Reply reply, Group group, int position, long count) {
         long consumer = group.consumer(position);
-        reply.map(4);
+        reply.map(5);
         name(reply, group, position);
         reply.bulk("seen-time");
         reply.integer(group.seenMs(position));
+        reply.bulk("active-time");
+        reply.integer(group.activeMs(position));
         reply.bulk("pel-count");
         reply.integer(pendingOf(group, consumer));
         int first = group.firstPendingOf(consumer, StreamId.MIN);

@@ -2,31 +2,38 @@ package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.KeyWaiter;
-import dev.torc.protocol.reply.ErrorReply;
+import dev.torc.memory.Memory;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
-import dev.torc.values.stream.Group;
-import dev.torc.values.stream.Pending;
+import dev.torc.values.Collection;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * XREADGROUP. With {@code >} it delivers entries that no consumer of the group has got yet, and these become pending.
- * With an id it repeats the consumer's own pending entries. It can wait for new entries.
+ * With CLAIM it first takes over pending entries that are idle. With an id it repeats the consumer's own pending
+ * entries. It can wait for entries, and runs again from its start when one of its streams has some or has lost the
+ * group.
  */
 final class GroupReading implements KeyWaiter {
+    private static final long NS_PER_MS = 1_000_000;
+
     private final ReadOptions options;
 
     /** For each key, the id after which pending entries are wanted, or null for new entries. */
     private final @Nullable StreamId[] after;
 
-    /** The opened stream if the command has one key; null if it has several. */
-    private @Nullable Stream onlyOne;
-
-    /** The name of the group, once the command waits. */
+    /** The name of the group, once the command waits without CLAIM. */
     private @Nullable ByteBuffer awaitedGroup;
+
+    private long waitingSinceNs;
+
+    /** When CLAIM may take the next entry. The thread that changes a stream writes this, and the client's reads it. */
+    private volatile long dueMs = Long.MAX_VALUE;
 
     private GroupReading(ReadOptions options) {
         this.options = options;
@@ -39,150 +46,164 @@ final class GroupReading implements KeyWaiter {
             return;
         }
         GroupReading reading = new GroupReading(options);
-        if (reading.readIds(call) && !reading.reply(call)) {
-            if (options.timeoutMs == ReadOptions.NO_WAIT) {
-                call.reply().nullArray();
-            } else {
-                reading.awaitedGroup = ByteBuffer.wrap(call.bytes(options.group));
-                call.await(Record.STREAM, options.firstKey, options.keys, options.timeoutMs, reading);
-            }
+        if (reading.run(call)) {
+            return;
+        }
+        if (options.timeoutMs == ReadOptions.NO_WAIT) {
+            call.reply().nullArray();
+        } else {
+            reading.awaitedGroup = options.claims() ? null : ByteBuffer.wrap(call.bytes(options.group));
+            reading.waitingSinceNs = call.server().nanoTime();
+            call.await(Record.STREAM, options.firstKey, options.keys, options.timeoutMs, reading);
         }
     }
 
-    private boolean readIds(Call call) {
-        for (int i = 0; i < options.keys; i++) {
-            int key = options.firstKey + i;
-            Stream stream = call.openStream(call.key(key), Access.READ);
-            if (stream == null) {
-                return false;
-            }
-            if (!open(call, stream)) {
-                call.reply()
-                        .error("NOGROUP No such key '" + call.textToZero(key) + "' or consumer group '"
-                                + call.textToZero(options.group) + "' in XREADGROUP with GROUP option");
-                return false;
-            }
-            int argument = options.firstId() + i;
-            if (call.is(argument, "$")) {
-                call.reply().error(StreamErrors.DOLLAR_OF_XREADGROUP);
-                return false;
-            }
-            if (!call.is(argument, ">")) {
-                after[i] = Ids.one(call, argument);
-                if (after[i] == null) {
-                    return false;
-                }
-            }
-            onlyOne = options.keys == 1 ? stream : null;
+    /** Replies with an error, or with the entries of all streams that have any. Returns false if none has. */
+    private boolean run(Call call) {
+        Collection[] rows = new Collection[options.keys];
+        Stream stream = openAll(call, rows);
+        if (stream == null || options.claims() && !StreamCommands.allowsExtras(call)) {
+            return true;
         }
-        return true;
-    }
-
-    private boolean open(Call call, Stream stream) {
-        return stream.exists() && stream.group().open(call.address(options.group), call.length(options.group));
-    }
-
-    /** Replies with the entries of all streams that have any. Returns false, without a reply, if none has. */
-    private boolean reply(Call call) {
         int found = 0;
+        long firstDueMs = Long.MAX_VALUE;
         long begin = call.reply().beginDeferred();
         for (int i = 0; i < options.keys; i++) {
             int key = options.firstKey + i;
-            Stream stream = onlyOne == null ? call.openStream(call.key(key), Access.PEEK) : onlyOne;
-            if (stream == null || onlyOne == null && !open(call, stream)) {
-                continue; // readIds() has refused missing streams and groups
+            if (options.keys > 1) {
+                openGroup(call, stream.open(rows[i]));
             }
+            rows[i].countAs(0);
+            long consumer = Consumers.asking(call, key, stream, options.group + 1);
             StreamId behind = after[i];
-            if (behind == null && !hasNew(stream)) {
+            if (behind != null) {
+                ReadOptions.header(call, key);
+                Deliveries.history(call, stream, consumer, behind, options.count);
+                found++;
                 continue;
             }
-            long consumer = Consumers.asking(call, key, stream.group(), options.group + 1);
-            ReadOptions.header(call, key);
-            if (behind == null) {
-                deliver(call, stream, consumer, options.count);
-            } else {
-                history(call, stream, consumer, behind);
+            if (options.claims()) {
+                stream.group().beginQueue(call.address(options.group), call.length(options.group));
             }
-            found++;
+            long readyAtMs = readyAtMs(stream);
+            firstDueMs = Math.min(firstDueMs, readyAtMs);
+            if (readyAtMs <= call.nowMs()) {
+                ReadOptions.header(call, key);
+                Deliveries.deliver(call, stream, consumer, options);
+                found++;
+            }
+        }
+        if (options.claims()) {
+            dueMs = firstDueMs;
         }
         return ReadOptions.end(call, begin, found);
     }
 
-    private static boolean hasNew(Stream stream) {
-        return stream.topId().compareTo(stream.group().lastDelivered()) > 0;
+    /**
+     * Opens all streams and reads their ids. A key that the command names twice is opened once, as both would write.
+     *
+     * @return the last stream, with its group open; null after an error reply
+     */
+    private @Nullable Stream openAll(Call call, Collection[] rows) {
+        Map<Long, Integer> byHash = options.keys == 1 ? null : new HashMap<>();
+        Stream stream = null;
+        for (int i = 0; i < options.keys; i++) {
+            int key = options.firstKey + i;
+            Integer earlier = byHash == null ? null : byHash.putIfAbsent(call.hash(key), key);
+            stream = stream != null && earlier != null && isSame(call, earlier, key)
+                    ? stream.open(rows[earlier - options.firstKey])
+                    : call.openStream(call.key(key), Access.READ);
+            if (stream == null) {
+                return null;
+            }
+            if (!openGroup(call, stream)) {
+                call.reply()
+                        .error("NOGROUP No such key '" + call.textToZero(key) + "' or consumer group '"
+                                + call.textToZero(options.group) + "' in XREADGROUP with GROUP option");
+                return null;
+            }
+            if (!readId(call, i)) {
+                return null;
+            }
+            rows[i] = stream.rows();
+        }
+        return stream;
     }
 
-    /** Delivers the consumer's pending entries again. Of deleted entries only the id is shown. */
-    private void history(Call call, Stream stream, long consumer, StreamId behind) {
-        Group group = stream.group();
-        int from = behind.equals(StreamId.MAX)
-                ? group.endOfPendingOf(consumer)
-                : group.firstPendingOf(consumer, behind.next());
-        int n = (int) Math.min(group.endOfPendingOf(consumer) - from, options.count);
-        call.reply().array(n);
-        for (int i = from; i < from + n; i++) {
-            StreamId id = group.idOfPendingOf(i);
-            Pending pending = group.pending(id);
-            if (stream.contains(id) && pending != null) {
-                EntryReplies.entry(call.reply(), stream, id);
-                group.put(new Pending(id, consumer, call.nowMs(), pending.deliveries() + 1), pending);
-            } else {
-                call.reply().array(2);
-                EntryReplies.id(call.reply(), id);
-                call.reply().nullArray();
-            }
-        }
+    private static boolean isSame(Call call, int one, int other) {
+        return call.length(one) == call.length(other)
+                && Memory.equal(call.address(one), call.address(other), call.length(one));
     }
 
-    private void deliver(Call call, Stream stream, long consumer, long count) {
-        Group group = stream.group();
-        int position = stream.from(group.lastDelivered().next());
-        int n = (int) Math.min(stream.end() - position, count);
-        call.reply().array(n);
-        EntryReplies.entries(call.reply(), stream, position, position + n);
-        StreamId last = group.lastDelivered();
-        long read = group.entriesRead();
-        for (int i = 0; i < n; i++) {
-            last = stream.id(position);
-            read = Progress.withNext(stream, read, last);
-            if (!options.noAck) {
-                int end = stream.end();
-                group.put(new Pending(last, consumer, call.nowMs(), 1));
-                position += stream.end() - end; // rows of pending entries come before the entries
-            }
-            position++;
+    private boolean readId(Call call, int i) {
+        int argument = options.firstId() + i;
+        if (call.is(argument, "$") || call.is(argument, "+")) {
+            call.reply().error(StreamErrors.meaninglessForGroup(call.text(argument)));
+            return false;
         }
-        group.set(call.address(options.group), call.length(options.group), last, read);
+        if (call.is(argument, ">")) {
+            return true;
+        }
+        after[i] = Ids.one(call, argument);
+        return after[i] != null;
+    }
+
+    private boolean openGroup(Call call, Stream stream) {
+        return stream.exists() && stream.group().open(call.address(options.group), call.length(options.group));
+    }
+
+    /** Returns from when on the stream has entries for this command, or {@link Long#MAX_VALUE}. */
+    private long readyAtMs(Stream stream) {
+        if (Deliveries.hasNew(stream)) {
+            return 0;
+        }
+        return options.claims() ? Deliveries.claimableAtMs(stream, options.minIdleMs) : Long.MAX_VALUE;
     }
 
     @Override
     public boolean ready(Call call, int key) {
-        Stream stream = call.openStream(call.key(key), Access.WRITE);
+        Stream stream = call.openStream(call.key(key), Access.PEEK);
         if (stream == null) {
-            return false;
-        }
-        if (!open(call, stream)) {
-            call.reply().error(StreamErrors.GROUP_GONE);
             return true;
         }
-        if (!hasNew(stream)) {
-            return false;
+        // A group without a queue has replaced the one that CLAIM waited for, so the command must look at it anew.
+        if (openGroup(call, stream) && (!options.claims() || stream.group().hasQueue())) {
+            long readyAtMs = readyAtMs(stream);
+            if (readyAtMs > call.nowMs()) {
+                dueMs = Math.min(dueMs, readyAtMs);
+                return false;
+            }
         }
-        ReadOptions.one(call);
-        ReadOptions.header(call, key);
-        deliver(
-                call,
-                stream,
-                Consumers.asking(call, key, stream.group(), options.group + 1),
-                options.countAfterWaiting());
+        return run(call);
+    }
+
+    @Override
+    public void again(Call call, boolean mayRun) {
+        dueMs = mayRun ? Long.MAX_VALUE : 0;
+        if (mayRun && run(call)) {
+            return;
+        }
+        long leftMs = options.timeoutMs - (call.server().nanoTime() - waitingSinceNs) / NS_PER_MS;
+        long timeoutMs = options.timeoutMs == 0 ? 0 : Math.max(1, leftMs);
+        call.await(Record.STREAM, options.firstKey, options.keys, timeoutMs, this);
+    }
+
+    @Override
+    public boolean needsKey() {
         return true;
     }
 
     @Override
-    public ErrorReply errorWithoutKey() {
-        return StreamErrors.STREAM_GONE;
+    public long dueMs() {
+        return dueMs;
     }
 
+    @Override
+    public boolean canBecomeDue() {
+        return options.claims() || dueMs == 0;
+    }
+
+    /** A command with CLAIM names nothing, so each one learns of all changes, which can make it due earlier. */
     @Override
     public @Nullable ByteBuffer awaited(int key) {
         return awaitedGroup;

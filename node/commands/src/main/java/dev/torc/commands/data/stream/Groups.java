@@ -22,6 +22,11 @@ final class Groups {
         boolean makesStream;
         long entriesRead = Group.UNKNOWN;
 
+        /** A group cannot have read more entries than the stream ever had. */
+        long entriesRead(Stream stream) {
+            return Math.min(entriesRead, stream.entriesAdded());
+        }
+
         boolean read(Call call, boolean creates) {
             for (int i = ID + 1; i < call.count(); i++) {
                 if (creates && call.is(i, "mkstream")) {
@@ -57,8 +62,8 @@ final class Groups {
         return stream;
     }
 
-    /** Opens the group. Returns null after an error reply if there is none. */
-    private static @Nullable Group openGroup(Call call) {
+    /** Opens the stream and its group. Returns null after an error reply if there is none. */
+    private static @Nullable Stream openGroup(Call call) {
         Stream stream = open(call);
         if (stream == null) {
             return null;
@@ -67,7 +72,7 @@ final class Groups {
             noGroup(call, KEY, GROUP);
             return null;
         }
-        return stream.group();
+        return stream;
     }
 
     static void noGroup(Call call, int key, int group) {
@@ -90,13 +95,14 @@ final class Groups {
         if (stream == null || last == null) {
             return;
         }
-        stream.create();
+        StreamCommands.create(call, stream);
         Group group = stream.group();
         if (group.open(call.address(GROUP), call.length(GROUP))) {
             call.reply().error(StreamErrors.GROUP_EXISTS);
             return;
         }
-        group.create(call.address(GROUP), call.length(GROUP), last, options.entriesRead);
+        group.create(call.address(GROUP), call.length(GROUP), last, options.entriesRead(stream));
+        stream.rows().countAs(1);
         StreamEvents.tell(call, "xgroup-create", call.key());
         call.reply().ok();
     }
@@ -118,7 +124,8 @@ final class Groups {
         if (last == null) {
             return;
         }
-        stream.group().set(call.address(GROUP), call.length(GROUP), last, options.entriesRead);
+        stream.group().set(call.address(GROUP), call.length(GROUP), last, options.entriesRead(stream));
+        stream.rows().countAs(1);
         StreamEvents.tell(call, "xgroup-setid", call.key());
         call.reply().ok();
     }
@@ -131,33 +138,37 @@ final class Groups {
         boolean exists = stream.group().open(call.address(GROUP), call.length(GROUP));
         if (exists) {
             stream.group().destroy(call.address(GROUP), call.length(GROUP));
+            stream.rows().countAs(1);
             StreamEvents.tell(call, "xgroup-destroy", call.key());
         }
         call.reply().integer(exists ? 1 : 0);
     }
 
     static void createConsumer(Call call) {
-        Group group = openGroup(call);
-        if (group == null) {
+        Stream stream = openGroup(call);
+        if (stream == null) {
             return;
         }
+        Group group = stream.group();
         boolean isNew = group.consumer(call.address(CONSUMER), call.length(CONSUMER)) == Group.NOBODY;
         if (isNew) {
-            Consumers.create(call, KEY, group, CONSUMER);
+            Consumers.create(call, KEY, stream, CONSUMER);
         }
         call.reply().integer(isNew ? 1 : 0);
     }
 
     static void removeConsumer(Call call) {
-        Group group = openGroup(call);
-        if (group == null) {
+        Stream stream = openGroup(call);
+        if (stream == null) {
             return;
         }
+        Group group = stream.group();
         long consumer = group.consumer(call.address(CONSUMER), call.length(CONSUMER));
         int pending = 0;
         if (consumer != Group.NOBODY) {
             pending = group.endOfPendingOf(consumer) - group.firstPendingOf(consumer, StreamId.MIN);
             group.removeConsumer(consumer, call.address(CONSUMER), call.length(CONSUMER));
+            stream.rows().countAs(1);
             StreamEvents.tell(call, "xgroup-delconsumer", call.key());
         }
         call.reply().integer(pending);

@@ -27,10 +27,10 @@ final class Ids {
         return parse(call.address(i), call.length(i), 0);
     }
 
-    /** Returns all arguments from one on as ids, or null after an error reply. */
-    static @Nullable List<StreamId> all(Call call, int from) {
-        List<StreamId> ids = new ArrayList<>(call.count() - from);
-        for (int i = from; i < call.count(); i++) {
+    /** Returns some arguments as ids, or null after an error reply. */
+    static @Nullable List<StreamId> all(Call call, int from, int end) {
+        List<StreamId> ids = new ArrayList<>(end - from);
+        for (int i = from; i < end; i++) {
             StreamId id = one(call, i);
             if (id == null) {
                 return null;
@@ -117,7 +117,8 @@ final class Ids {
     /** Returns whether a text is an unsigned number of 64 bits. It may have leading zeros. */
     static boolean isNumber(long address, int length) {
         long value = 0;
-        for (int i = 0; i < length; i++) {
+        int first = firstDigit(address, length);
+        for (int i = first; i < length; i++) {
             int digit = Memory.getByte(address + i) - '0';
             boolean fits = Long.compareUnsigned(value, Long.divideUnsigned(-1, 10)) < 0
                     || value == Long.divideUnsigned(-1, 10) && digit <= 5;
@@ -126,12 +127,21 @@ final class Ids {
             }
             value = value * 10 + digit;
         }
-        return length > 0;
+        return length > first;
+    }
+
+    /** Passes over white space and a plus sign, as C's {@code strtoull} does. */
+    private static int firstDigit(long address, int length) {
+        int i = 0;
+        while (i < length && " \t\n\u000B\f\r".indexOf(Memory.getByte(address + i)) >= 0) {
+            i++;
+        }
+        return i < length && Memory.getByte(address + i) == '+' ? i + 1 : i;
     }
 
     static long number(long address, int length) {
         long value = 0;
-        for (int i = 0; i < length; i++) {
+        for (int i = firstDigit(address, length); i < length; i++) {
             value = value * 10 + Memory.getByte(address + i) - '0';
         }
         return value;

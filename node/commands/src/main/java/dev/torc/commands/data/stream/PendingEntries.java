@@ -26,7 +26,7 @@ final class PendingEntries {
             call.reply().integer(0);
             return;
         }
-        List<StreamId> ids = Ids.all(call, GROUP + 1);
+        List<StreamId> ids = Ids.all(call, GROUP + 1, call.count());
         if (ids == null) {
             return;
         }
@@ -38,6 +38,7 @@ final class PendingEntries {
                 acknowledged++;
             }
         }
+        stream.rows().countAs(acknowledged);
         call.reply().integer(acknowledged);
     }
 
@@ -108,6 +109,7 @@ final class PendingEntries {
         }
         return IntStream.range(firstPending, endOfPending)
                 .mapToLong(i -> group.pending(i).consumer())
+                .filter(consumer -> consumer != group.released())
                 .distinct()
                 .mapToInt(group::positionOf)
                 .sorted()
@@ -135,12 +137,12 @@ final class PendingEntries {
                 break;
             }
             long idleMs = call.nowMs() - pending.deliveredMs();
-            if (query.minIdleMs == 0 || idleMs >= query.minIdleMs) {
+            boolean isReleased = pending.consumer() == group.released();
+            if (isReleased || query.minIdleMs == 0 || idleMs >= query.minIdleMs) {
                 reply.array(4);
                 EntryReplies.id(reply, pending.id());
-                long row = group.nameOf(pending.consumer());
-                reply.bulk(group.name(row), group.nameLength(row));
-                reply.integer(Math.max(0, idleMs));
+                Consumers.name(reply, group, pending);
+                reply.integer(isReleased ? -1 : Math.max(0, idleMs));
                 reply.integer(pending.deliveries());
                 shown++;
             }

@@ -10,8 +10,7 @@ final class ReadOptions {
     /** Timeout of a command without the option BLOCK. */
     static final long NO_WAIT = -1;
 
-    /** Maximum number of entries for a client that has waited and gave no COUNT. */
-    private static final long WAITING_COUNT = 1000;
+    private static final long NO_CLAIM = -1;
 
     long timeoutMs = NO_WAIT;
 
@@ -23,6 +22,9 @@ final class ReadOptions {
 
     /** Whether delivered entries need no XACK. */
     boolean noAck;
+
+    /** How long a pending entry must have been idle for the option CLAIM. */
+    long minIdleMs = NO_CLAIM;
 
     int firstKey;
     int keys;
@@ -38,7 +40,7 @@ final class ReadOptions {
             return null;
         }
         if ((call.count() - options.firstKey) % 2 != 0) {
-            call.reply().error(StreamErrors.UNBALANCED_STREAMS);
+            call.reply().error(forGroup ? StreamErrors.UNBALANCED_XREADGROUP : StreamErrors.UNBALANCED_XREAD);
             return null;
         }
         options.keys = (call.count() - options.firstKey) / 2;
@@ -54,16 +56,27 @@ final class ReadOptions {
         while (i < call.count()) {
             int operands = call.count() - i - 1;
             if (call.is(i, "block") && operands > 0) {
-                if (call.inScript()) {
-                    return ErrorReply.of(
-                            "ERR " + call.textToZero(0) + " command is not allowed with BLOCK option from scripts");
-                }
                 if (!call.isInteger(i + 1)) {
                     return Errors.TIMEOUT_NOT_AN_INTEGER;
                 }
                 timeoutMs = call.integer(i + 1);
                 if (timeoutMs < 0) {
                     return Errors.TIMEOUT_NEGATIVE;
+                }
+                if (timeoutMs > Long.MAX_VALUE - call.nowMs()) {
+                    return StreamErrors.TIMEOUT_OUT_OF_RANGE;
+                }
+                i += 2;
+            } else if (call.is(i, "claim") && operands > 0) {
+                if (!forGroup) {
+                    return StreamErrors.CLAIM_OF_XREAD;
+                }
+                if (!call.isInteger(i + 1)) {
+                    return StreamErrors.MIN_IDLE_NOT_AN_INTEGER;
+                }
+                minIdleMs = call.integer(i + 1);
+                if (minIdleMs < 0) {
+                    return StreamErrors.MIN_IDLE_NEGATIVE;
                 }
                 i += 2;
             } else if (call.is(i, "count") && operands > 0) {
@@ -99,21 +112,11 @@ final class ReadOptions {
         return firstKey + keys;
     }
 
-    /** Returns the maximum number of entries for a client that has waited. */
-    long countAfterWaiting() {
-        return count == Long.MAX_VALUE ? WAITING_COUNT : count;
+    boolean claims() {
+        return minIdleMs != NO_CLAIM;
     }
 
     // ---- replies: a map from keys to entries; in RESP2 an array of pairs
-
-    /** Begins a reply with the entries of one stream. */
-    static void one(Call call) {
-        if (call.reply().isResp3()) {
-            call.reply().map(1);
-        } else {
-            call.reply().array(1);
-        }
-    }
 
     /** Writes everything that comes before a stream's entries. */
     static void header(Call call, int key) {

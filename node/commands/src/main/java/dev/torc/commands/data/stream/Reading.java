@@ -7,7 +7,7 @@ import dev.torc.store.Record;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 
-/** XREAD: reads entries after an id from several streams. It can wait for the first one. */
+/** XREAD: reads entries after an id from several streams, or with {@code +} the last one. It can wait for entries. */
 final class Reading implements KeyWaiter {
     private final ReadOptions options;
 
@@ -41,8 +41,8 @@ final class Reading implements KeyWaiter {
                 return false;
             }
             int argument = options.firstId() + i;
-            if (call.is(argument, "$")) {
-                after[i] = stream.lastId();
+            if (call.is(argument, "$") || call.is(argument, "+")) {
+                after[i] = call.is(argument, "$") ? stream.lastId() : StreamId.MIN;
                 continue;
             }
             if (call.is(argument, ">")) {
@@ -58,7 +58,7 @@ final class Reading implements KeyWaiter {
         return true;
     }
 
-    /** Replies with the entries of all streams that have any. Returns false, without a reply, if none has. */
+    /** Replies with the entries of all streams that have any. Returns false if none has. */
     private boolean reply(Call call) {
         int found = 0;
         long begin = call.reply().beginDeferred();
@@ -66,31 +66,30 @@ final class Reading implements KeyWaiter {
             int key = options.firstKey + i;
             Stream stream = call.openStream(call.key(key), Access.READ);
             if (stream != null && stream.topId().compareTo(after[i]) > 0) {
-                write(call, key, stream, after[i], options.count);
+                ReadOptions.header(call, key);
+                int from = call.is(options.firstId() + i, "+") ? stream.end() - 1 : stream.from(after[i].next());
+                int n = (int) Math.min(stream.end() - from, options.count);
+                call.reply().array(n);
+                EntryReplies.entries(call.reply(), stream, from, from + n);
                 found++;
             }
         }
         return ReadOptions.end(call, begin, found);
     }
 
-    private static void write(Call call, int key, Stream stream, StreamId after, long count) {
-        ReadOptions.header(call, key);
-        int from = stream.from(after.next());
-        int n = (int) Math.min(stream.end() - from, count);
-        call.reply().array(n);
-        EntryReplies.entries(call.reply(), stream, from, from + n);
-    }
-
+    /**
+     * As in Redis, the reply has all streams with new entries, and another key that is no stream any more is an error.
+     */
     @Override
     public boolean ready(Call call, int key) {
-        Stream stream = call.openStream(call.key(key), Access.READ);
-        StreamId last = after[key - options.firstKey];
-        if (stream == null || stream.topId().compareTo(last) <= 0) {
+        Stream changed = call.openStream(call.key(key), Access.PEEK);
+        if (changed != null && changed.topId().compareTo(awaited(key)) <= 0) {
             return false;
         }
-        ReadOptions.one(call);
-        write(call, key, stream, last, options.countAfterWaiting());
-        return true;
+        for (int i = 0; changed != null && i < options.keys; i++) {
+            changed = call.openStream(call.key(options.firstKey + i), Access.READ);
+        }
+        return changed == null || reply(call);
     }
 
     @Override

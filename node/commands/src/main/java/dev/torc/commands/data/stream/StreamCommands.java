@@ -2,13 +2,13 @@ package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.DataTypeSettings;
 import dev.torc.store.Partition.Access;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Attaches the handlers of the stream family, and contains the short ones. */
@@ -18,7 +18,12 @@ public final class StreamCommands {
     public static void register(CommandRegistry.Builder commands) {
         commands.onCollections("xadd", Adding::add)
                 .onCollections("xtrim", StreamCommands::trim)
-                .onCollections("xdel", StreamCommands::delete)
+                .onCollections("xdel", Deletions::delete)
+                .onCollections("xdelex", call -> Deletions.deleteEach(call, false))
+                .onCollections("xackdel", call -> Deletions.deleteEach(call, true))
+                .onCollections("xnack", Releases::release)
+                .onCollections("xcfgset", Idempotency::configure)
+                .onCollections("xidmprecord", Idempotency::record)
                 .onCollections("xlen", StreamCommands::length)
                 .onCollections("xrange", call -> Ranges.range(call, false))
                 .onCollections("xrevrange", call -> Ranges.range(call, true))
@@ -44,7 +49,30 @@ public final class StreamCommands {
     }
 
     static @Nullable Stream write(Call call) {
-        return call.openStream(call.key(), Access.WRITE);
+        Stream stream = call.openStream(call.key(), Access.WRITE);
+        if (stream != null) {
+            stream.rows().countAs(0); // handlers count as Redis does, whatever rows they change
+        }
+        return stream;
+    }
+
+    /** Creates the stream, if it does not exist. */
+    static void create(Call call, Stream stream) {
+        if (!stream.exists()) {
+            stream.create(Idempotency.configured(call));
+        }
+    }
+
+    /**
+     * Returns whether a stream may get producers or a claim queue. Otherwise replies that an older server is in the
+     * way.
+     */
+    static boolean allowsExtras(Call call) {
+        String refusal = OlderServers.of(call.server()).limit().refusalOfStreamExtras();
+        if (refusal != null) {
+            call.reply().error(refusal);
+        }
+        return refusal == null;
     }
 
     /**
@@ -72,39 +100,20 @@ public final class StreamCommands {
     }
 
     private static void trim(Call call) {
-        Trimming trimming = new Trimming();
-        if (!trimming.read(call, false) || !trimming.check(call, false)) {
+        AddOptions options = new AddOptions();
+        if (!options.read(call, false) || !options.trimming.check(call, false)) {
             return;
         }
         Stream stream = write(call);
         if (stream == null) {
             return;
         }
-        int trimmed = trimming.apply(call, stream);
+        int trimmed = options.trimming.apply(call, stream);
+        stream.rows().countAs(trimmed);
         if (trimmed > 0) {
             StreamEvents.tell(call, "xtrim", call.key());
         }
         call.reply().integer(trimmed);
-    }
-
-    private static void delete(Call call) {
-        Stream stream = write(call);
-        if (stream == null) {
-            return;
-        }
-        if (!stream.exists()) {
-            call.reply().integer(0);
-            return;
-        }
-        List<StreamId> ids = Ids.all(call, 2);
-        if (ids == null) {
-            return;
-        }
-        int deleted = stream.remove(ids);
-        if (deleted > 0) {
-            StreamEvents.tell(call, "xdel", call.key());
-        }
-        call.reply().integer(deleted);
     }
 
     private static void setId(Call call) {
@@ -155,6 +164,7 @@ public final class StreamCommands {
         if (deleted != null && !deleted.equals(StreamId.MIN)) {
             stream.maxDeletedId(deleted);
         }
+        stream.rows().countAs(1);
         StreamEvents.tell(call, "xsetid", call.key());
         call.reply().ok();
     }
@@ -162,6 +172,9 @@ public final class StreamCommands {
     private static @Nullable ErrorReply refusal(Stream stream, StreamId last, long added) {
         if (!stream.exists()) {
             return Errors.NO_SUCH_KEY;
+        }
+        if (last.compareTo(stream.maxDeletedId()) < 0) {
+            return StreamErrors.LAST_ID_BELOW_DELETED;
         }
         int length = stream.length();
         if (length > 0 && last.compareTo(stream.topId()) < 0) {

@@ -39,8 +39,9 @@ final class StreamInfo {
             count = hasCount && call.integer(5) >= 0 ? call.integer(5) : COUNT;
         }
         Reply reply = call.reply();
-        reply.map(full ? 9 : 10);
+        reply.map(full ? 15 : 16);
         facts(call, stream);
+        Idempotency.describe(call, stream);
         if (full) {
             entries(reply, stream, count == 0 ? Long.MAX_VALUE : count);
             GroupInfo.full(reply, stream, count == 0 ? Long.MAX_VALUE : count);

@@ -5,6 +5,8 @@ import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The options of XADD and XTRIM for the maximum length of a stream, or for the first id that stays. */
@@ -27,50 +29,22 @@ final class Trimming {
     private boolean roughly;
     private long limit;
     private boolean hasLimit;
-    private boolean onlyIfThere;
-    private int behind;
+    private @Nullable References references;
 
-    /** Returns whether XADD must not create the stream. */
-    boolean onlyIfThere() {
-        return onlyIfThere;
-    }
-
-    /** Returns the first argument after the options. */
-    int behind() {
-        return behind;
-    }
-
-    /**
-     * Reads the options from argument 2 on.
-     *
-     * @param adds true for XADD, where an id follows the options
-     * @return false after an error reply
-     */
-    boolean read(Call call, boolean adds) {
-        int i = 2;
-        while (i < call.count() && !(adds && call.is(i, "*"))) {
-            boolean hasOperand = i + 1 < call.count();
-            if (call.is(i, "maxlen") && hasOperand || call.is(i, "minid") && hasOperand) {
-                i = rule(call, i);
-                if (i == 0) {
-                    return false;
-                }
-            } else if (call.is(i, "limit") && hasOperand) {
-                if (!limit(call, i + 1)) {
-                    return false;
-                }
-                i += 2;
-            } else if (adds && call.is(i, "nomkstream")) {
-                onlyIfThere = true;
-                i++;
-            } else if (adds) {
-                break;
-            } else {
-                return refuse(call, Errors.SYNTAX);
-            }
+    /** Reads an option. Returns the argument after it, {@code i} if it is none of these, or 0 after an error reply. */
+    int option(Call call, int i) {
+        boolean hasOperand = i + 1 < call.count();
+        if (hasOperand && (call.is(i, "maxlen") || call.is(i, "minid"))) {
+            return rule(call, i);
         }
-        behind = i;
-        return true;
+        if (hasOperand && call.is(i, "limit")) {
+            return limit(call, i + 1) ? i + 2 : 0;
+        }
+        if (references == null) {
+            references = References.of(call, i);
+            return references == null ? i : i + 1;
+        }
+        return i;
     }
 
     /** Checks the combination of options. Returns false after an error reply. */
@@ -129,8 +103,8 @@ final class Trimming {
     }
 
     /**
-     * Removes entries that exceed the limit. With {@code ~} it removes only whole blocks. Returns the number of removed
-     * entries.
+     * Removes entries that exceed the limit. With {@code ~} and KEEPREF it removes only whole blocks. Returns the
+     * number of removed entries.
      */
     int apply(Call call, Stream stream) {
         if (rule == Rule.NONE) {
@@ -143,6 +117,9 @@ final class Trimming {
             case LENGTH -> Math.max(0, length - maxLength);
             case ID -> from == null || length == 0 ? 0 : stream.from(from) - stream.first();
         };
+        if (references != null && references != References.KEEP && excess > 0) {
+            return trimEach(call, stream, references, (int) excess);
+        }
         if (roughly && excess > 0) {
             long size = StreamCommands.blockEntries(call, stream);
             long most = Math.min(excess, mostAtOnce(call));
@@ -155,6 +132,40 @@ final class Trimming {
             stream.trim((int) excess);
         }
         return (int) excess;
+    }
+
+    /**
+     * Looks at the entries one by one, as the groups may need some. Like Redis it ends with the first block that is not
+     * too old as a whole, or before a block that could take it beyond the LIMIT.
+     */
+    private int trimEach(Call call, Stream stream, References asked, int excess) {
+        int length = stream.length();
+        long size = StreamCommands.blockEntries(call, stream);
+        long most = roughly ? mostAtOnce(call) : Long.MAX_VALUE;
+        StreamId last = asked.lastRemovable(stream);
+        List<StreamId> gone = new ArrayList<>();
+        long removedBefore = stream.entriesAdded() - length;
+        int seen = 0;
+        for (boolean goesOn = true; goesOn && seen < length; ) {
+            int block = (int) Math.min(size - Math.floorMod(removedBefore + seen, size), length - seen);
+            if (gone.size() + block > most) {
+                break;
+            }
+            goesOn = (rule == Rule.ID ? seen : gone.size()) + block <= excess;
+            for (int end = seen + block; seen < end; seen++) {
+                StreamId id =
+                        stream.id(stream.end() - length + seen); // rows of pending entries come and go before them
+                if ((rule == Rule.ID ? seen : gone.size()) == excess || id.compareTo(last) > 0) {
+                    goesOn = false;
+                    break;
+                }
+                if (asked.release(stream, id)) {
+                    gone.add(id);
+                }
+            }
+        }
+        stream.trim(gone);
+        return gone.size();
     }
 
     /** Returns the maximum number of entries that one call may remove with {@code ~}. */

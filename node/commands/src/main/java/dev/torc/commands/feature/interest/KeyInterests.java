@@ -113,6 +113,15 @@ public final class KeyInterests implements KeyListener {
     }
 
     @Override
+    public void detailsChanged(int db, long hash, long name, int length) {
+        KeyInterest key = find(db, hash, name, length);
+        WaitQueue queue = key == null ? null : WaitQueue.of(key);
+        if (queue != null) {
+            queue.changed(Cause.COMMAND);
+        }
+    }
+
+    @Override
     public void outdated(int db, long hash, long name, int length) {
         KeyInterest key = find(db, hash, name, length);
         if (key != null) {

@@ -10,6 +10,8 @@ public sealed interface Outcome {
     /** Outcomes without a reply. */
     public enum Plain implements Outcome {
         TIME_OVER,
+        /** The command runs again on its own loop. */
+        AGAIN,
         /** The client has disconnected. */
         GONE
     }

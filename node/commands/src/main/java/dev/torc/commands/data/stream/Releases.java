@@ -1,0 +1,130 @@
+package dev.torc.commands.data.stream;
+
+import dev.torc.commands.call.Call;
+import dev.torc.values.stream.Group;
+import dev.torc.values.stream.Pending;
+import dev.torc.values.stream.Stream;
+import dev.torc.values.stream.StreamId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** XNACK: a consumer gives pending entries back, so that any other one can claim them at once. */
+final class Releases {
+    private static final int GROUP = 2;
+    private static final int MODE = 3;
+
+    private static final long NOT_GIVEN = -1;
+
+    /** What happens to an entry's number of deliveries. */
+    private enum Mode {
+        /** The last delivery does not count. */
+        SILENT,
+        /** The number stays. */
+        FAIL,
+        /** The number becomes the greatest one. */
+        FATAL
+    }
+
+    private final Mode mode;
+    private long deliveries = NOT_GIVEN;
+    private boolean creates;
+    private int firstId;
+    private int endOfIds;
+
+    private Releases(Mode mode) {
+        this.mode = mode;
+    }
+
+    static void release(Call call) {
+        Stream stream = StreamCommands.write(call);
+        if (stream == null) {
+            return;
+        }
+        if (!stream.exists() || !stream.group().open(call.address(GROUP), call.length(GROUP))) {
+            PendingEntries.noKeyOrGroup(call);
+            return;
+        }
+        Mode mode = call.is(MODE, "silent")
+                ? Mode.SILENT
+                : call.is(MODE, "fail") ? Mode.FAIL : call.is(MODE, "fatal") ? Mode.FATAL : null;
+        if (mode == null) {
+            call.reply().error(StreamErrors.BAD_XNACK_MODE);
+            return;
+        }
+        Releases releases = new Releases(mode);
+        List<StreamId> ids = releases.read(call) ? Ids.all(call, releases.firstId, releases.endOfIds) : null;
+        if (ids != null && StreamCommands.allowsExtras(call)) {
+            call.reply().integer(releases.run(call, stream, ids));
+        }
+    }
+
+    /** Reads the options. Returns false after an error reply. */
+    private boolean read(Call call) {
+        for (int i = MODE + 1; i < call.count(); ) {
+            i = option(call, i);
+            if (i == 0) {
+                return false;
+            }
+        }
+        if (firstId == 0) {
+            call.reply().error(StreamErrors.XNACK_WITHOUT_IDS);
+        }
+        return firstId != 0;
+    }
+
+    /** Reads an option. Returns the argument after it, or 0 after an error reply. */
+    private int option(Call call, int i) {
+        boolean hasOperand = i + 1 < call.count();
+        if (call.is(i, "force")) {
+            creates = true;
+            return i + 1;
+        }
+        if (call.is(i, "ids") && hasOperand) {
+            if (!call.isInteger(i + 1) || call.integer(i + 1) < 1) {
+                call.reply().error(StreamErrors.XNACK_NUMBER_NOT_POSITIVE);
+            } else if (call.integer(i + 1) > call.count() - i - 2) {
+                call.reply().error(StreamErrors.XNACK_NUMBER_DIFFERS);
+            } else {
+                firstId = i + 2;
+                endOfIds = firstId + (int) call.integer(i + 1);
+                return endOfIds;
+            }
+        } else if (!call.is(i, "retrycount") || !hasOperand) {
+            call.reply().error("ERR Unrecognized XNACK option '" + call.textToZero(i) + "'");
+        } else if (call.requireInteger(i + 1)) {
+            deliveries = call.integer(i + 1);
+            if (deliveries >= 0) {
+                return i + 2;
+            }
+            call.reply().error(StreamErrors.XNACK_RETRY_COUNT);
+        }
+        return 0;
+    }
+
+    private int run(Call call, Stream stream, List<StreamId> ids) {
+        Group group = stream.group();
+        group.beginQueue(call.address(GROUP), call.length(GROUP));
+        int released = 0;
+        for (StreamId id : ids) {
+            Pending before = group.pending(id);
+            if (before != null || creates && stream.contains(id)) {
+                group.put(new Pending(id, group.released(), 0, deliveriesAfter(before)), before);
+                released++;
+            }
+        }
+        stream.rows().countAs(released);
+        return released;
+    }
+
+    private long deliveriesAfter(@Nullable Pending before) {
+        if (deliveries != NOT_GIVEN) {
+            return deliveries;
+        }
+        long counted = before == null ? 0 : before.deliveries();
+        return switch (mode) {
+            case SILENT -> counted == 0 ? 0 : counted - 1;
+            case FAIL -> counted;
+            case FATAL -> Long.MAX_VALUE;
+        };
+    }
+}
