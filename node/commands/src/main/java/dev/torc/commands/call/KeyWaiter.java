@@ -24,11 +24,6 @@ public interface KeyWaiter {
         return false;
     }
 
-    /** Returns the kind of error that ends the command without its key, or null unless it {@link #needsKey}. */
-    default @Nullable String errorWithoutKey() {
-        return needsKey() ? "NOGROUP" : null;
-    }
-
     /** Returns whether time alone can make the command ready, see {@link #dueMs}. */
     default boolean canBecomeDue() {
         return false;

@@ -68,7 +68,7 @@ public final class WaitQueue implements KeyObserver, BlockedCommand.Queue {
             key.add(WaitQueue.class, queue);
             command.all.keys.incrementAndGet();
         }
-        Wish wish = new Wish(command.type, command.waiter.errorWithoutKey() != null, command.waiter.awaited(argument));
+        Wish wish = new Wish(command.type, command.waiter.needsKey(), command.waiter.awaited(argument));
         Place place = new Place(command, wish);
         if (queue.commands.putIfAbsent(command.number, place) == null) {
             queue.lines.computeIfAbsent(wish, same -> new TreeMap<>()).put(command.number, place);
