@@ -112,6 +112,11 @@ public final class Copier implements AutoCloseable {
         values.leaveOut(key, reason, why);
     }
 
+    /** Counts a part that the value of a key lacks. Call this after {@link #restore}. */
+    public void lacks(DatabaseKey key, Loss reason) {
+        losses.add(reason, key, "");
+    }
+
     /** Returns whether a command can run at the target, which needs its keys whole and at one node. */
     public boolean canRun(Command command) {
         WholeDatabases whole = commands.whole();

@@ -9,6 +9,7 @@ public enum Loss {
     EVICTED("keys that the target has evicted"),
     FIELD_TTLS("hashes whose fields do not expire at the target"),
     ATTRIBUTES("keys without their tags, soft expiry or memcached's flags"),
+    IDEMPOTENT_IDS("streams without their idempotent ids"),
     FUNCTIONS("libraries of functions"),
     USERS("users"),
     SCRIPTS("cached scripts, which clients load again after NOSCRIPT"),

@@ -109,7 +109,7 @@ public final class SyncCommand implements Callable<Integer> {
             paramLabel = "REASON",
             split = ",",
             description = "let --switch and --once succeed although something was not copied: types, refused, evicted,"
-                    + " field-ttls, attributes, functions, commands")
+                    + " field-ttls, attributes, idempotent-ids, functions, commands")
     private Set<Loss> accepted = EnumSet.noneOf(Loss.class);
 
     @Option(

@@ -66,6 +66,17 @@ class RestrictedSourceTest {
                 .isEqualTo(source.text("XINFO", "STREAM", "s", "FULL"));
     }
 
+    @Test
+    void withoutDumpTheIdempotentIdsOfAStreamCountAsLost() throws IOException {
+        RedisServer source = lab.start("redis8", "--rename-command", "DUMP", "", "--rename-command", "PSYNC", "");
+        RedisServer target = lab.start("redis8");
+        source.command("XADD", "plain", "*", "f", "v");
+        source.command("XADD", "s", "IDMP", "producer", "first", "*", "f", "v");
+        lab.follow(source.port(), target.port());
+        SyncLab.soon().until(() -> lab.json().contains("\"idempotent-ids\":1"));
+        assertThat(target.text("XLEN", "s")).isEqualTo("1");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"+psync", "-psync"})
     void theRateIsLimited(String right) throws IOException {

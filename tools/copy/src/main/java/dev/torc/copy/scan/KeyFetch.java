@@ -30,10 +30,16 @@ public final class KeyFetch implements AutoCloseable {
      * @param unreadableType type of a value that only DUMP reads, where DUMP is forbidden; otherwise empty
      * @param expireAtMs Unix milliseconds, or 0 for never
      * @param offset the value contains all of the source's commands before this offset and none after it
+     * @param lacksIds whether the value is a stream whose idempotent ids could not be read
      */
     @SuppressWarnings("ArrayRecordComponent") // values are large, and are never compared as records
     public record Fetched(
-            DatabaseKey key, byte @Nullable [] payload, String unreadableType, long expireAtMs, long offset) {
+            DatabaseKey key,
+            byte @Nullable [] payload,
+            String unreadableType,
+            long expireAtMs,
+            long offset,
+            boolean lacksIds) {
         public long bytes() {
             return key.name().length() + (payload == null ? 0L : payload.length);
         }
@@ -41,6 +47,9 @@ public final class KeyFetch implements AutoCloseable {
         public void writeTo(Copier copier) throws IOException {
             if (unreadableType.isEmpty()) {
                 copier.restore(key, expireAtMs, payload);
+                if (lacksIds) {
+                    copier.lacks(key, Loss.IDEMPOTENT_IDS);
+                }
             } else {
                 copier.leaveOut(key, Loss.TYPES, unreadableType + ", which only DUMP reads");
             }
@@ -125,7 +134,8 @@ public final class KeyFetch implements AutoCloseable {
         for (DatabaseKey key : keys) {
             Replies replies = receive(source);
             requireSuccess(source, replies.value);
-            taker.take(new Fetched(key, replies.value.getFirst().bytes(), "", replies.expireAtMs, replies.offset));
+            taker.take(
+                    new Fetched(key, replies.value.getFirst().bytes(), "", replies.expireAtMs, replies.offset, false));
         }
     }
 
@@ -145,8 +155,9 @@ public final class KeyFetch implements AutoCloseable {
             }
             requireSuccess(source, replies.value);
             byte[] payload = read.payload(replies.value, into, fieldsExpire ? () -> again.add(key) : () -> {});
-            taker.take(
-                    new Fetched(key, payload, read.needsDump() ? read.type() : "", replies.expireAtMs, replies.offset));
+            String unreadable = read.needsDump() ? read.type() : "";
+            taker.take(new Fetched(
+                    key, payload, unreadable, replies.expireAtMs, replies.offset, read.lacksIds(replies.value)));
         }
     }
 

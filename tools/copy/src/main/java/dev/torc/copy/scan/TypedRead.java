@@ -135,6 +135,12 @@ record TypedRead(DatabaseKey key, String type, List<byte[]> fields) {
         return words;
     }
 
+    /** Returns whether the replies to {@link #commands} show a stream with idempotent ids, which only DUMP reads. */
+    boolean lacksIds(List<RespValue> replies) throws IOException {
+        RespValue tracked = type.equals("stream") ? replies.get(1).get("iids-tracked") : null;
+        return tracked != null && tracked.integer() > 0;
+    }
+
     /** Returns whether the key has a type that only DUMP reads, such as a module's. */
     boolean needsDump() {
         return !type.equals("none") && commands().size() == 1;
