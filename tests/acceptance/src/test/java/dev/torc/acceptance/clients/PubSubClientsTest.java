@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Programs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.TrackingArgs;
@@ -12,10 +13,12 @@ import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.support.caching.CacheAccessor;
 import io.lettuce.core.support.caching.CacheFrontend;
 import io.lettuce.core.support.caching.ClientSideCaching;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -113,6 +116,34 @@ class PubSubClientsTest {
             other.set("key", "new");
             await().until(cache::isEmpty);
             assertThat(frontend.get("key")).isEqualTo("new");
+        }
+    }
+
+    @Test
+    void redisPyKeepsValuesUntilTheyChange() throws IOException, InterruptedException {
+        String python = Objects.requireNonNullElse(System.getenv("TORC_REDIS_PY"), "");
+        Programs.require(!python.isEmpty(), "TORC_REDIS_PY names no Python with conda-forge's package redis-py");
+        String program = """
+                import redis, sys, time
+                from redis.cache import CacheConfig
+                other = redis.Redis("127.0.0.1", int(sys.argv[1]))
+                cached = redis.Redis("127.0.0.1", int(sys.argv[1]), protocol=3, cache_config=CacheConfig())
+                other.set("key", "old")
+                print(*(cached.get("key").decode() for _ in range(3)), other.info("stats")["keyspace_hits"])
+                other.set("key", "new")
+                end = time.monotonic() + 30
+                while cached.get("key") == b"old" and time.monotonic() < end:
+                    time.sleep(0.01)
+                print(cached.get("key").decode())
+                """;
+        Process process = new ProcessBuilder(python, "-c", program, Integer.toString(server.port()))
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader output = process.inputReader()) {
+            assertThat(output.lines()).containsExactly("old old old 1", "new");
+            assertThat(process.waitFor()).isZero();
+        } finally {
+            process.destroy();
         }
     }
 
