@@ -5,6 +5,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Change.Effect;
 import dev.torc.values.Collection;
+import dev.torc.values.CollectionCursor;
 import dev.torc.values.Operations;
 import dev.torc.values.ShortScores;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,13 @@ final class ChangeReporter {
         KeyListener to = observer;
         if (to != null) {
             to.missed(db, key.address(), key.length());
+        }
+    }
+
+    /** Reports to the observer that the first fields of a hash are about to be removed. */
+    void fieldsExpiring(CollectionCursor hash, int count) {
+        if (observer != null) {
+            observer.fieldsExpiring(hash, count);
         }
     }
 

@@ -69,6 +69,7 @@ final class FieldExpiry {
         CollectionEditor editor = partition.replayed();
         Collection hash = editor.open(db, key, Record.EXPIRING_HASH, record, nowMs);
         try {
+            partition.reporter().fieldsExpiring(hash, Math.min(hash.countExpired(nowMs), FIELDS_MAX));
             partition.stats().expiredFields += hash.removeExpired(nowMs, FIELDS_MAX);
         } catch (MemoryExhaustedException e) {
             // A snapshot needs the old ones, and there is no room for both: they stay for a while, and readers do not

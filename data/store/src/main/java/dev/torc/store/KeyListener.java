@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
+import dev.torc.values.CollectionCursor;
 
 /**
  * Learns which keys of one partition change, for any reason. It is called with the partition's lock held. Unlike a
@@ -18,6 +19,12 @@ public interface KeyListener {
      * neither breaks WATCH nor invalidates copies. Only the listener receives this.
      */
     default void detailsChanged(int db, long hash, long key, int keyLength) {}
+
+    /**
+     * Called before the first {@code count} fields of a hash are removed because they have expired. {@link #changed}
+     * follows. Only observers receive this.
+     */
+    default void fieldsExpiring(CollectionCursor hash, int count) {}
 
     /** Called when a key without a record gets one. {@link #changed} follows. Only observers receive this. */
     default void added(int db, long key, int keyLength) {}

@@ -452,18 +452,6 @@ public final class Keyspace {
                 : Record.valueLength(Record.layout(record));
     }
 
-    /** Adds hits and misses to the statistics for a walk over several partitions. Takes a partition's lock. */
-    public void countLookups(long hits, long misses) {
-        Partition any = partitions[0];
-        any.lock();
-        try {
-            any.stats().addHits(hits);
-            any.stats().addMisses(misses);
-        } finally {
-            any.unlock();
-        }
-    }
-
     // ---- changes
 
     /** Sets the object that learns of large values. */

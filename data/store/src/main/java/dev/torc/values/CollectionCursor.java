@@ -449,7 +449,7 @@ public abstract class CollectionCursor {
     // ---- expired fields of hashes
 
     /** Returns the number of expired fields. They come before all others. */
-    final int countExpired(long nowMs) {
+    public final int countExpired(long nowMs) {
         return kind == Kind.EXPIRING_HASH && count > 0 && score(entry(0)) < nowMs ? countBelow(nowMs, false) : 0;
     }
 

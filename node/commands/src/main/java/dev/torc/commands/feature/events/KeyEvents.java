@@ -61,8 +61,8 @@ public final class KeyEvents {
     }
 
     /** Publishes that fields of a hash have expired, and perhaps that it is gone with them. */
-    void fieldsExpired(int db, byte[] key, boolean isGone) {
-        publish(KeyspaceEventsSetting.HASH, "hexpired", db, key);
+    void fieldsExpired(int db, byte[] key, List<byte[]> fields, boolean isGone) {
+        publishOfHash("hexpired", db, key, fields);
         if (isGone) {
             publish(KeyspaceEventsSetting.GENERIC, "del", db, key);
         }

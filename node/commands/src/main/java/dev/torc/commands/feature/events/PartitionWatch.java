@@ -13,6 +13,9 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SlotSet;
+import dev.torc.values.CollectionCursor;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Observes all keys of one partition while {@link KeyWatch} is on. Guarded by the partition's lock. */
 final class PartitionWatch implements KeyListener {
@@ -23,6 +26,9 @@ final class PartitionWatch implements KeyListener {
     private final Partition partition;
     private final Key read = new Key();
     private final Extension extension = new Extension();
+
+    /** The names of the fields whose expiry is being reported, if somebody wants them. */
+    private final List<byte[]> expired = new ArrayList<>();
 
     PartitionWatch(int number, Keyspace keyspace, Tracking tracking, KeyEvents events) {
         this.first = number == 0;
@@ -69,10 +75,19 @@ final class PartitionWatch implements KeyListener {
                     }
                 }
                 case EXPIRED -> events.expired(db, Memory.toArray(key, keyLength));
-                case FIELDS_EXPIRED -> events.fieldsExpired(db, Memory.toArray(key, keyLength), false);
-                case ALL_FIELDS_EXPIRED -> events.fieldsExpired(db, Memory.toArray(key, keyLength), true);
+                case FIELDS_EXPIRED -> events.fieldsExpired(db, Memory.toArray(key, keyLength), expired, false);
+                case ALL_FIELDS_EXPIRED -> events.fieldsExpired(db, Memory.toArray(key, keyLength), expired, true);
                 case EVICTED -> events.evicted(db, Memory.toArray(key, keyLength));
             }
+        }
+        expired.clear();
+    }
+
+    @Override
+    public void fieldsExpiring(CollectionCursor hash, int count) {
+        expired.clear();
+        for (int i = 0; i < count && events.wantsFields(); i++) {
+            expired.add(hash.nameToArray(hash.entry(i)));
         }
     }
 
