@@ -162,6 +162,27 @@ final class CommandGenerator {
         for (int i = 0; i < length && !themed.isEmpty(); i++) {
             commands.add(next());
         }
+        return withoutWhatOnlyTorcTakes(commands);
+    }
+
+    /** Replaces empty weights for SORT, and empty or negative cursors. The scripts cover these intended differences. */
+    private static List<List<String>> withoutWhatOnlyTorcTakes(List<List<String>> commands) {
+        boolean isSortedLater = false;
+        for (int i = commands.size() - 1; i >= 0; i--) {
+            List<String> words = new ArrayList<>(commands.get(i));
+            String name = words.getFirst().toLowerCase(Locale.ROOT);
+            int cursor = name.equals("scan") ? 1 : 2;
+            if (name.matches("[hsz]?scan")
+                    && cursor < words.size()
+                    && words.get(cursor).matches("(-\\d+)?")) {
+                words.set(cursor, "x");
+            }
+            if (isSortedLater) {
+                words.replaceAll(word -> word.isEmpty() ? "e" : word);
+            }
+            isSortedLater |= name.startsWith("sort");
+            commands.set(i, words);
+        }
         return commands;
     }
 

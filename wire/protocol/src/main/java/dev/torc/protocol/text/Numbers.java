@@ -112,13 +112,13 @@ public final class Numbers {
     }
 
     /**
-     * Whether the text is a SCAN cursor for Redis: digits, at most 2⁶⁴ - 1. Blanks, a sign and zeros may stand before
-     * them, but a plain negative integer is refused.
+     * Whether the text is a SCAN cursor: digits, at most 2⁶⁴ - 1. Blanks, a sign and zeros may stand before them, and
+     * the empty text counts as 0.
      */
     public static boolean isCursor(long address, int length) {
         int i = cursorStart(address, length);
-        if (i == length || Memory.getByte(address) == '-' && isLong(address, length)) {
-            return false;
+        if (i == length) {
+            return length == 0;
         }
         long value = 0;
         for (; i < length; i++) {

@@ -104,7 +104,7 @@ class NumbersTest {
 
     @Test
     void readsCursorsAsUnsignedNumbers() {
-        for (String text : List.of("0", "17", "007", "+5", "18446744073709551615", " 1", "-01")) {
+        for (String text : List.of("0", "17", "007", "+5", "18446744073709551615", " 1", "-01", "", "-1")) {
             put(text);
             assertThat(Numbers.isCursor(buffer, text.length())).as(text).isTrue();
         }
@@ -112,16 +112,16 @@ class NumbersTest {
         assertThat(Numbers.parseCursor(buffer, 20)).isEqualTo(-1L);
         put("-01");
         assertThat(Numbers.parseCursor(buffer, 3)).isEqualTo(-1L);
-        for (String text :
-                List.of("18446744073709551616", "28446744073709551615", "1x", "", "-1", "1 ", "-", "0x1", "1.0")) {
+        for (String text : List.of("18446744073709551616", "28446744073709551615", "1x", "1 ", "-", "0x1", "1.0")) {
             put(text);
             assertThat(Numbers.isCursor(buffer, text.length())).as(text).isFalse();
         }
     }
 
     @Test
-    void readsCursorsAsRedisDoes(@TempDir Path directory) {
-        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {
+    void readsCursorsThatAnOldOrANewRedisTakes(@TempDir Path directory, @TempDir Path other) {
+        try (RedisServer redis = RedisServer.startNewer(directory, "--save", "");
+                RedisServer older = RedisServer.start(other, "--save", "")) {
             for (String text : List.of(
                     "",
                     "-",
@@ -139,7 +139,8 @@ class NumbersTest {
                     "1 ",
                     "a")) {
                 put(text);
-                boolean accepted = !(redis.command("SCAN", text) instanceof RedisServer.Failure);
+                boolean accepted = !(redis.command("SCAN", text) instanceof RedisServer.Failure)
+                        || !(older.command("SCAN", text) instanceof RedisServer.Failure);
                 assertThat(Numbers.isCursor(buffer, text.length())).as(text).isEqualTo(accepted);
             }
         }

@@ -233,7 +233,7 @@ final class Sort {
             element.text = found;
             element.textLength = foundLength;
         }
-        return alpha || element.textLength < 0 ? 0 : Numbers.parseDouble(element.text, element.textLength);
+        return alpha || element.textLength <= 0 ? 0 : Numbers.parseDouble(element.text, element.textLength);
     }
 
     private double[] lookUpWeights(Collection from) {
