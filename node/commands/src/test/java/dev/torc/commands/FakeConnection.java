@@ -116,9 +116,6 @@ public final class FakeConnection implements ClientConnection {
     }
 
     @Override
-    public void takePushes() {}
-
-    @Override
     public Mailbox mailbox() {
         return MAILBOX;
     }

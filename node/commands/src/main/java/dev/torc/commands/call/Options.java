@@ -60,7 +60,12 @@ public final class Options {
         }
         long ms = seconds.times(1000).ceiling();
         if (ms < 0) {
-            call.reply().error(Errors.TIMEOUT_NEGATIVE);
+            boolean isTooLong = seconds.compareTo(LongDouble.of(0)) > 0;
+            call.reply().error(isTooLong ? Errors.TIMEOUT_OUT_OF_RANGE : Errors.TIMEOUT_NEGATIVE);
+            return INVALID;
+        }
+        if (ms > Long.MAX_VALUE - call.nowMs()) {
+            call.reply().error(Errors.TIMEOUT_OUT_OF_RANGE);
             return INVALID;
         }
         return ms;

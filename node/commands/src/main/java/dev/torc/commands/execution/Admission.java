@@ -318,9 +318,8 @@ final class Admission {
 
     /** Returns why the server's current state forbids the command, or null. */
     private @Nullable String refusalNow(Client client, CommandSpec spec, long nowMs) {
-        boolean queuedInMulti = client.transaction() != null && isQueued(spec);
         lacksMemory = keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes(spec), nowMs);
-        if (lacksMemory && (neededBytes(spec) > 0 || queuedInMulti)) {
+        if (lacksMemory && neededBytes(spec) > 0) {
             return Errors.OUT_OF_MEMORY.text();
         }
         String refusal = refusal(spec, nowMs);
@@ -409,11 +408,6 @@ final class Admission {
     /** Whether a subscribed client may send the command in RESP2, where only some replies can be told from messages. */
     private boolean isAllowedToSubscribers(CommandSpec spec) {
         return spec.changesSubscriptions() || spec.has(Trait.WHILE_SUBSCRIBED);
-    }
-
-    /** Whether MULTI queues the command, which takes memory too. */
-    private boolean isQueued(CommandSpec spec) {
-        return transactions.isQueued(spec);
     }
 
     /** Returns why the state of disk, role or data forbids the command, in Redis's order, or null. */

@@ -121,13 +121,6 @@ final class Batch {
         pushes.add(message);
     }
 
-    /** Sends the waiting messages now, because the reply has not begun. */
-    void takePushes(Client client) {
-        if (!client.inExec() && !call.reply().output().discarding()) {
-            writePushes(client);
-        }
-    }
-
     private void writePushes(Client client) {
         pushes.forEach(push -> push.writeTo(call.reply().output(), client.protocol()));
         pushes.clear();

@@ -768,11 +768,6 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     @Override
-    public void takePushes() {
-        context.batch.takePushes(client);
-    }
-
-    @Override
     public Mailbox mailbox() {
         return context.mailbox;
     }

@@ -29,16 +29,36 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.assertj.core.api.SoftAssertions;
+import org.assertj.core.api.junit.jupiter.InjectSoftAssertions;
+import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The committed command specs against the table of redis-server, without any server of ours. */
+@ExtendWith(SoftAssertionsExtension.class)
 class SpecRepliesTest {
     /** The groups whose specs are compared in full. The others are on their way from Redis 7.0 to 8.8. */
-    private static final Set<String> GROUPS =
-            Set.of("string", "hash", "list", "set", "sorted-set", "bitmap", "hyperloglog", "transactions");
+    private static final Set<String> GROUPS = Set.of(
+            "string",
+            "generic",
+            "hash",
+            "list",
+            "set",
+            "sorted-set",
+            "bitmap",
+            "hyperloglog",
+            "geo",
+            "transactions",
+            "pubsub",
+            "stream");
 
     private static final CommandTable<Boolean> TABLE =
             CommandTable.<Boolean>builder().registerRest(true, _ -> true).build();
+
+    @InjectSoftAssertions
+    @SuppressWarnings("NullAway.Init")
+    private SoftAssertions softly;
 
     @Test
     void describesEveryCommandAsRedisDoes() throws IOException {
@@ -64,7 +84,7 @@ class SpecRepliesTest {
         }
     }
 
-    private static void compareAll(RespConnection redis, boolean resp3) {
+    private void compareAll(RespConnection redis, boolean resp3) {
         for (CommandSpec spec : TABLE.all()) {
             String name = spec.name();
             if (!GROUPS.contains(spec.group()) || spec.docs().since().startsWith("0.")) {
@@ -113,10 +133,10 @@ class SpecRepliesTest {
         }
     }
 
-    private static void compare(RespConnection redis, boolean resp3, String... words) {
+    private void compare(RespConnection redis, boolean resp3, String... words) {
         RespReply expected = redis.call(words);
         RespReply actual = written(resp3, reply -> answer(words, reply));
-        assertThat(sorted(words, actual).wire())
+        softly.assertThat(sorted(words, actual).wire())
                 .as(String.join(" ", words))
                 .isEqualTo(sorted(words, expected).wire());
     }

@@ -22,6 +22,7 @@ public final class Errors {
     public static final ErrorReply TIMEOUT_NOT_AN_INTEGER =
             ErrorReply.of("ERR timeout is not an integer or out of range");
     public static final ErrorReply TIMEOUT_NOT_A_FLOAT = ErrorReply.of("ERR timeout is not a float or out of range");
+    public static final ErrorReply TIMEOUT_OUT_OF_RANGE = ErrorReply.of("ERR timeout is out of range");
     public static final ErrorReply TIMEOUT_NEGATIVE = ErrorReply.of("ERR timeout is negative");
     public static final ErrorReply COUNT_NOT_POSITIVE = ErrorReply.of("ERR count should be greater than 0");
 

@@ -73,9 +73,6 @@ public interface ClientConnection {
     /** Sends a message; behind the reply if a command of the same client runs. From any thread. */
     void push(Push message);
 
-    /** Writes waiting messages before the reply of the running command, which must not have begun. */
-    void takePushes();
-
     /** Returns the mailbox of the connection's event loop. */
     Mailbox mailbox();
 

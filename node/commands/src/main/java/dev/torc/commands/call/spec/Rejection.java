@@ -32,7 +32,7 @@ public final class Rejection {
             String word = text(args, i, QUOTED_MAX - quoted.length());
             quoted.append('\'').append(word).append("' ");
         }
-        return "ERR unknown command '" + name + "', with args beginning with: " + quoted;
+        return "ERR unknown command '" + name + (quoted.isEmpty() ? "'" : "', with args beginning with: " + quoted);
     }
 
     private static String unknownSubcommand(CommandSpec container, Arguments args) {

@@ -1,7 +1,6 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.KeyWaiter;
 import dev.torc.commands.call.Options;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Partition.Access;
@@ -10,7 +9,7 @@ import dev.torc.values.Collection;
 /**
  * Takes elements from the first of several keys that has any, and waits for one if asked to (LMPOP, BLPOP, BZPOPMIN).
  */
-public record FirstFilled(int type, Taking taking) implements KeyWaiter {
+public record FirstFilled(int type, Taking taking) {
     /** Takes elements from the collection that was found. */
     public interface Taking {
         /**
@@ -63,7 +62,7 @@ public record FirstFilled(int type, Taking taking) implements KeyWaiter {
     public void takeOrWait(Call call, int firstKey, int keys, int timeout) {
         long timeoutMs = Options.timeoutMs(call, timeout);
         if (timeoutMs != Options.INVALID && !find(call, firstKey, keys)) {
-            call.await(type, firstKey, keys, timeoutMs, this);
+            call.await(type, firstKey, keys, timeoutMs, (again, _) -> find(again, firstKey, keys));
         }
     }
 
@@ -80,10 +79,5 @@ public record FirstFilled(int type, Taking taking) implements KeyWaiter {
             }
         }
         return false;
-    }
-
-    @Override
-    public boolean ready(Call call, int key) {
-        return find(call, key, 1);
     }
 }

@@ -131,13 +131,9 @@ final class Moves {
         call.reply().integer(1);
     }
 
-    /**
-     * Stores the value under another key. It keeps its use count for eviction, but its last use is now, because it was
-     * looked up.
-     */
+    /** Stores the value under another key. As in Redis, eviction does not remember how the old key was used. */
     private static void moveTo(Call call, Key from, long record, Key to, int db) {
         Partition source = call.partition(from);
-        int used = source.evictor().frequency(source.evictionState(call.db(), from), call.nowMs());
         Partition target = call.partition(to);
         if (source.number() == target.number()) {
             source.move(call.db(), from, record, db, to, call.nowMs());
@@ -145,8 +141,6 @@ final class Moves {
             copyTo(call, from, record, to, db);
             source.delete(call.db(), from);
         }
-        int state = target.evictionState(db, to);
-        target.evictionState(db, to, target.evictor().withFrequency(state, used, call.nowMs()));
     }
 
     /** Copies a value. Both partitions are locked, so the source's record does not move. */

@@ -64,7 +64,7 @@ final class ReadOptions {
                     return Errors.TIMEOUT_NEGATIVE;
                 }
                 if (timeoutMs > Long.MAX_VALUE - call.nowMs()) {
-                    return StreamErrors.TIMEOUT_OUT_OF_RANGE;
+                    return Errors.TIMEOUT_OUT_OF_RANGE;
                 }
                 i += 2;
             } else if (call.is(i, "claim") && operands > 0) {

@@ -46,7 +46,6 @@ final class StreamErrors {
             "ERR Unbalanced 'xread' list of streams: for each stream key an ID, '+', or '$' must be specified.");
     static final ErrorReply UNBALANCED_XREADGROUP = ErrorReply.of(
             "ERR Unbalanced 'xreadgroup' list of streams: for each stream key an ID or '>' must be specified.");
-    static final ErrorReply TIMEOUT_OUT_OF_RANGE = ErrorReply.of("ERR timeout is out of range");
     static final ErrorReply CLAIM_OF_XREAD =
             ErrorReply.of("ERR The CLAIM option is only supported by XREADGROUP. You called XREAD instead.");
     static final ErrorReply MIN_IDLE_NOT_AN_INTEGER =

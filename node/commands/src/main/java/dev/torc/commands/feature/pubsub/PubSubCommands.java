@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.MemoryNeed;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
 import java.util.List;
@@ -13,12 +14,15 @@ public final class PubSubCommands {
     /** The longest message. It is on the heap while it is being delivered. */
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
+    /** Subscriptions have Redis's flag {@code denyoom}, but take nothing of {@code maxmemory}. */
+    private static final MemoryNeed NO_MEMORY = _ -> MemoryNeed.NOTHING;
+
     private PubSubCommands() {}
 
     public static void register(CommandRegistry.Builder commands) {
-        commands.on("subscribe", subscribe(Kind.CHANNEL))
-                .on("psubscribe", subscribe(Kind.PATTERN))
-                .on("ssubscribe", Locking.NONE, subscribe(Kind.SHARD_CHANNEL))
+        commands.on("subscribe", NO_MEMORY, subscribe(Kind.CHANNEL))
+                .on("psubscribe", NO_MEMORY, subscribe(Kind.PATTERN))
+                .on("ssubscribe", Locking.NONE, NO_MEMORY, subscribe(Kind.SHARD_CHANNEL))
                 .on("unsubscribe", unsubscribe(Kind.CHANNEL))
                 .on("punsubscribe", unsubscribe(Kind.PATTERN))
                 .on("sunsubscribe", Locking.NONE, unsubscribe(Kind.SHARD_CHANNEL))
@@ -111,7 +115,6 @@ public final class PubSubCommands {
         Message message = Message.of(call.bytes(1), call.address(2), call.length(2));
         int receivers = toShard ? pubSub.publishToShard(message) : pubSub.publish(message);
         pubSub.relay(message, toShard);
-        call.client().connection().takePushes(); // as in Redis, a publisher hears its own message before the reply
         call.reply().integer(receivers);
     }
 

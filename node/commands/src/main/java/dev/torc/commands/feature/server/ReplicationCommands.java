@@ -135,7 +135,7 @@ public final class ReplicationCommands {
             return false;
         }
         if (call.integer(i) > Long.MAX_VALUE - call.nowMs()) {
-            call.reply().error(ServerErrors.TIMEOUT_TOO_LONG);
+            call.reply().error(Errors.TIMEOUT_OUT_OF_RANGE);
             return false;
         }
         return true;

@@ -37,7 +37,6 @@ final class ServerErrors {
             ErrorReply.of("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
     static final ErrorReply NEITHER_0_NOR_1 = ErrorReply.of("ERR value is out of range, value must between 0 and 1");
     static final ErrorReply NEGATIVE_REPLICAS = ErrorReply.of("ERR value is out of range, must be positive");
-    static final ErrorReply TIMEOUT_TOO_LONG = ErrorReply.of("ERR timeout is out of range");
     static final ErrorReply NO_SAVE_TO_CANCEL =
             ErrorReply.of("ERR Background saving is currently not in progress or scheduled");
     static final ErrorReply UNKNOWN_LOG =

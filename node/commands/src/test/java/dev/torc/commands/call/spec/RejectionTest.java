@@ -11,8 +11,7 @@ class RejectionTest {
 
     @Test
     void quotesTheWordsOfAnUnknownCommand() {
-        assertThat(Rejection.unknown(TABLE, Words.of("Foo")))
-                .isEqualTo("ERR unknown command 'Foo', with args beginning with: ");
+        assertThat(Rejection.unknown(TABLE, Words.of("Foo"))).isEqualTo("ERR unknown command 'Foo'");
         assertThat(Rejection.unknown(TABLE, Words.of("foo", "a\r\nb", "", "c")))
                 .isEqualTo("ERR unknown command 'foo', with args beginning with: 'a  b' '' 'c' ");
     }
