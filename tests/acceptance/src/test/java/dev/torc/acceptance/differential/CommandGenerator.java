@@ -318,10 +318,10 @@ final class CommandGenerator {
 
     private String streamText(String name) {
         return switch (name) {
-            case "group", "groupname" -> random.nextInt(3) == 0 ? "h" : "g";
-            case "consumer", "consumername" -> pools.element();
+            case "group" -> random.nextInt(3) == 0 ? "h" : "g";
+            case "consumer" -> pools.element();
             case "min-idle-time" -> random.nextInt(4) == 0 ? "100000000" : "0";
-            case "id", "last-id", "lastid", "max_deleted_entry_id", "threshold", "start", "end" ->
+            case "id", "last-id", "lastid", "max-deleted-id", "threshold", "start", "end" ->
                 keys > 0 && random.nextBoolean() ? ">" : pools.id();
             default -> random.nextInt(4) == 0 ? pools.value() : pools.element();
         };
