@@ -1,5 +1,6 @@
 package dev.torc.app.proxy;
 
+import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.nodes.ServerAddress;
@@ -20,6 +21,7 @@ import dev.torc.proxy.topology.RoutedPlacement;
 import dev.torc.proxy.topology.RoutedSource;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.proxy.topology.WatchedManagers;
+import dev.torc.settings.TextSetting;
 import dev.torc.terminal.Quantity;
 import dev.torc.text.TextFile;
 import dev.torc.transport.TlsConfig;
@@ -213,6 +215,12 @@ final class ProxyOptions {
                     + "GET of them asks no node (default: 0, none)")
     private int hotKeys;
 
+    @Option(
+            names = "--redis-version",
+            paramLabel = "VERSION",
+            description = "version of Redis that INFO and HELLO tell (default: " + RedisVersion.TEXT + ")")
+    private String redisVersion = RedisVersion.TEXT;
+
     @Option(names = "--threads", paramLabel = "N", description = "event loops (default: one a processor)")
     private int threads = Runtime.getRuntime().availableProcessors();
 
@@ -313,9 +321,21 @@ final class ProxyOptions {
             throw new IllegalArgumentException("--hot-keys, " + hotKeys + " (expected: 0 to " + hotKeysMax
                     + ", so that all threads' values fit a quarter of the Java heap)");
         }
+        if (!TextSetting.isVersion(redisVersion)) {
+            throw new IllegalArgumentException(
+                    "--redis-version, " + redisVersion + " (expected: three numbers up to 99, such as 7.2.4)");
+        }
         LinkSettings links = links();
         ClientSettings clients = new ClientSettings(
-                new Tenants(tenants()), clientsMax, requestsMax, patienceMs, slowMs, hotKeys, itemMax(), links);
+                new Tenants(tenants()),
+                clientsMax,
+                requestsMax,
+                patienceMs,
+                slowMs,
+                hotKeys,
+                itemMax(),
+                redisVersion,
+                links);
         return new ProxySettings(
                 bind,
                 port,

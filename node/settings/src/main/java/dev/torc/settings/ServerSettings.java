@@ -25,6 +25,14 @@ public final class ServerSettings extends SettingGroup {
                     .asImmutable(),
             true);
 
+    public final TextSetting redisVersion = text(
+            own(
+                            "redis-version",
+                            "Version of Redis that INFO, HELLO and scripts tell, such as 7.2.4; empty: the newest"
+                                    + " whose commands Torc has. No command changes with it")
+                    .asImmutable(),
+            TextSetting.Rule.VERSION);
+
     public final ChoiceSetting shutdownOnSigint =
             add(new ChoiceSetting(used("shutdown-on-sigint", "How SIGINT ends the server"), true, "default", SHUTDOWN));
     public final ChoiceSetting shutdownOnSigterm =

@@ -14,7 +14,9 @@ public final class TextSetting extends Setting<String> {
         /** A file's name without a path, not empty. Error messages call it "dirname". */
         SOME_DIRECTORY_NAME,
         HOST_NAME,
-        PROCESS_TITLE
+        PROCESS_TITLE,
+        /** A version such as 7.2.4; may be empty. */
+        VERSION
     }
 
     private static final int HOST_NAME_LIMIT = 256;
@@ -33,6 +35,11 @@ public final class TextSetting extends Setting<String> {
         return !value().isEmpty();
     }
 
+    /** Returns whether a text is a version of Redis: three numbers up to 99, with dots between them. */
+    public static boolean isVersion(String text) {
+        return text.matches("[0-9]{1,2}\\.[0-9]{1,2}\\.[0-9]{1,2}");
+    }
+
     @Override
     String parse(List<String> words) throws InvalidValueException {
         String text = words.getFirst();
@@ -46,6 +53,11 @@ public final class TextSetting extends Setting<String> {
             case SOME_DIRECTORY_NAME -> {
                 checkNotEmpty(text);
                 checkFileName(text, "dirname");
+            }
+            case VERSION -> {
+                if (!text.isEmpty() && !isVersion(text)) {
+                    throw new InvalidValueException("not a version (expected: three numbers up to 99, such as 7.2.4)");
+                }
             }
             case HOST_NAME -> checkHostName(text);
             case PROCESS_TITLE -> {

@@ -1,5 +1,6 @@
 package dev.torc.proxy;
 
+import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.client.Tenant;
 import dev.torc.proxy.client.Tenants;
@@ -38,7 +39,8 @@ final class TestProxy {
     /** Starts a proxy that also keeps the values of hot keys. */
     static ProxyServer withHotKeys(int hotKeys, Placement placement) {
         LinkSettings links = new LinkSettings(null, null, false, 1_000, 5_000);
-        ClientSettings clients = new ClientSettings(Tenants.open(), 1_000, 0, 10_000, 0, hotKeys, 0, links);
+        ClientSettings clients =
+                new ClientSettings(Tenants.open(), 1_000, 0, 10_000, 0, hotKeys, 0, RedisVersion.TEXT, links);
         return start(
                 new ProxySettings("127.0.0.1", -1, 0, -1, -1, 2, MEMORY, null, null, clients),
                 listener -> new RoutedSource(List.of(placement), List.of(), List.of(), null, listener));

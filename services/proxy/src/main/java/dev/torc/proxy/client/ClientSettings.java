@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.proxy.link.LinkSettings;
 
 /**
@@ -11,6 +12,7 @@ import dev.torc.proxy.link.LinkSettings;
  * @param slowMs time from which a request is kept for SLOWLOG; negative for never
  * @param hotKeys most hot keys whose values an event loop keeps; 0 for none
  * @param itemMax largest entry of memcached's clients in bytes; 0 for the default
+ * @param redisVersion the version that INFO and HELLO tell
  * @param nodes settings of the connections to nodes
  */
 public record ClientSettings(
@@ -21,6 +23,7 @@ public record ClientSettings(
         long slowMs,
         int hotKeys,
         long itemMax,
+        String redisVersion,
         LinkSettings nodes) {
     /** Longest value of a hot key that is kept, in bytes. */
     public static final int HOT_VALUE_MAX = 16 << 10;
@@ -28,12 +31,20 @@ public record ClientSettings(
     /** Creates settings for a proxy that keeps no values of hot keys. */
     public ClientSettings(
             Tenants tenants, int clientsMax, int requestsMax, long patienceMs, long slowMs, LinkSettings nodes) {
-        this(tenants, clientsMax, requestsMax, patienceMs, slowMs, 0, 0, nodes);
+        this(tenants, clientsMax, requestsMax, patienceMs, slowMs, 0, 0, RedisVersion.TEXT, nodes);
     }
 
     /** Returns these settings with the clients of the former ones. */
     ClientSettings after(ClientSettings before) {
         return new ClientSettings(
-                tenants.after(before.tenants), clientsMax, requestsMax, patienceMs, slowMs, hotKeys, itemMax, nodes);
+                tenants.after(before.tenants),
+                clientsMax,
+                requestsMax,
+                patienceMs,
+                slowMs,
+                hotKeys,
+                itemMax,
+                redisVersion,
+                nodes);
     }
 }

@@ -34,6 +34,7 @@ final class InfoText {
         ProxyState proxy = loop.proxy();
         Collection<Client> clients = proxy.byId().values();
         Map<String, Object> fields = new HashMap<>();
+        fields.put("redis_version", loop.settings().redisVersion());
         fields.put("connected_clients", proxy.clients());
         fields.put("maxclients", loop.settings().clientsMax());
         fields.put("blocked_clients", proxy.blockedClients());

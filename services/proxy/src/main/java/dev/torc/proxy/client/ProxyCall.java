@@ -1,6 +1,5 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.commands.feature.connection.ConnectionCall;
 import dev.torc.commands.feature.connection.ListedClient;
 import dev.torc.memory.Memory;
@@ -92,7 +91,7 @@ record ProxyCall(Client caller, CommandWords words, Reply reply) implements Conn
 
     @Override
     public Identity identity() {
-        return new Identity(RedisVersion.TEXT, "standalone", "master", "");
+        return new Identity(caller.loop().settings().redisVersion(), "standalone", "master", "");
     }
 
     @Override

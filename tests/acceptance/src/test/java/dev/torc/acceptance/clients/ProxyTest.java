@@ -2,6 +2,7 @@ package dev.torc.acceptance.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
@@ -38,7 +39,15 @@ class ProxyTest {
         nodes = new ThreeNodes();
         List<NodeAddress> seeds = List.of(NodeAddress.of("127.0.0.1", nodes.port(0)));
         ClientSettings clients = new ClientSettings(
-                Tenants.open(), 100, 0, 10_000, -1, 0, 1_900_000, new LinkSettings(null, null, false, 1_000, 5_000));
+                Tenants.open(),
+                100,
+                0,
+                10_000,
+                -1,
+                0,
+                1_900_000,
+                RedisVersion.TEXT,
+                new LinkSettings(null, null, false, 1_000, 5_000));
         proxy = new ProxyServer(
                 "test",
                 new ProxySettings("127.0.0.1", -1, 0, -1, 0, 2, 64 << 20, null, null, clients),

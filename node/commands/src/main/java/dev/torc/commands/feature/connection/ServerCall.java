@@ -74,7 +74,7 @@ record ServerCall(Call call) implements ConnectionCall {
         ServerState server = call.server();
         String role = server.replication().primary() == null ? "master" : "replica";
         return new Identity(
-                RedisVersion.TEXT,
+                RedisVersion.toldBy(server.settings()),
                 server.mode(),
                 role,
                 server.settings().cluster.zone.value());

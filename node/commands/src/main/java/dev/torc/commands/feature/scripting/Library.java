@@ -2,6 +2,7 @@ package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.script.interpreter.Chunk;
 import dev.torc.script.value.Arguments;
 import dev.torc.script.value.Budget;
@@ -41,7 +42,7 @@ record Library(String name, String source, Map<String, Function> functions) {
         Shebang shebang = shebang(source);
         String name = nameIn(shebang);
         Map<String, Function> functions = new LinkedHashMap<>();
-        LuaTable redis = RedisLibrary.forLoading(server.log());
+        LuaTable redis = RedisLibrary.forLoading(server.log(), RedisVersion.toldBy(server.settings()));
         LuaTable whileLoading = new LuaTable();
         boolean[] loaded = {false};
         redis.set("register_function", LuaFunction.of(args -> {

@@ -18,21 +18,21 @@ final class RedisLibrary {
     private RedisLibrary() {}
 
     /** Returns the part that a library may use while it is loaded: constants and {@code redis.log}. */
-    static LuaTable forLoading(Logger log) {
+    static LuaTable forLoading(Logger log, String version) {
         LuaTable redis = new LuaTable();
         redis.set("log", LuaFunction.ofHost(args -> log(args, log)));
         String[] levels = {"LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING"};
         for (int i = 0; i < levels.length; i++) {
             redis.set(levels[i], LuaNumber.of(i));
         }
-        redis.set("REDIS_VERSION", LuaString.of(RedisVersion.TEXT));
-        redis.set("REDIS_VERSION_NUM", LuaNumber.of(RedisVersion.NUMBER));
+        redis.set("REDIS_VERSION", LuaString.of(version));
+        redis.set("REDIS_VERSION_NUM", LuaNumber.of(RedisVersion.number(version)));
         return redis;
     }
 
     /** Returns the part that scripts and functions may use when they run. */
-    static LuaTable forRunning(Logger log) {
-        LuaTable redis = forLoading(log);
+    static LuaTable forRunning(Logger log, String version) {
+        LuaTable redis = forLoading(log, version);
         redis.set("REPL_NONE", LuaNumber.of(0));
         redis.set("REPL_AOF", LuaNumber.of(1));
         redis.set("REPL_SLAVE", LuaNumber.of(2));

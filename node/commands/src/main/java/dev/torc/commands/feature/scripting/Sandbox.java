@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.script.formats.BitLibrary;
 import dev.torc.script.formats.JsonLibrary;
@@ -49,7 +50,7 @@ final class Sandbox {
         LuaTable os = new LuaTable();
         os.set("clock", LuaFunction.of(args -> shared.clock()));
         globals.set("os", os);
-        LuaTable redis = RedisLibrary.forRunning(server.log());
+        LuaTable redis = RedisLibrary.forRunning(server.log(), RedisVersion.toldBy(server.settings()));
         redis.set("call", LuaFunction.ofHost(args -> calls().call(args)));
         redis.set("pcall", LuaFunction.ofHost(args -> calls().protectedCall(args)));
         redis.set("setresp", LuaFunction.of(args -> calls().setProtocol(args)));

@@ -36,7 +36,8 @@ final class Lolwut {
             }
         }
         String ring = ring(2 * sizes[0], sizes[1], sizes[2], call.server().random());
-        String text = ring + "\nA hash ring, another one each time. Redis ver. " + RedisVersion.TEXT + "\n";
+        String text = ring + "\nA hash ring, another one each time. Redis ver. "
+                + RedisVersion.toldBy(call.server().settings()) + "\n";
         call.reply().verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
     }
 

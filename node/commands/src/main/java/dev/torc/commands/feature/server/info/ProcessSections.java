@@ -15,7 +15,7 @@ final class ProcessSections {
     static void server(InfoSource now, InfoText out) {
         ServerProcess process = now.process();
         out.section("Server");
-        out.field("redis_version", RedisVersion.TEXT)
+        out.field("redis_version", RedisVersion.toldBy(now.settings()))
                 .field("redis_git_sha1", "00000000")
                 .field("redis_git_dirty", 0)
                 .field("redis_build_id", "0")
