@@ -49,7 +49,7 @@ record Type(String name, Family family, String encoding, String build, List<Stri
     /** Trees have several leaves. Huge values are longer than the longest piece that a path sends at once. */
     static final List<Type> ALL = List.of(
             type("empty string", STRING, "embstr", "SET $ ''"),
-            type("small string", STRING, "embstr", "SET $ ~20"),
+            type("small string", STRING, "embstr", "SET $ ~10"),
             type("edited string", STRING, "raw", "SET $ ~20; APPEND $ ~5"),
             type("integer", STRING, "int", "SET $ -9000000000", "INCR $", "DECRBY $ 7"),
             type("fraction", STRING, "embstr", "SET $ 1; INCRBYFLOAT $ 0.5", "INCRBYFLOAT $ 0.25"),
