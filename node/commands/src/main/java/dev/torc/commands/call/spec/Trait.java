@@ -16,8 +16,6 @@ public enum Trait {
     ADDS,
     /** The command does the same if it has the option INCR. */
     ADDS_BY_OPTION,
-    /** The command subtracts from a counter. Regions treat it like {@link #ADDS}. */
-    SUBTRACTS,
     /** The command changes only a key's tags. Regions stamp that like a new value. */
     RETAGS,
     /**

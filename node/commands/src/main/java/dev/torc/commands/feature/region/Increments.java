@@ -60,7 +60,7 @@ final class Increments {
 
     private static boolean adds(Call call) {
         if (!call.spec().has(Trait.ADDS_BY_OPTION)) {
-            return call.spec().has(Trait.ADDS) || call.spec().has(Trait.SUBTRACTS);
+            return call.spec().has(Trait.ADDS);
         }
         int i = 2;
         while (i < call.count() - 1 && isCondition(call, i)) {
