@@ -4,12 +4,11 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.script.value.LuaString;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +33,10 @@ final class ScriptCache {
         private final Script script;
         private volatile long used = clock;
         private volatile boolean cached = true;
+        private final long added = used;
+
+        /** The last use that the order of {@link #evaluated} knows. */
+        private long ranked = added;
 
         private Entry(Script script) {
             this.script = script;
@@ -58,8 +61,9 @@ final class ScriptCache {
     private final Map<LuaString, Entry> bySource = new ConcurrentHashMap<>();
     private final Map<String, Entry> bySha1 = new ConcurrentHashMap<>();
 
-    /** The scripts that SCRIPT LOAD has not sent, in the order in which they came. */
-    private final Set<Entry> evaluated = new LinkedHashSet<>();
+    /** The scripts that SCRIPT LOAD has not sent, by their last known use. A use takes no lock to change it. */
+    private final SortedSet<Entry> evaluated = new TreeSet<>(
+            Comparator.<Entry>comparingLong(entry -> entry.ranked).thenComparingLong(entry -> entry.added));
 
     /** Counts the scripts that were added. It orders uses as finely as an eviction needs. */
     private volatile long clock;
@@ -107,6 +111,18 @@ final class ScriptCache {
         return bySha1.get(sha1.toLowerCase(Locale.ROOT));
     }
 
+    /**
+     * Returns the evaluated script whose last use is the longest time ago. It ranks those anew that were used since.
+     */
+    private Entry oldestEvaluated() {
+        while (evaluated.first().ranked != evaluated.first().used) {
+            Entry entry = evaluated.removeFirst();
+            entry.ranked = entry.used;
+            evaluated.add(entry);
+        }
+        return evaluated.first();
+    }
+
     private synchronized Entry add(Script script, boolean isLoaded) {
         Entry known = bySource.get(script.source());
         if (known != null) {
@@ -116,7 +132,7 @@ final class ScriptCache {
             return known;
         }
         if (!isLoaded && evaluated.size() == EVALUATED_MAX) {
-            remove(Collections.min(evaluated, Comparator.comparingLong(entry -> entry.used)));
+            remove(oldestEvaluated());
         }
         while (heapBytes + script.heapBytes() > HEAP_BYTES_MAX && !bySha1.isEmpty()) {
             removeOldestTenth();
