@@ -44,11 +44,7 @@ final class Increments {
         }
         Key key = call.key(1);
         Partition partition = call.partition(key);
-        String element = switch (type(call)) {
-            case Record.HASH -> NativeText.latin1(call.bytes(2));
-            case Record.SORTED_SET -> NativeText.latin1(call.bytes(call.count() - 1));
-            default -> null;
-        };
+        String element = element(call);
         long record = mode.values().find(partition, key, call.nowMs());
         if (record != 0 && Record.plainType(record) != type(call)) {
             return null;
@@ -71,6 +67,15 @@ final class Increments {
 
     private static boolean isCondition(Call call, int i) {
         return call.is(i, "nx") || call.is(i, "xx") || call.is(i, "gt") || call.is(i, "lt") || call.is(i, "ch");
+    }
+
+    /** Returns the name of the field or member to which a command adds, or null if it adds to a string. */
+    private static @Nullable String element(Call call) {
+        return switch (call.spec().group()) {
+            case "hash" -> NativeText.latin1(call.bytes(2));
+            case "sorted-set" -> NativeText.latin1(call.bytes(call.count() - 1));
+            default -> null;
+        };
     }
 
     private static int type(Call call) {
