@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.links.MessageType;
 import dev.torc.server.TestClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,14 +154,16 @@ class WaitForDisksTest {
     @Test
     void aWaitThatCannotSucceedEndsWithAnError() throws IOException {
         Node node = node("appendonly yes", "appendfsync no");
-        try (TestClient client = node.connect()) {
+        // This primary never answers. A replica that loads a copy would reply LOADING to everything.
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+                TestClient client = node.connect()) {
             client.ask("set a 1");
             block(node, client, "waitaof 1 1 0");
             node.ask("config set appendonly no");
             assertThat(client.reply()).startsWith("-ERR WAITAOF cannot be used when numlocal is set");
 
             block(node, client, "wait 1 0");
-            node.follow(node());
+            assertThat(node.ask("replicaof 127.0.0.1 " + silent.getLocalPort())).isEqualTo("+OK");
             assertThat(client.reply()).startsWith("-UNBLOCKED force unblock");
             assertThat(client.ask("waitaof 0 0 0")).startsWith("-ERR WAITAOF cannot be used with replica");
         }
