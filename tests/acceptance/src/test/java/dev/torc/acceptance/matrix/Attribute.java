@@ -21,6 +21,9 @@ final class Attribute {
 
     static final int OTHER_DATABASE = 3;
 
+    /** The first whole database whose home slot is among the first slots that a second shard gets. */
+    static final int WHOLE_DATABASE = 47;
+
     /** Gives a stream an idle group, and a group with pending entries of two consumers and with an idle consumer. */
     private static final String GROUPS = "XGROUP CREATE $ idle 5-1 ENTRIESREAD 1; XGROUP CREATE $ busy 0;"
             + " XGROUP CREATECONSUMER $ busy cy; XREADGROUP GROUP busy ann COUNT 7 STREAMS $ >;"
@@ -39,6 +42,7 @@ final class Attribute {
     private static final String TTL = "PEXPIREAT $ " + FAR;
     private static final String TAG = "TAG $ bystander %";
     private static final String INVALIDATE = "INVALIDATE TAG %";
+    private static final String MATCH = "INVALIDATE MATCH *[{}]%}*";
     private static final String STALE_WITH_CAS = "MEMCACHED $ 'md $ I E4711'";
     private static final String CALL = "FCALL_RO f% 0; FUNCTION LIST LIBRARYNAME % WITHCODE";
     private static final String USER = "ACL SETUSER % on >secret '~a:*' &news +@read -keys '(+set ~b:*)'";
@@ -57,6 +61,18 @@ final class Attribute {
             ofKeys("flags", STRING).first(FLAGS).options("KEEPFLAGS"),
             ofKeys("cas", STRING).then("MEMCACHED $ 'ms $ 0 MA E4711' ''"),
             ofKeys("database").twice().database(OTHER_DATABASE),
+            ofKeys("whole database")
+                    .twice()
+                    .database(WHOLE_DATABASE)
+                    .then(TTL, TAG)
+                    .proof(INVALIDATE),
+            ofKeys("invalidated meanwhile in a whole database", STRING)
+                    .database(WHOLE_DATABASE)
+                    .then(TAG)
+                    .meanwhile(INVALIDATE),
+            ofKeys("matched meanwhile in a whole database", STRING)
+                    .database(WHOLE_DATABASE)
+                    .meanwhile(MATCH),
             ofKeys("all of a string", STRING)
                     .twice()
                     .first(FLAGS)
@@ -71,7 +87,7 @@ final class Attribute {
                     .proof(INVALIDATE),
             ofKeys("invalidated before").then(TAG, INVALIDATE),
             ofKeys("invalidated meanwhile").then(TAG).meanwhile(INVALIDATE),
-            ofKeys("matched meanwhile").meanwhile("INVALIDATE MATCH *[{}]%}*"),
+            ofKeys("matched meanwhile").meanwhile(MATCH),
             ofKeys("tagged meanwhile").meanwhile(TAG + "; " + TTL).proof(INVALIDATE),
             ofKeys("created meanwhile").createdMeanwhile().then(TTL, TAG).proof(INVALIDATE),
             ofKeys("deleted meanwhile").meanwhile("DEL $"),

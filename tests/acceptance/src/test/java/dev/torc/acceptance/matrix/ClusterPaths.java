@@ -1,5 +1,7 @@
 package dev.torc.acceptance.matrix;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.torc.acceptance.matrix.DataPath.Arrival;
 import dev.torc.acceptance.ssd.SsdValues;
 import dev.torc.coordination.Managers;
@@ -8,6 +10,7 @@ import dev.torc.manager.ManagerSettings;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespReply;
 import dev.torc.store.Slots;
+import dev.torc.store.WholeDatabases;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
 import java.io.IOException;
@@ -77,7 +80,7 @@ final class ClusterPaths {
     }
 
     /**
-     * All keys lie in the first slots that a new shard gets. The other slots stay, because each move takes its time.
+     * All keys belong to the first slots that a new shard gets. The other slots stay, because each move takes its time.
      */
     static Arrival slotMove(Play play) throws Exception {
         Cluster cluster = Cluster.start(play, 0);
@@ -87,7 +90,10 @@ final class ClusterPaths {
         Set<Integer> slots =
                 firstSlots(cluster.torc("add-shard --dry-run --json").finish());
         Iterator<String> tags = tagsOf(slots);
-        play.story.rows.forEach(row -> play.client.rename(row, row.key().replace("{", "{" + tags.next() + "}")));
+        assertThat(slots).contains(WholeDatabases.homeOf(Attribute.WHOLE_DATABASE));
+        play.story.rows.stream()
+                .filter(row -> row.attribute.database != Attribute.WHOLE_DATABASE)
+                .forEach(row -> play.client.rename(row, row.key().replace("{", "{" + tags.next() + "}")));
         List<List<String>> lastSlot = List.of(
                 List.of("EXISTS", "{" + tagsOf(Set.of(Collections.max(slots))).next() + "}"));
         play.fill(source);

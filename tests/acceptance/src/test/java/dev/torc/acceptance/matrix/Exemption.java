@@ -54,7 +54,7 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
                     "regions",
                     MAY_BE_DROPPED,
                     "the other side hears of the invalidation by itself, and cannot tell whether the key is older"),
-            new Exemption("database", "regions", LEFT_BEHIND, "only database 0 is kept in step"));
+            new Exemption(".*database", "regions", LEFT_BEHIND, "only database 0 is kept in step"));
 
     static Outcome of(Attribute attribute, DataPath path) {
         return ALL.stream()

@@ -12,6 +12,7 @@ import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Keyspace.Hold;
+import dev.torc.store.WholeDatabases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ final class Server implements AutoCloseable {
     static final String HOST = "127.0.0.1";
     static final int REPLY_MS = 120_000;
 
-    private static final List<Integer> DATABASES = List.of(0, 1, 2, Attribute.OTHER_DATABASE);
+    private static final List<Integer> DATABASES = List.of(0, 1, 2, Attribute.OTHER_DATABASE, Attribute.WHOLE_DATABASE);
 
     final Path folder;
     final int port = FreePort.find();
@@ -47,8 +48,7 @@ final class Server implements AutoCloseable {
                 "appendfsync no",
                 "auto-aof-rewrite-percentage 0",
                 "enable-debug-command yes",
-                "databases " + DATABASES.size(),
-                "cluster-databases " + DATABASES.size(),
+                "cluster-whole-databases " + (Attribute.WHOLE_DATABASE + 1 - WholeDatabases.FIRST),
                 "maxmemory 0",
                 "maxmemory-policy allkeys-lru",
                 "maxmemory-spared-keys " + Attribute.SPARED + "*",
