@@ -1,7 +1,6 @@
 package dev.torc.acceptance.matrix;
 
 import static dev.torc.acceptance.matrix.Exemption.Outcome.LEFT_BEHIND;
-import static dev.torc.acceptance.matrix.Exemption.Outcome.MAY_BE_DROPPED;
 import static dev.torc.acceptance.matrix.Exemption.Outcome.STAYS;
 import static dev.torc.acceptance.matrix.Exemption.Outcome.WITHOUT_CAS;
 
@@ -21,9 +20,7 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
         /** The row looks as on an empty server. */
         LEFT_BEHIND,
         /** The row is there whole, but has no number for memcached's cas. */
-        WITHOUT_CAS,
-        /** The row is there whole, or it looks as on an empty server. */
-        MAY_BE_DROPPED;
+        WITHOUT_CAS;
 
         Replies expected(Replies withoutPath) {
             return this != WITHOUT_CAS
@@ -49,11 +46,6 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
                     "a single server's users are settings, which only ACL SAVE and CONFIG REWRITE keep"),
             new Exemption("(function|user).*", "regions", LEFT_BEHIND, "each region's cluster has its own"),
             new Exemption("cas|all of a string", "regions", WITHOUT_CAS, "each region numbers its values itself"),
-            new Exemption(
-                    "tag that was invalidated earlier",
-                    "regions",
-                    MAY_BE_DROPPED,
-                    "the other side hears of the invalidation by itself, and cannot tell whether the key is older"),
             new Exemption(".*database", "regions", LEFT_BEHIND, "only database 0 is kept in step"));
 
     static Outcome of(Attribute attribute, DataPath path) {

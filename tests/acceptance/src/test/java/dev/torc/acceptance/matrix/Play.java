@@ -179,8 +179,7 @@ final class Play {
             strays.remove(row.attribute.database + " " + client.key(row));
             Replies empty = story.replies(story.emptyLooks.get(i));
             Outcome outcome = outcome(row);
-            if (outcome.mayArrive()
-                    && !(outcome == Outcome.MAY_BE_DROPPED && all.get(i).equals(empty))) {
+            if (outcome.mayArrive()) {
                 looks.put(row, all.get(i));
                 continue;
             }
