@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class TestCluster implements AutoCloseable {
     static final String HOST = "127.0.0.1";
 
+    /** Stands for each node's directory in the settings. */
+    static final String OWN_DIRECTORY = "<directory>";
+
     /** A machine with two cores that builds something else needs this long for nine seconds' work. */
     private static final int PATIENCE_S = Integer.getInteger("torc.patience", 120);
 
@@ -198,7 +201,8 @@ final class TestCluster implements AutoCloseable {
             arguments.addAll(
                     List.of("--cluster-announce-port", clientPorts.get(node).toString()));
         }
-        arguments.addAll(settings);
+        settings.forEach(word ->
+                arguments.add(word.equals(OWN_DIRECTORY) ? directory(node).toString() : word));
         return arguments;
     }
 
@@ -249,6 +253,23 @@ final class TestCluster implements AutoCloseable {
         Path order = steps(place).resolve(step);
         Path draft = Files.writeString(steps(place).resolve("draft"), victim.pid() + " " + times);
         return Files.move(draft, order, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Puts a copy of a stopped node's files aside. */
+    void keepFiles(int node) throws Exception {
+        copy(directory(node), home.resolve("kept-" + node));
+    }
+
+    /** Replaces a stopped node's files by those that were put aside. */
+    void restoreFiles(int node) throws Exception {
+        copy(home.resolve("kept-" + node), directory(node));
+    }
+
+    private static void copy(Path from, Path to) throws Exception {
+        for (List<String> command :
+                List.of(List.of("rm", "-rf", to.toString()), List.of("cp", "-r", from.toString(), to.toString()))) {
+            assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+        }
     }
 
     /** Copies a running node's directory, and starts another server on the copy. */

@@ -44,6 +44,10 @@ final class SetCommand {
             boolean needsValue = get || Options.has(options, Options.COMPARISONS);
             record = needsValue ? call.find(key, access) : call.findKey(key, access);
         }
+        // A loaded value is as old as its lease. Another region may have invalidated its tag since then.
+        long lastInvalidation = Options.has(options, Options.LEASE)
+                ? Leases.of(call.server()).lastInvalidation(call, key)
+                : call.keyspace().invalidations().last();
         Outcome outcome = check(call, options, record);
         if (outcome == Outcome.ERROR || get && !StringCommands.replyValue(call, record)) {
             return;
@@ -63,9 +67,9 @@ final class SetCommand {
         if (expireAtMs != Record.NEVER && expireAtMs <= call.nowMs()) {
             delete(call, key);
         } else if (Options.has(options, Options.LEASE)) {
-            call.partition(key).load(() -> storeExtended(call, options, kept, freshUntilMs, until));
+            call.partition(key).load(() -> storeExtended(call, options, kept, freshUntilMs, until, lastInvalidation));
         } else if (kept != 0 || Options.has(options, Options.EXTENSIONS)) {
-            storeExtended(call, options, kept, freshUntilMs, until);
+            storeExtended(call, options, kept, freshUntilMs, until, lastInvalidation);
         } else {
             StringCommands.store(call, key, 2, until);
         }
@@ -84,7 +88,8 @@ final class SetCommand {
     }
 
     /** @param kept the old extension, of which parts stay that the options do not replace; 0 if there is none */
-    private static void storeExtended(Call call, long options, long kept, long freshUntilMs, long expireAtMs) {
+    private static void storeExtended(
+            Call call, long options, long kept, long freshUntilMs, long expireAtMs, long lastInvalidation) {
         Extension extension = new Extension().read(kept).unique(0);
         int flags = Options.has(options, Options.KEEP_FLAGS) ? extension.flags() : 0;
         if (!Options.has(options, Options.KEEP_TTL)) {
@@ -96,6 +101,7 @@ final class SetCommand {
         }
         if (Options.has(options, Options.TAGS)) {
             Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), extension);
+            extension.retag(lastInvalidation);
         }
         Key key = call.key();
         call.partition(key)

@@ -126,6 +126,12 @@ public final class Leases {
         return lease == null ? -1 : lease.endMs;
     }
 
+    /** Returns the number of the last invalidation of tags before the key's lease was granted; 0 if it has none. */
+    public long lastInvalidation(Call call, Key key) {
+        Lease lease = of(call, key);
+        return lease == null ? 0 : lease.invalidation;
+    }
+
     /**
      * Ends the caller's lease. Returns whether it may store what it has loaded.
      *

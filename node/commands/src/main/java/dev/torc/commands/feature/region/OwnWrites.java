@@ -70,7 +70,10 @@ final class OwnWrites implements ChangeSink {
                 || !regions.config().isReplicated(change.key(), change.keyLength())) {
             return;
         }
-        change.countLoad(); // other regions get this value too
+        if (change.isLoad()) {
+            thread.of(change).isLoad = true;
+            change.countLoad(); // other regions get this value too
+        }
         switch (change.effect()) {
             case SET, SET_RANGE, DELETE -> thread.of(change).isWhole = true;
             case EXPIRE_AT -> thread.of(change).isExpiry = true;

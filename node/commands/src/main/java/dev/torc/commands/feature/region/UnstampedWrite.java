@@ -10,6 +10,9 @@ final class UnstampedWrite {
     /** Whether the value was stored, deleted or changed as a whole. */
     boolean isWhole;
 
+    /** Whether a client has loaded the value from its database, under a lease. */
+    boolean isLoad;
+
     /** Whether the expiry time was set. */
     boolean isExpiry;
 

@@ -84,7 +84,9 @@ public final class WriteStamps {
         }
         int type = record == 0 ? write.type : Record.plainType(record);
         KeyState before = before(partition, record, write, nowMs);
-        long stamp = regions.clock.next(nowMs, regions.config().number(), before.newest());
+        long stamp = write.isLoad
+                ? stampOfLoad(partition, nowMs)
+                : regions.clock.next(nowMs, regions.config().number(), before.newest());
         boolean mayGrow = before.type() == type || before.type() == KeyState.DELETED;
         boolean isTagged = write.isExtension && call.spec().has(Trait.RETAGS);
         BigDecimal reply = found == null ? null : increments.number(partition, record, found.element());
@@ -120,6 +122,16 @@ public final class WriteStamps {
                 write(partition, after, nowMs);
             }
         }
+    }
+
+    /**
+     * Returns the lowest stamp that replaces what this region knows of the key. A load may have read its database
+     * before a change that is still on its way here, so every such change wins.
+     */
+    private long stampOfLoad(Partition partition, long nowMs) {
+        KeyState known = mode.stamps().read(partition, key, nowMs, null);
+        return Stamp.after(
+                known == null ? Stamp.NONE : known.newest(), regions.config().number());
     }
 
     /** The store writes a hash anew when its first fields get an expiry time. Only those fields have changed. */

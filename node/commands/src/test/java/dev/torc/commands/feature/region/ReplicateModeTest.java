@@ -390,6 +390,23 @@ class ReplicateModeTest {
         assertThat(eu.run("get k")).isEqualTo("$1\r\n7\r\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"del k", "set k new"})
+    void aSlowLoadDoesNotReplaceAChangeThatIsOnItsWay(String change) {
+        String token = us.run("fetch k").lines().toList().getLast();
+        eu.commands.advance(10);
+        eu.run(change);
+        String value = eu.run("get k");
+        us.commands.advance(20);
+        assertThat(us.run("set k old lease " + token)).isEqualTo("+OK\r\n");
+
+        us.tell(eu, "k");
+        eu.tell(us, "k");
+
+        assertThat(eu.run("get k")).isEqualTo(value);
+        assertThat(us.run("get k")).isEqualTo(value);
+    }
+
     @Test
     void ofLargeSetsOnlyLateChangesAreSent() {
         for (int i = 0; i < 60_000; i += 10) {

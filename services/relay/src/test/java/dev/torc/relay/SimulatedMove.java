@@ -1,0 +1,100 @@
+package dev.torc.relay;
+
+import dev.torc.commands.feature.stats.SourceMarks;
+import dev.torc.feed.Feed;
+import dev.torc.feed.HashRange;
+import dev.torc.feed.RangeTarget;
+import dev.torc.journal.BadFrameException;
+import dev.torc.journal.PositionGoneException;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.store.Change;
+import dev.torc.store.ChangeReplay;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.MarkNotes;
+import dev.torc.store.Partition;
+import dev.torc.store.RangeWalk;
+import dev.torc.store.Record;
+import dev.torc.store.SlotSet;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Moves slots between two simulated primaries by the real feed, while nobody writes. */
+record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slots) {
+    /** Copies the keys and their marks. The topology changes afterwards. */
+    void copy() throws IOException {
+        while (source.tidy()) {}
+        Set<String> marks = new HashSet<>();
+        RangeTarget copy =
+                new RangeTarget(target.keyspace, source.keyspace.hasher().seed(), (change, _) -> {
+                    if (change.effect() != Change.Effect.NOTE) {
+                        adopt(target, change);
+                    } else if (MarkNotes.isOne(change)) {
+                        marks.add(MarkNotes.text(change));
+                    }
+                });
+        try (Feed feed = new Feed(source.journal, source.journal.endPosition())) {
+            feed.copy(source.keyspace, slots, HashRange.of(slots), (_, _, _, _) -> {}, (slice, _) -> {
+                try {
+                    copy.slice(slice.address(), slice.length(), target.commands.nowMs());
+                } catch (BadFrameException e) {
+                    throw new AssertionError(e);
+                }
+            });
+        } catch (PositionGoneException e) {
+            throw new AssertionError(e);
+        }
+        target.keyspace.lockAll();
+        try {
+            SourceMarks.of(target.commands.server())
+                    .arrive(slots, MarkNotes.read(marks).of(slots), SlotSet.ALL);
+        } finally {
+            target.keyspace.unlockAll();
+        }
+    }
+
+    private static void adopt(SimulatedServer server, Change change) {
+        Key key = new Key();
+        key.set(change.key(), change.keyLength(), server.keyspace.hasher());
+        Partition partition = server.keyspace.partitionOf(key);
+        partition.lock();
+        try {
+            partition.follow(() -> ChangeReplay.adoptLocked(server.keyspace, change, key, server.commands.nowMs()));
+        } finally {
+            partition.unlock();
+        }
+    }
+
+    /** Deletes the keys at the source. */
+    void end() {
+        record Name(int db, byte[] key) {}
+        List<Name> names = new ArrayList<>();
+        Keyspace keyspace = source.keyspace;
+        keyspace.lockAll();
+        slots.forEachRange((first, last) -> {
+            long done = SlotSet.firstHash(first) - 1;
+            do {
+                done = new RangeWalk(keyspace)
+                        .slice(
+                                done + 1,
+                                SlotSet.lastHash(last),
+                                1 << 20,
+                                1 << 20,
+                                (db, _, record) -> names.add(new Name(db, Record.keyToArray(record))));
+            } while (done != SlotSet.lastHash(last));
+        });
+        keyspace.unlockAll();
+        for (Name name : names) {
+            try (NativeBuffer key = NativeBuffer.copyOf(name.key)) {
+                adopt(
+                        source,
+                        new Change()
+                                .begin(Change.Effect.DELETE, Change.Cause.COMMAND, name.db, 0)
+                                .key(key.address(), name.key.length));
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package dev.torc.relay;
+
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.SlotSet;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/** A region's relay: its real {@link Receiver} and {@link ShardChanges}, without their threads. */
+final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
+    private final SimulatedCluster cluster;
+    private final SimulatedTopic topic;
+    private final SimulatedTopic.Reader reader;
+    private final Set<Integer> usedSlots;
+    private final LongSupplier clockMs;
+    private final Traffic traffic = new Traffic();
+
+    /** What Kafka keeps for the next relay. */
+    private final Map<String, ShardProgress> saved = new HashMap<>();
+
+    private final Map<String, Long> times = new HashMap<>();
+    private final List<ShardChanges> shards = new ArrayList<>();
+    private Receiver receiver;
+    private SlotSet owed = SlotSet.NONE;
+    private boolean forgetting;
+    private String lastProblem = "none";
+
+    /** @param usedSlots the slots that may have keys. Mending passes over the others */
+    SimulatedRelay(
+            SimulatedCluster cluster,
+            SimulatedTopic topic,
+            SimulatedTopic.Reader reader,
+            Set<Integer> usedSlots,
+            LongSupplier clockMs) {
+        this.cluster = cluster;
+        this.topic = topic;
+        this.reader = reader;
+        this.usedSlots = usedSlots;
+        this.clockMs = clockMs;
+        restart(false);
+    }
+
+    /** The relay is killed, and another one begins with what Kafka has. */
+    void restart(boolean isLate) {
+        if (isLate) {
+            reader.forgetCommits();
+        }
+        reader.pause();
+        receiver = new Receiver(cluster.name, reader, cluster, this, traffic, clockMs);
+        owed = SlotSet.NONE;
+        shards.clear();
+        for (int shard = 0; shard < SimulatedCluster.SHARDS; shard++) {
+            String name = SimulatedCluster.shardName(shard);
+            times.put(name, 0L);
+            ShardProgress start = saved.getOrDefault(name, ShardProgress.NONE);
+            shards.add(new ShardChanges(name, start, saved.isEmpty(), cluster, topic, traffic, this, clockMs));
+        }
+    }
+
+    /** Lets one of its parts do some work. */
+    void step(RandomGenerator random) {
+        try {
+            int part = random.nextInt(6);
+            if (part < SimulatedCluster.SHARDS) {
+                tell(part);
+            } else if (part == 2) {
+                topic.toAll(new Event.Clock(topic.partitions(), Map.copyOf(times), receiver.heard()));
+                sendOwed();
+            } else {
+                receiver.step();
+            }
+        } catch (IOException e) {
+            lastProblem = e.toString(); // the next step tries again
+        }
+    }
+
+    private void tell(int shard) throws IOException {
+        forgetting = false;
+        shards.get(shard).step(cluster.address(shard));
+        // The pauses between the steps that forget slots would make a life long.
+        for (int i = 0; forgetting && i < 130; i++) {
+            shards.get(shard).step(cluster.address(shard));
+        }
+    }
+
+    private void sendOwed() throws IOException {
+        SlotSet slots = owed;
+        OwnTopic.Batch batch = topic.batch();
+        List<ClusterClient.Request> requests = usedSlots.stream()
+                .filter(slots::contains)
+                .map(slot -> new ClusterClient.Request(slot, NodeClient.words("REGION", "EVENTS", slot, 0)))
+                .toList();
+        if (slots.isEmpty()) {
+            return;
+        }
+        cluster.call(requests, (index, reply) -> {
+            List<RespValue> events = reply.item(1).items();
+            for (int i = 0; i < events.size(); i += 2) {
+                batch.send(
+                        requests.get(index).slot(),
+                        new Event.Key(events.get(i).bytes(), events.get(i + 1).bytes()));
+            }
+        });
+        batch.await();
+        owed = SlotSet.NONE;
+    }
+
+    @Override
+    public String toString() {
+        return "told up to " + times + ", heard up to " + receiver.heard() + ", last problem: " + lastProblem
+                + ", last refusal: " + cluster.lastRefusal;
+    }
+
+    @Override
+    public void reached(String shard, long timeMs, Set<String> known) {
+        times.put(shard, timeMs);
+    }
+
+    @Override
+    public void save(String shard, ShardProgress progress) {
+        saved.put(shard, progress);
+    }
+
+    @Override
+    public void forgetting(String shard, SlotSet slots, String reason) {
+        forgetting = true;
+    }
+
+    @Override
+    public void resend(SlotSet slots) {
+        owed = owed.with(slots);
+    }
+
+    @Override
+    public boolean hasResent() {
+        return owed.isEmpty();
+    }
+
+    @Override
+    public void ask(List<Event.Digests> questions) {
+        throw new AssertionError("the topic has all events, but " + cluster.name + " asks for keys");
+    }
+
+    @Override
+    public void compare(Event.Digests digests) {
+        throw new AssertionError("no simulated relay sends digests");
+    }
+}

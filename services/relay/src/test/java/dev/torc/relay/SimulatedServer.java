@@ -1,0 +1,174 @@
+package dev.torc.relay;
+
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.FakeProcess;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.AllShards;
+import dev.torc.commands.call.environment.ChangesSince;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.environment.Replication;
+import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.cluster.FixedCluster;
+import dev.torc.journal.Appender;
+import dev.torc.journal.Effects;
+import dev.torc.journal.Epoch;
+import dev.torc.journal.EpochTable;
+import dev.torc.journal.FsyncPolicy;
+import dev.torc.journal.Journal;
+import dev.torc.journal.JournalSettings;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.nearcache.OwnChanges;
+import dev.torc.store.ChangeReplay;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node with real commands, a real key space and a real journal, but without sockets and a clock of its own. It keeps
+ * its history, so that another node can go on from any point of it.
+ */
+final class SimulatedServer implements AutoCloseable {
+    private static final JournalSettings JOURNAL = new JournalSettings(8 << 20, 1 << 20, 1 << 20, 0, 1, FsyncPolicy.NO);
+
+    /** An effect, or the beginning of an epoch. */
+    record Step(
+            long timeMs, byte @Nullable [] effect, @Nullable Epoch epoch) {}
+
+    final CommandFixture commands = new CommandFixture();
+    final Keyspace keyspace = commands.keyspace();
+    final Journal journal = Journal.inMemory(JOURNAL, 0, EpochTable.EMPTY, () -> {}, _ -> {});
+    final List<Step> history = new ArrayList<>();
+    final FixedCluster cluster;
+    final Client user = commands.newClient();
+    final Client relay = commands.newClient();
+    final Client peer = commands.newClient();
+
+    /** Whether a script keeps it from answering. */
+    boolean isBusy;
+
+    private final Appender appender = journal.appender();
+    private final OwnChanges ownChanges = new OwnChanges(commands.server());
+    private final Function<String[], String> allShards;
+    private String @Nullable [] forAllShards;
+    private @Nullable String answerOfAll;
+
+    /** @param allShards runs a command on all shards, and returns a line of RESP without its end */
+    SimulatedServer(ClusterView view, Function<String[], String> allShards) {
+        this.allShards = allShards;
+        cluster = new FixedCluster(view);
+        commands.server().settings().load("cluster-databases 16", _ -> "", _ -> false);
+        commands.server().cluster(cluster);
+        commands.server().process(new FakeProcess());
+        commands.server().replication(replication());
+        peer.forOneShard(true);
+        keyspace.hold(Keyspace.Hold.REPLICA, true);
+        keyspace.sink(appender);
+    }
+
+    /** Answers what regions ask of replication, and leaves the rest to a server's default. */
+    private Replication replication() {
+        ChangesSince changes = standIn(
+                ChangesSince.class,
+                (_, method, arguments) -> method.getName().equals("own")
+                        ? ownChanges.since((Client) arguments[0], (String) arguments[1], (int) arguments[2], journal)
+                        : (Object) !keyspace.isHeld(Keyspace.Hold.REPLICA));
+        AllShards shards = standIn(
+                AllShards.class, (_, _, arguments) -> runEverywhere((Client) arguments[0], (List<?>) arguments[1]));
+        return standIn(Replication.class, (_, method, arguments) -> switch (method.getName()) {
+            case "changesSince" -> changes;
+            case "allShards" -> shards;
+            case "history" -> new Replication.History(journal.epochs().newest().toString(), "", -1, 0, -1, 0);
+            default -> method.invoke(Replication.none(), arguments);
+        });
+    }
+
+    private static <T> T standIn(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private @Nullable String runEverywhere(Client client, List<?> words) {
+        String answer = answerOfAll;
+        answerOfAll = null;
+        if (answer == null) {
+            forAllShards = words.stream()
+                    .map(word -> new String((byte[]) word, StandardCharsets.ISO_8859_1))
+                    .toArray(String[]::new);
+            client.postponed(true);
+        }
+        return answer;
+    }
+
+    /** Becomes a primary. */
+    void lead(Epoch epoch) {
+        history.add(new Step(commands.nowMs(), null, epoch));
+        journal.beginEpoch(epoch);
+        keyspace.sink(change -> {
+            history.add(new Step(commands.nowMs(), Effects.toArray(change), null));
+            appender.changed(change);
+        });
+        keyspace.hold(Keyspace.Hold.REPLICA, false);
+    }
+
+    /** Takes over another node's history up to a length, as a replica or a restart does. */
+    void follow(List<Step> other, int length) {
+        keyspace.sink(null);
+        for (Step step : other.subList(history.size(), length)) {
+            history.add(step);
+            if (step.epoch != null) {
+                journal.beginEpoch(step.epoch);
+                continue;
+            }
+            try (NativeBuffer effect = NativeBuffer.copyOf(step.effect)) {
+                appender.changed(
+                        new Effects().of(effect.address(), effect.size()).next());
+                ChangeReplay.apply(
+                        keyspace,
+                        new Effects().of(effect.address(), effect.size()).next(),
+                        new Key(),
+                        commands.nowMs());
+            }
+        }
+    }
+
+    /** Runs a command to its end. Words and the reply are Latin-1 text. */
+    String run(Client by, String... words) {
+        if (isBusy) {
+            return "-BUSY a script runs\r\n";
+        }
+        String reply = commands.run(by, words);
+        while (by.postponed()) {
+            String[] everywhere = forAllShards;
+            forAllShards = null;
+            if (everywhere != null) {
+                answerOfAll = allShards.apply(everywhere);
+            } else {
+                LockSupport.parkNanos(10_000); // another thread reads the journal
+            }
+            by.postponed(false);
+            reply = commands.run(by, words);
+        }
+        return reply;
+    }
+
+    /** Does a slice of the background work. Returns whether a pattern needs more. */
+    boolean tidy() {
+        journal.runOnce(0);
+        return !isBusy && PatternInvalidations.of(commands.server()).run(keyspace, commands.nowMs());
+    }
+
+    @Override
+    public void close() throws IOException {
+        ownChanges.close();
+        keyspace.sink(null);
+        journal.close();
+        commands.close();
+    }
+}

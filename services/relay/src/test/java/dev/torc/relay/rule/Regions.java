@@ -1,0 +1,25 @@
+package dev.torc.relay.rule;
+
+import dev.torc.peers.RespReply;
+import java.util.List;
+
+/** Regions as a client sees them. They replicate the keys that begin with {@code r}. */
+public interface Regions {
+    List<String> names();
+
+    /** Returns the Unix time, which all regions share. */
+    long nowMs();
+
+    /** Lets at least two milliseconds pass, so that two writes never have the same time. */
+    void pause();
+
+    /**
+     * Runs commands on one connection to a node that has a key's slot.
+     *
+     * @return the replies; an error stands for each that is not known
+     */
+    List<RespReply> call(String region, String key, boolean atReplica, List<List<String>> commands);
+
+    /** Waits until no shard of a region works on a pattern. Returns false if that is not known. */
+    boolean awaitPatterns(String region);
+}
