@@ -3,10 +3,9 @@ package dev.torc.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -121,16 +120,12 @@ class OutgoingTest {
 
     @Test
     void tellsThatNobodyListens() throws Exception {
-        try (LineServer here = new LineServer(kind, 1)) {
-            Asking asking = connect(here, closedPort());
+        try (LineServer here = new LineServer(kind, 1);
+                Socket deaf = new Socket()) {
+            deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            Asking asking = connect(here, deaf.getLocalPort());
             assertThat(asking.heard.poll(20, TimeUnit.SECONDS)).isEqualTo("closed");
             assertThat(asking.heard).as("told once").isEmpty();
-        }
-    }
-
-    private static int closedPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.links.SocketConnector;
+import dev.torc.peers.FreePort;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.replication.ReplicationNode;
@@ -21,7 +22,6 @@ import dev.torc.store.Notes;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +39,7 @@ final class FollowingNode implements Membership, ServerCluster {
     private final Topology topology;
     private final Set<String> failed;
     private final TorcServer server;
-    private final int memcachedPort = freePort();
+    private final int memcachedPort = FreePort.find();
     private final CurrentView view =
             new CurrentView(ClusterView.alone(new ClusterView.Node("0".repeat(40), "", "", 0, 0, "", false)));
     private @Nullable ClusterDefinitions definitions;
@@ -63,7 +63,7 @@ final class FollowingNode implements Membership, ServerCluster {
         managers.isCut = start.isCut;
         Settings settings = new Settings("/");
         settings.load(
-                "bind 127.0.0.1\nport " + freePort() + "\nmemcached-port " + memcachedPort
+                "bind 127.0.0.1\nport " + FreePort.find() + "\nmemcached-port " + memcachedPort
                         + "\nevent-loops 1\nsave \"\"\nadmin-port 0\ndir " + folder + "\n" + start.settings,
                 pattern -> "",
                 name -> true);
@@ -89,12 +89,6 @@ final class FollowingNode implements Membership, ServerCluster {
         lowestLevel(start.lowestLevel);
         Objects.requireNonNull(definitions).start(folder);
         definitions.follow(id, managers);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     void lowestLevel(int level) {
