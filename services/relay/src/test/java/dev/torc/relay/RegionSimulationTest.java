@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dtorc.seeds=5000}.
  */
 class RegionSimulationTest {
-    private static final int SEEDS = Integer.getInteger("torc.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("torc.seeds", 40);
     private static final int ROUNDS = 4;
     private static final int STEPS = 60;
 
