@@ -64,7 +64,7 @@ final class SlotCheck {
         if (spec.group().equals("pubsub")) {
             return refusalOfChannels(view, client, spec, call);
         }
-        if (spec.name().equals("clusterscan")) { // its cursor has a slot like a key, but any node answers the first one
+        if (spec.has(Trait.SLOT_CURSOR)) {
             return call.is(1, "0") ? null : refusalOf(Slots.of(call.address(1), call.length(1)), view, client, spec);
         }
         KeyPositions keys = call.keys(spec);
