@@ -128,6 +128,25 @@ class DatabasesMoveTest {
         }
     }
 
+    @Test
+    void slotStatsTellOfAWholeDatabaseAtItsHomeSlot() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, OTHERS, WHOLE, "cluster-slot-stats-enabled cpu");
+                TestClient client = shards.connect(0)) {
+            fill(shards, 16);
+
+            assertThat(client.ask("cluster slot-stats orderby cpu-usec limit 1"))
+                    .isEqualTo("*1");
+            List<String> words = new ArrayList<>();
+            while (words.size() < 7) {
+                words.add(client.reply());
+            }
+
+            assertThat(String.join(" ", words))
+                    .matches(
+                            "\\*2 :" + WholeDatabases.homeOf(16) + " \\*4 key-count :" + KEYS + " cpu-usec :[1-9]\\d*");
+        }
+    }
+
     private static List<String> scan(TestClient client, String options) throws IOException {
         List<String> keys = new ArrayList<>();
         String cursor = "0";

@@ -128,12 +128,18 @@ public final class KeyspaceWalks {
     }
 
     /**
-     * Visits the live records of one hash slot in a database. A key that exists all the time is visited exactly once.
-     * Takes the locks.
+     * Visits the live records of one home slot ({@link WholeDatabases}) in a database. A key that exists all the time
+     * is visited exactly once. Takes the locks.
      */
     public void forEachInSlot(int db, int slot, long nowMs, Visitor visitor) {
-        long from = (long) slot << (64 - Slots.BITS);
-        long end = (long) (slot + 1) << (64 - Slots.BITS);
+        if (keyspace.whole().has(db)) {
+            if (slot == WholeDatabases.homeOf(db)) {
+                forEach(db, nowMs, visitor);
+            }
+            return;
+        }
+        long from = Hasher.firstOfSlot(slot);
+        long end = Hasher.firstOfSlot(slot + 1);
         Visitor inSlot = record -> {
             long layout = Record.layout(record);
             if (Slots.of(Record.keyAddress(record, layout), Record.keyLength(layout)) == slot) {
@@ -141,6 +147,21 @@ public final class KeyspaceWalks {
             }
         };
         walk(db, from, end, nowMs, inSlot, visitor::hasEnough);
+    }
+
+    /** Returns the bytes of the live entries of a home slot in all databases. Takes the locks. */
+    public long bytesInSlot(int slot, long nowMs) {
+        long[] bytes = new long[1];
+        for (int db = 0; db < keyspace.databases(); db++) {
+            forEachInSlot(
+                    db,
+                    slot,
+                    nowMs,
+                    record -> bytes[0] += keyspace.partitionOf(keyspace.hasher().hashOf(record))
+                            .memory()
+                            .chunkBytes(record));
+        }
+        return bytes[0];
     }
 
     /**

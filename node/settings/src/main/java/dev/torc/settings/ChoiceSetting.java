@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One or several words out of a fixed list. Read in any case, shown as listed. */
-public final class ChoiceSetting extends Setting<List<String>> {
+public sealed class ChoiceSetting extends Setting<List<String>> permits SlotStatsSetting {
     private final List<String> choices;
     private final boolean combining;
     private String synonym = "";

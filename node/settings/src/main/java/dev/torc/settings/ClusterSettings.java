@@ -27,6 +27,7 @@ public final class ClusterSettings extends SettingGroup {
     public final BooleanSetting requireFullCoverage;
     public final BooleanSetting allowReadsWhenDown;
     public final BooleanSetting multiSlotCommands;
+    public final SlotStatsSetting slotStats;
 
     ClusterSettings() {
         super("Cluster");
@@ -81,6 +82,8 @@ public final class ClusterSettings extends SettingGroup {
                 0,
                 0,
                 256);
+        slotStats = add(new SlotStatsSetting(
+                used("cluster-slot-stats-enabled", "What CLUSTER SLOT-STATS tells besides keys; yes: all")));
         nodeTimeout = number(
                 used(
                         "cluster-node-timeout",

@@ -66,7 +66,6 @@ public final class NewerServersSettings extends SettingGroup {
                 "cluster-slot-migration-write-pause-timeout",
                 "10000",
                 "Milliseconds for which a moving slot's writes wait");
-        tuning("cluster-slot-stats-enabled", "no", "Statistics of slots");
         tuning("slot-migration-max-failover-repl-bytes", "0", "How close a slot's copy must be");
         tuning("rdma-bind", "", "Addresses for clients that use RDMA");
         tuning("rdma-completion-vector", "-1", "A queue of the network card");

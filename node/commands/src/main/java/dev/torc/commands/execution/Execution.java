@@ -29,6 +29,7 @@ import dev.torc.memory.CheckedMode;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.settings.SlotStatsSetting;
 import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -58,6 +59,7 @@ final class Execution {
     private final LatencyMonitor latencies;
     private final CommandLogs logs;
     private final HotKeyTracking hotKeys;
+    private final SlotStatsSetting slotStats;
     private final Monitors monitors;
     private final WriteLog log;
     private final KeyWatch watch;
@@ -90,6 +92,7 @@ final class Execution {
         this.latencies = LatencyMonitor.of(server);
         this.logs = CommandLogs.of(server);
         this.hotKeys = HotKeyTracking.of(server);
+        this.slotStats = server.settings().cluster.slotStats;
         this.monitors = Monitors.of(server);
         this.locks = new LockSet(keyspace);
         this.ahead = new ReadAhead(keyspace);
@@ -202,7 +205,7 @@ final class Execution {
     }
 
     private void run(CommandSpec spec, CommandHandler handler, Locking locking, long hash, long nowMs) {
-        boolean tracked = hotKeys.isOn();
+        boolean tracked = hotKeys.isOn() || slotStats.countsCommands();
         boolean timed = tracked || isTimedAlone(spec);
         long startNs = timed ? server.nanoTime() : 0;
         long errorsBefore = errors();
@@ -236,7 +239,7 @@ final class Execution {
             call.client().traffic().countCommand();
             logs.offerReply(call, mark);
             if (tracked) {
-                hotKeys.add(sampler, call, server.nanoTime() - startNs, mark);
+                addCost(server.nanoTime() - startNs, mark);
             }
         }
         if (registry.mayWrite(spec)) {
@@ -265,6 +268,16 @@ final class Execution {
             stats.ranInBatch(spec, failed);
         }
         timedAlone = timed;
+    }
+
+    /** Tells HOTKEYS and CLUSTER SLOT-STATS what the call's command has cost. */
+    private void addCost(long ns, long replyMark) {
+        if (hotKeys.isOn()) {
+            hotKeys.add(sampler, call, ns, replyMark);
+        }
+        if (slotStats.countsCommands() && server.cluster() != null) {
+            stats.slots().add(call, ns, replyMark);
+        }
     }
 
     private void lockAndRun(CommandSpec spec, CommandHandler handler, Locking locking, long hash) {

@@ -47,6 +47,7 @@ public final class ClusterCommands {
                 .on("cluster|keyslot", inCluster((call, view) -> call.reply().integer(Hasher.slot(call.hash(2)))))
                 .on("cluster|countkeysinslot", inCluster(SlotKeys::count))
                 .on("cluster|getkeysinslot", inCluster(SlotKeys::list))
+                .on("cluster|slot-stats", inCluster(SlotStatistics::reply))
                 .on("clusterscan", Locking.NONE, inCluster(ClusterScan::scan))
                 .on("cluster|failover", inCluster(ClusterCommands::failOver))
                 .on("cluster|saveconfig", inCluster((call, view) -> call.reply().ok()));

@@ -7,6 +7,10 @@ final class ClusterErrors {
     private ClusterErrors() {}
 
     static final ErrorReply SLOT_OUT_OF_RANGE = ErrorReply.of("ERR Invalid or out of range slot");
+    static final ErrorReply UNKNOWN_METRIC = ErrorReply.of("ERR Unrecognized sort metric for ORDERBY.");
+    static final ErrorReply BAD_LIMIT =
+            ErrorReply.of("ERR Limit has to lie in between 1 and 16384 (maximum number of slots).");
+    static final ErrorReply REPEATED_FILTER = ErrorReply.of("ERR Multiple filters of the same type are disallowed.");
     static final ErrorReply BAD_CURSOR = ErrorReply.of("ERR Invalid cursor");
     static final ErrorReply SLOT_TWICE = ErrorReply.of("ERR SLOT option can only be specified once");
     static final ErrorReply CURSOR_OF_OTHER_SLOT = ErrorReply.of("ERR Cursor slot mismatch with SLOT argument");

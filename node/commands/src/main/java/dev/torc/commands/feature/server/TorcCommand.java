@@ -12,6 +12,7 @@ import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.SlotCounts;
 import dev.torc.store.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -174,6 +175,7 @@ final class TorcCommand {
                 .limit(count)
                 .mapToInt(Integer::intValue)
                 .toArray();
+        long[] keys = SlotCounts.of(call.keyspace(), 0, Slots.COUNT - 1);
         Reply reply = call.reply();
         reply.array(busiest.length);
         for (int slot : busiest) {
@@ -183,7 +185,7 @@ final class TorcCommand {
             reply.bulk("operations");
             reply.integer(operations[slot]);
             reply.bulk("keys");
-            reply.integer(keysIn(call, slot));
+            reply.integer(keys[slot]);
         }
     }
 
@@ -195,15 +197,6 @@ final class TorcCommand {
             }
         }
         return operations;
-    }
-
-    private static long keysIn(Call call, int slot) {
-        Keyspace keyspace = call.keyspace();
-        long[] keys = new long[1];
-        for (int db = 0; db < keyspace.databases(); db++) {
-            keyspace.walks().forEachInSlot(db, slot, call.nowMs(), record -> keys[0]++);
-        }
-        return keys[0];
     }
 
     // ---- LOAD

@@ -51,6 +51,7 @@ public final class CommandStats implements ErrorListener {
     private final BooleanSetting tracking;
     private final KeySampler keys;
     private final LoopTraffic traffic = new LoopTraffic();
+    private final SlotCosts slots = new SlotCosts();
     private final ConcurrentHashMap<String, LongAdder> errorsByCode = new ConcurrentHashMap<>();
     private int kinds;
     private int batchSize;
@@ -213,6 +214,10 @@ public final class CommandStats implements ErrorListener {
         return keys;
     }
 
+    public SlotCosts slots() {
+        return slots;
+    }
+
     public CommandTimings timings() {
         return timings;
     }
@@ -292,5 +297,6 @@ public final class CommandStats implements ErrorListener {
         baseline = now;
         errorsByCode.clear();
         timings.reset();
+        slots.reset();
     }
 }

@@ -1,0 +1,88 @@
+package dev.torc.store;
+
+import dev.torc.memory.Memory;
+
+/**
+ * Counts the keys of home slots ({@link WholeDatabases}) from the index alone, so no write pays for the count.
+ *
+ * <p>A segment that lies within one slot has its count in its header. A segment that spans several slots has each
+ * entry's slot in its prefix and the entry's tag, and a database has at most 8,192 such segments. No record is read.
+ */
+public final class SlotCounts {
+    private static final int SEGMENTS_AT_ONCE = 16;
+
+    private final long[] counts = new long[Slots.COUNT];
+    private final int first;
+    private final int last;
+
+    private SlotCounts(int first, int last) {
+        this.first = first;
+        this.last = last;
+    }
+
+    /**
+     * Returns the keys of all databases by slot, including expired ones that are not freed yet. Only the numbers from
+     * slot {@code first} to {@code last} are valid. Locks one partition at a time.
+     */
+    public static long[] of(Keyspace keyspace, int first, int last) {
+        SlotCounts slots = new SlotCounts(first, last);
+        for (int db = 0; db < keyspace.databases(); db++) {
+            if (keyspace.whole().has(db)) {
+                slots.counts[WholeDatabases.homeOf(db)] += keyspace.size(db);
+                continue;
+            }
+            int end = keyspace.partitionOf(Hasher.firstOfSlot(last)).number();
+            for (int i = keyspace.partitionOf(Hasher.firstOfSlot(first)).number(); i <= end; i++) {
+                if (keyspace.partition(i).size(db) > 0) {
+                    slots.addPartition(keyspace.partition(i), db);
+                }
+            }
+        }
+        return slots.counts;
+    }
+
+    private void addPartition(Partition partition, int db) {
+        long start = partition.firstHash();
+        long hash = Hasher.slot(start) < first ? Hasher.firstOfSlot(first) : start;
+        partition.lock();
+        try {
+            for (int segments = 1; ; segments++) {
+                Index index = partition.index(db);
+                if (index == null) {
+                    return;
+                }
+                long segment = index.segmentAt(hash);
+                if (segment != 0) {
+                    addSegment(segment, Hasher.slot(hash));
+                }
+                hash = index.segmentEnd(hash);
+                if (hash == start || !index.covers(hash) || Hasher.slot(hash) > last) {
+                    return;
+                }
+                if (segments % SEGMENTS_AT_ONCE == 0) {
+                    partition.letOthersIn();
+                }
+            }
+        } finally {
+            partition.unlock();
+        }
+    }
+
+    /** @param from the lowest slot to count: the index may have been replaced while others had the lock */
+    private void addSegment(long segment, int from) {
+        int depth = Segment.depth(segment);
+        if (depth >= Slots.BITS) {
+            counts[from] += Segment.entries(segment);
+            return;
+        }
+        long prefix = Segment.prefix(segment);
+        long end = Segment.bucket(segment, Segment.buckets(segment));
+        for (long at = Segment.bucket(segment, 0); at < end; at += Long.BYTES) {
+            long entry = Memory.getLong(at);
+            int slot = Hasher.slot(prefix | entry >>> depth); // the tag is the top of an entry
+            if (entry != 0 && slot >= from) {
+                counts[slot]++;
+            }
+        }
+    }
+}
