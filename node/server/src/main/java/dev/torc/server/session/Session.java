@@ -23,8 +23,6 @@ import dev.torc.store.SsdTier;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -64,6 +62,7 @@ class Session implements ConnectionHandler, ClientConnection {
     private final Connection connection;
     final Client client;
     final Output output;
+    private final PushWriter pushes;
     private final PartialRequest partial = new PartialRequest();
 
     /** The session's own input buffer; 0 if there is none, and the loop's buffer is used. */
@@ -110,14 +109,12 @@ class Session implements ConnectionHandler, ClientConnection {
 
     private boolean overSoftLimit;
 
-    /** Messages that came while the reply of a command that has waited was due. */
-    private List<Push> behindReply = List.of();
-
     Session(LoopContext context, Connection connection) {
         this.context = context;
         this.connection = connection;
         this.output = new Output(context.memory);
         this.client = new Client(context.server.clients().nextId(), this, context.nowMs());
+        this.pushes = new PushWriter(this, connection);
         client.authenticated(Users.of(context.server).gate().admitsEverybody());
     }
 
@@ -343,7 +340,7 @@ class Session implements ConnectionHandler, ClientConnection {
         context.reply.begin(output, client.protocol());
         heldFrom = output.mark();
         long seen = client.isUnblocked() ? context.dispatcher.goOn(client, context.nowMs()) : Long.MIN_VALUE;
-        writeBehindReply();
+        pushes.writeBehindReply();
         return seen;
     }
 
@@ -551,7 +548,7 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     /** Closes the connection without sending what waits. */
-    private void breakOff(String reason) {
+    void breakOff(String reason) {
         if (!broken) {
             broken = true;
             context.server.log().warn("closing client id={} addr={}: {}", client.id(), remoteAddress(), reason);
@@ -655,24 +652,16 @@ class Session implements ConnectionHandler, ClientConnection {
         if (connection.loop().inLoop()) {
             connection.closeNow();
         } else {
-            try {
-                connection.loop().execute(connection::closeNow);
-            } catch (RejectedExecutionException e) {
-                broken = true; // the loop has ended, and the connection with it
-            }
+            onLoop(connection::closeNow);
         }
     }
 
     @Override
     public void resume() {
-        try {
-            connection.loop().execute(() -> {
-                client.postponed(false);
-                connection.wake();
-            });
-        } catch (RejectedExecutionException e) {
-            broken = true; // the loop has ended, and the connection with it
-        }
+        onLoop(() -> {
+            client.postponed(false);
+            connection.wake();
+        });
     }
 
     @Override
@@ -682,7 +671,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public void push(byte[] bytes) {
-        post(() -> output.write(bytes, 0, bytes.length), bytes.length);
+        pushes.post(bytes);
     }
 
     @Override
@@ -690,81 +679,8 @@ class Session implements ConnectionHandler, ClientConnection {
         if (context.batch.isRunning(client) && connection.loop().inLoop()) {
             context.batch.push(message);
         } else {
-            post(() -> write(message), message.length());
+            pushes.post(message);
         }
-    }
-
-    /** A command that has waited is answered before the client hears what that command has changed. */
-    private void write(Push message) {
-        boolean first = behindReply.isEmpty();
-        if (first && !isReplyDue()) {
-            message.writeTo(output, client.protocol());
-            return;
-        }
-        if (first) {
-            behindReply = new ArrayList<>();
-        }
-        behindReply.add(message);
-        if (first) {
-            lookAgain();
-        }
-    }
-
-    /** Writes what waits for a reply, unless that is still due: then it is looked at again, or behind the reply. */
-    private void writeBehindReply() {
-        if (behindReply.isEmpty()) {
-            return;
-        }
-        if (isReplyDue()) {
-            if (!client.isUnblocked()) {
-                lookAgain();
-            }
-            return;
-        }
-        behindReply.forEach(message -> message.writeTo(output, client.protocol()));
-        behindReply = List.of();
-    }
-
-    /**
-     * Whether a command that has waited has yet to be answered. Another thread may be serving it: a command is served
-     * first and unblocked then, so both are asked in this order.
-     */
-    private boolean isReplyDue() {
-        return client.isServed() || client.isUnblocked();
-    }
-
-    private void lookAgain() {
-        try {
-            connection.loop().execute(() -> {
-                if (!broken) {
-                    writeBehindReply();
-                    connection.wake();
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            broken = true; // the loop has ended, and the connection with it
-        }
-    }
-
-    /** Writes to the output outside of a command, on the loop. */
-    private void post(Runnable writing, long bytes) {
-        context.mailbox.post(
-                new Mailbox.Letter() {
-                    @Override
-                    public void deliver() {
-                        if (!broken) {
-                            writing.run();
-                            checkOutputLimit();
-                            connection.wake();
-                        }
-                    }
-
-                    @Override
-                    public void refuse() {
-                        breakOff("its loop is too far behind with what others send to it");
-                    }
-                },
-                bytes);
     }
 
     @Override
