@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All settings of one server: redis-server 7.0.15's and Torc's own.
+ * All settings of one server: those of Redis 8.8 and Valkey 9.1, and Torc's own.
  *
  * <p>Readers hold the settings they need ({@code settings.memory.maxMemory.longValue()} is a volatile read) and may
  * subscribe to changes. CONFIG's subcommands are {@link #get}, {@link #set} and {@link #rewrite}. At the start,

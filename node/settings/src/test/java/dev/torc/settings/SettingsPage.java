@@ -27,7 +27,7 @@ final class SettingsPage {
             - Directives that are no settings: `include path` (with `*`, `?` and `[]`); `rename-command name new-name` (`""` takes it away);
               `user NAME RULES...` declares a user, see `ACL SETUSER`; `loadmodule` is accepted without effect (not yet).
 
-            Differences from redis-server 7.0.15: `maxmemory-policy` also takes `allkeys-tinylfu`, listed last where the words are listed.
+            Unlike in Redis, `maxmemory-policy` also takes `allkeys-tinylfu`, listed last where the words are listed.
             """;
 
     private SettingsPage() {}

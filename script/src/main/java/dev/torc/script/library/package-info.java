@@ -1,4 +1,4 @@
-/** Lua's libraries, with the functions that Redis 7.0 lets scripts use. */
+/** Lua's libraries, with the functions that Redis 8.8 lets scripts use. */
 @NullMarked
 package dev.torc.script.library;
 

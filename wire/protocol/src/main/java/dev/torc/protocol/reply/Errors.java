@@ -2,7 +2,7 @@ package dev.torc.protocol.reply;
 
 /**
  * Texts of errors that several modules or several families of commands send. Each family has its own texts beside its
- * commands, as in {@code GeoErrors}. Short texts are Redis 7.0's, byte for byte, since clients compare them; a test
+ * commands, as in {@code GeoErrors}. Short texts are Redis 8.8's, byte for byte, since clients compare them; a test
  * asks redis-server for them. Long ones only begin like Redis's.
  *
  * <p>Constants are whole errors. Methods return the text of errors with a variable part, for

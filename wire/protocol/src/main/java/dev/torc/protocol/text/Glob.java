@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Redis's glob patterns: {@code *}, {@code ?}, {@code [abc]}, {@code [^a-z]} and {@code \x}, over bytes, with the
- * answers of {@code stringmatchlen} in Redis 7.0.15, its quirks included:
+ * answers of {@code stringmatchlen} in Redis 8.8, its quirks included:
  *
  * <ul>
  *   <li>no pattern but the empty one matches the empty text, {@code *} included (KEYS and SCAN therefore skip matching

@@ -1,4 +1,4 @@
-/** INFO. A class writes one section or a few, with Redis 7.0's field names in Redis's order. */
+/** INFO. A class writes one section or a few, with Redis's field names in its order. */
 @NullMarked
 package dev.torc.commands.feature.server.info;
 
