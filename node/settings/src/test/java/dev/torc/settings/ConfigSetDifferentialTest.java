@@ -44,6 +44,10 @@ class ConfigSetDifferentialTest {
             "cluster-announce-port",
             "cluster-announce-tls-port");
 
+    /** How the names of the settings begin that Torc follows, and that this test's Redis 7.0 does not have yet. */
+    private static final List<String> NEWER_BUT_USED =
+            List.of("set-max-listpack-", "slowlog-entry-max-", "commandlog-", "stream-idmp-", "cluster-slot-stats-");
+
     private static final List<String> VALUES = List.of(
             "",
             " ",
@@ -232,7 +236,7 @@ class ConfigSetDifferentialTest {
     private static boolean isUnknownToRedis(Setting<?> setting) {
         return setting.use() == Use.OWN
                 || setting.use() == Use.NEWER
-                || setting.name().startsWith("set-max-listpack-");
+                || NEWER_BUT_USED.stream().anyMatch(setting.name()::startsWith);
     }
 
     @Test
