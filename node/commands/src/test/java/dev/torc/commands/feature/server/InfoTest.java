@@ -85,6 +85,11 @@ class InfoTest {
     }
 
     @Test
+    void listsNoModules() {
+        assertThat(commands.run("MODULE", "LIST")).isEqualTo("*0\r\n");
+    }
+
+    @Test
     void countsKeysThatClientsWatchOrWaitFor() {
         Client other = commands.newClient();
         commands.run("WATCH", "a", "b");
