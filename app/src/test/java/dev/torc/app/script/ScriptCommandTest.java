@@ -79,7 +79,7 @@ class ScriptCommandTest {
                 .as(errors.toString())
                 .isZero();
         assertThat(run("return redis.call('get', KEYS[1])", ann)).isEqualTo(CommandLine.ExitCode.SOFTWARE);
-        assertThat(errors.toString()).contains("The user executing the script can't run this command");
+        assertThat(errors.toString()).contains("has no permissions to run the");
     }
 
     @Test

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class UsersFileTest extends PersistenceFixture {
     @Test
     void aFileOfRedisLoadsFromTheDataFolder() throws IOException {
-        Files.writeString(directory.resolve("users.acl"), "user app on >secret ~app:* +@all -migrate -module\n");
+        Files.writeString(
+                directory.resolve("users.acl"), "# the shop\nuser app on >secret ~app:* +@all -migrate -module\n");
 
         try (RunningServer server = start("aclfile users.acl");
                 TestClient client = server.connect()) {

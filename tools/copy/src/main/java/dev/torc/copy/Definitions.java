@@ -14,9 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Carries what a server has beside its keys to a target: libraries of functions, and users. One thread uses it. */
 public final class Definitions {
+    private static final String DEFAULT_FLAG = " sanitize-payload ";
+
     private final ClusterClient target;
     private final Losses losses;
 
@@ -69,7 +72,7 @@ public final class Definitions {
     public List<String> carryUsers(Map<String, String> wanted, boolean mayAdd, boolean deletes) throws IOException {
         Map<String, String> behind = new TreeMap<>();
         for (String name : created()) {
-            if (wanted.containsKey(name) ? !wanted.get(name).equals(created.get(name)) : deletes) {
+            if (wanted.containsKey(name) ? !isSame(wanted.get(name), created.get(name)) : deletes) {
                 behind.put(name, everywhere("ACL", "DELUSER", name)); // a changed user is created anew below
                 created.keySet().removeIf(other -> "".equals(behind.get(other)));
             }
@@ -79,7 +82,7 @@ public final class Definitions {
         for (String name : wanted.keySet()) {
             String line = wanted.get(name);
             if (present.stream().allMatch(at -> at.containsKey(name))) {
-                if (!present.stream().allMatch(at -> line.equals(at.get(name)))) {
+                if (!present.stream().allMatch(at -> isSame(line, at.get(name)))) {
                     different.add(name);
                 }
             } else if (present.stream().anyMatch(at -> at.containsKey(name))) {
@@ -95,6 +98,13 @@ public final class Definitions {
         behind.remove("default"); // every server has it
         count(Loss.USERS, behind);
         return different;
+    }
+
+    /**
+     * Compares lines of ACL LIST. Redis 7.0 and earlier releases of Torc mostly leave out the flag sanitize-payload.
+     */
+    private static boolean isSame(String line, @Nullable String other) {
+        return other != null && line.replace(DEFAULT_FLAG, " ").equals(other.replace(DEFAULT_FLAG, " "));
     }
 
     /** Returns the names of the users that were created. */

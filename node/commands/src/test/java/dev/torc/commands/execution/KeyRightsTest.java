@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A command uses only keys that were checked for it. */
 class KeyRightsTest {
-    private static final String NO_KEY =
-            "-NOPERM this user has no permissions to access one of the keys used as arguments\r\n";
+    private static final String NO_KEY = "-NOPERM No permissions to access a key\r\n";
 
     private final CommandFixture commands = new CommandFixture();
 

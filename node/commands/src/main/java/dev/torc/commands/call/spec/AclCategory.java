@@ -15,6 +15,8 @@ public enum AclCategory {
     LIST,
     HASH,
     STRING,
+    /** Has no commands here. Rules may name it, so that Redis's files load. */
+    ARRAY,
     BITMAP,
     HYPERLOGLOG,
     GEO,

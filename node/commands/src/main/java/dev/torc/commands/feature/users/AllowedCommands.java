@@ -6,13 +6,12 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** The commands and subcommands that a user may run. */
 final class AllowedCommands {
@@ -32,6 +31,9 @@ final class AllowedCommands {
     /** Allowed first arguments of commands that are not in {@link #allowed}, by the commands' full names. */
     private final Map<String, List<String>> firstArguments;
 
+    /** The rules since the last one about all commands, the oldest first: what each names, and whether it allows. */
+    private final Map<String, Boolean> rules = new LinkedHashMap<>();
+
     /** Allows no command. */
     AllowedCommands(CommandTable<?> table) {
         this(table, new BitSet(), false, new TreeMap<>());
@@ -48,7 +50,9 @@ final class AllowedCommands {
     AllowedCommands copy() {
         Map<String, List<String>> copies = new TreeMap<>();
         firstArguments.forEach((name, words) -> copies.put(name, new ArrayList<>(words)));
-        return new AllowedCommands(table, (BitSet) allowed.clone(), future, copies);
+        AllowedCommands copy = new AllowedCommands(table, (BitSet) allowed.clone(), future, copies);
+        copy.rules.putAll(rules);
+        return copy;
     }
 
     boolean allowsAll() {
@@ -87,7 +91,9 @@ final class AllowedCommands {
         String name = rule.substring(1).toLowerCase(Locale.ROOT);
         if (name.equals("@all")) {
             setAll(allow);
-        } else if (name.startsWith("@")) {
+            return;
+        }
+        if (name.startsWith("@")) {
             AclCategory category = AclCategory.of(name.substring(1));
             if (category == null) {
                 throw new RuleException(UNKNOWN);
@@ -96,11 +102,15 @@ final class AllowedCommands {
         } else {
             setCommand(name, allow);
         }
+        String parts = name + "|";
+        rules.keySet().removeIf(earlier -> earlier.equals(name) || earlier.startsWith(parts));
+        rules.put(name, allow);
     }
 
     private void setAll(boolean allow) {
         allowed.clear();
         firstArguments.clear();
+        rules.clear();
         future = allow;
         if (allow) {
             forEach(spec -> allowed.set(spec.index()));
@@ -164,52 +174,6 @@ final class AllowedCommands {
         }
     }
 
-    // ---- as rules
-
-    /**
-     * Returns rules that give these rights: all or none, then the best fitting categories, then single commands. Redis
-     * finds its rules in the same way, so programs that compare them see no difference.
-     */
-    String describe() {
-        AllowedCommands made = new AllowedCommands(table);
-        StringBuilder rules = new StringBuilder();
-        boolean adds = !future;
-        made.setAll(!adds);
-        rules.append(adds ? "-@all" : "+@all");
-        AllowedCommands left = copy();
-        Map<AclCategory, BitSet> others = categories();
-        for (AclCategory best = left.best(others, adds); best != null; best = left.best(others, adds)) {
-            others.remove(best);
-            rules.append(adds ? " +@" : " -@").append(best.wireName());
-            made.setCategory(best, adds);
-            left.setCategory(best, !adds);
-        }
-        forEach(spec -> {
-            boolean allows = allowed.get(spec.index());
-            if (allows != made.allowed.get(spec.index())) {
-                rules.append(allows ? " +" : " -").append(spec.fullName());
-                made.set(spec, allows);
-            }
-            List<String> words = allows ? null : firstArguments.get(spec.fullName());
-            if (words != null) {
-                words.forEach(word ->
-                        rules.append(" +").append(spec.fullName()).append('|').append(word));
-            }
-        });
-        return rules.toString();
-    }
-
-    /** Returns the indexes of each category's commands. */
-    private Map<AclCategory, BitSet> categories() {
-        Map<AclCategory, BitSet> categories = new EnumMap<>(AclCategory.class);
-        for (AclCategory category : AclCategory.values()) {
-            BitSet commands = new BitSet();
-            forEach(spec -> commands.set(spec.index(), spec.in(category)));
-            categories.put(category, commands);
-        }
-        return categories;
-    }
-
     private void setCategory(AclCategory category, boolean allow) {
         forEach(spec -> {
             if (spec.in(category)) {
@@ -218,26 +182,10 @@ final class AllowedCommands {
         });
     }
 
-    /**
-     * Returns the category with the fewest wrongly described commands, if it describes more commands rightly. Returns
-     * null if there is none.
-     */
-    private @Nullable AclCategory best(Map<AclCategory, BitSet> candidates, boolean adds) {
-        AclCategory best = null;
-        int leastWrong = Integer.MAX_VALUE;
-        int mostRight = 0;
-        for (Map.Entry<AclCategory, BitSet> category : candidates.entrySet()) {
-            BitSet allowedOnes = (BitSet) category.getValue().clone();
-            allowedOnes.and(allowed);
-            int size = category.getValue().cardinality();
-            int right = adds ? allowedOnes.cardinality() : size - allowedOnes.cardinality();
-            int wrong = size - right;
-            if (right > wrong && (wrong < leastWrong || wrong == leastWrong && right > mostRight)) {
-                best = category.getKey();
-                leastWrong = wrong;
-                mostRight = right;
-            }
-        }
-        return best;
+    /** Returns the rules that gave these rights, in their order, without those that a later one has replaced. */
+    String describe() {
+        StringBuilder text = new StringBuilder(future ? "+@all" : "-@all");
+        rules.forEach((name, allow) -> text.append(allow ? " +" : " -").append(name));
+        return text.toString();
     }
 }

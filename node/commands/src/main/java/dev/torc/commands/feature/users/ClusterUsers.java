@@ -94,10 +94,8 @@ public final class ClusterUsers {
 
     private @Nullable User read(String name, String rules) {
         try {
-            User user = UserCheck.read(
+            return UserCheck.read(
                     "user " + name + " " + rules, server.commands().table());
-            user.rulesAre(rules);
-            return user;
         } catch (RuleException e) {
             server.log().error("User '{}' of the cluster cannot log in here: {}", name, e.reason());
             return null;
@@ -113,7 +111,7 @@ public final class ClusterUsers {
         String text;
         try {
             String life = isNew ? Long.toHexString(server.random().getAsLong()) : lifeIn(old);
-            text = life + " " + users.changed(name, rules).rules();
+            text = life + " " + users.changed(name, rules).shortRules();
         } catch (Users.WrongRule e) {
             return "-ERR " + e.getMessage();
         }

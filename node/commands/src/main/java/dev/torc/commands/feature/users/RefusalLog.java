@@ -20,15 +20,25 @@ public final class RefusalLog {
     /**
      * A refused command or log-in.
      *
+     * @param id counts the entries from 0; clearing the log does not start it again
      * @param count how often it was refused
      * @param reason {@code auth}, {@code command}, {@code key} or {@code channel}
      * @param context {@code toplevel}, {@code multi} or {@code lua}
      * @param object name of the command, key or channel
+     * @param firstMs time of the first refusal, Unix milliseconds
      * @param atMs time of the last refusal, Unix milliseconds
      * @param client description of the client
      */
     public record Entry(
-            long count, String reason, String context, String object, String user, long atMs, String client) {
+            long id,
+            long count,
+            String reason,
+            String context,
+            String object,
+            String user,
+            long firstMs,
+            long atMs,
+            String client) {
         private boolean isLike(Entry other) {
             return reason.equals(other.reason)
                     && context.equals(other.context)
@@ -41,6 +51,7 @@ public final class RefusalLog {
     private final NumberSetting lengthMax;
     private final Deque<Entry> entries = new ArrayDeque<>();
     private final Map<String, Long> countsByReason = new HashMap<>();
+    private long nextId;
 
     RefusalLog(NumberSetting lengthMax) {
         this.lengthMax = lengthMax;
@@ -49,16 +60,18 @@ public final class RefusalLog {
     public synchronized void add(String reason, String context, String object, String user, long nowMs, String client) {
         countsByReason.merge(reason, 1L, Long::sum);
         String shown = object.length() > OBJECT_MAX ? object.substring(0, OBJECT_MAX) : object;
-        Entry entry = new Entry(1, reason, context, shown, user, nowMs, client);
+        Entry entry = new Entry(nextId, 1, reason, context, shown, user, nowMs, nowMs, client);
         Iterator<Entry> each = entries.iterator();
         for (int i = 0; i < COMPARED && each.hasNext(); i++) {
             Entry known = each.next();
             if (known.isLike(entry)) {
-                entry = new Entry(known.count + 1, reason, context, shown, user, nowMs, client);
+                entry = new Entry(
+                        known.id, known.count + 1, reason, context, shown, user, known.firstMs, nowMs, client);
                 each.remove();
                 break;
             }
         }
+        nextId = Math.max(nextId, entry.id + 1);
         entries.addFirst(entry);
         while (entries.size() > lengthMax.value()) {
             entries.removeLast();

@@ -41,16 +41,9 @@ final class Rights {
         }
 
         /** Returns the error to reply. */
-        String error(CommandSpec spec, AdmissionCheck.Context context) {
+        String error(String user, CommandSpec spec, AdmissionCheck.Context context) {
             return switch (context) {
-                case SCRIPT ->
-                    "ERR The user executing the script can't "
-                            + switch (this) {
-                                case COMMAND -> "run this command or subcommand";
-                                case DATABASE -> "use this command's database";
-                                case KEY -> "access at least one of the keys mentioned in the command arguments";
-                                default -> "publish to the channel mentioned in the command";
-                            };
+                case SCRIPT -> "ERR ACL failure in script: " + briefly(user, spec);
                 case EXEC ->
                     "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC"
                             + " call. This command is no longer allowed for the following reason: no permission to "
@@ -60,15 +53,23 @@ final class Rights {
                                 case KEY -> "touch the specified keys";
                                 default -> "access one of the channels used as arguments";
                             };
-                case COMMAND, WAITED, QUESTION ->
-                    "NOPERM this user has no permissions to "
-                            + switch (this) {
-                                case COMMAND -> "run the '" + spec.fullName() + "' command";
-                                case DATABASE -> "use the database of the '" + spec.fullName() + "' command";
-                                case KEY -> "access one of the keys used as arguments";
-                                default -> "access one of the channels used as arguments";
-                            };
+                case COMMAND, WAITED, QUESTION -> "NOPERM " + briefly(user, spec);
             };
+        }
+
+        /** Says what is not allowed, without the name of the key or channel. */
+        private String briefly(String user, CommandSpec spec) {
+            return this == KEY || this == CHANNEL ? "No permissions to access a " + reason : inFull(user, spec, "");
+        }
+
+        /** Says what is not allowed. {@code object} is the key or channel. */
+        String inFull(String user, CommandSpec spec, String object) {
+            return "User " + user + " has no permissions to "
+                    + switch (this) {
+                        case COMMAND -> "run the '" + spec.fullName() + "' command";
+                        case DATABASE -> "use the database of the '" + spec.fullName() + "' command";
+                        default -> "access the '" + object + "' " + reason;
+                    };
         }
     }
 

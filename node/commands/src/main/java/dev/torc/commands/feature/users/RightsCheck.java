@@ -66,7 +66,7 @@ public final class RightsCheck implements AdmissionCheck {
                             server.wallMs(),
                             describe.apply(client));
         }
-        return verdict.error(spec, context);
+        return verdict.error(client.user(), spec, context);
     }
 
     private @Nullable String refusalOfPatterns(User user, CommandSpec spec, Arguments arguments, int db) {
@@ -97,13 +97,6 @@ public final class RightsCheck implements AdmissionCheck {
         String object = verdict == Rights.Verdict.KEY || verdict == Rights.Verdict.CHANNEL
                 ? Memory.toLatin1(arguments.address(wrong[0]), arguments.length(wrong[0]))
                 : "";
-        return switch (verdict) {
-            case COMMAND -> "This user has no permissions to run the '" + spec.fullName() + "' command";
-            case DATABASE ->
-                "This user has no permissions to use the database of the '" + spec.fullName() + "' command";
-            case KEY -> "This user has no permissions to access the '" + object + "' key";
-            case CHANNEL -> "This user has no permissions to access the '" + object + "' channel";
-            case ALLOWED -> null;
-        };
+        return verdict == Rights.Verdict.ALLOWED ? null : verdict.inFull(user.name(), spec, object);
     }
 }

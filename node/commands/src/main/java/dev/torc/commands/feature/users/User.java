@@ -21,24 +21,16 @@ import org.jspecify.annotations.Nullable;
 public final class User {
     public static final String DEFAULT = "default";
 
-    /** Whether RESTORE checks payloads completely. Torc always does, so this flag is only shown. */
-    private enum Sanitizing {
-        UNSET(""),
-        ON(" sanitize-payload"),
-        OFF(" skip-sanitize-payload");
-
-        final String rule;
-
-        Sanitizing(String rule) {
-            this.rule = rule;
-        }
-    }
+    private static final String SANITIZE = "sanitize-payload";
+    private static final String SKIP_SANITIZE = "skip-sanitize-payload";
 
     private final CommandTable<?> table;
     private final String name;
     private boolean enabled;
     private boolean needsNoPassword;
-    private Sanitizing sanitizing = Sanitizing.UNSET;
+
+    /** Whether RESTORE checks payloads completely. Torc always does, so this flag is only shown. */
+    private boolean sanitizes = true;
 
     /** SHA-256 digests of the passwords in hexadecimal digits. */
     private final Set<String> passwords = new LinkedHashSet<>();
@@ -61,7 +53,7 @@ public final class User {
         User copy = new User(name, table, false);
         copy.enabled = enabled;
         copy.needsNoPassword = needsNoPassword;
-        copy.sanitizing = sanitizing;
+        copy.sanitizes = sanitizes;
         copy.limits = limits;
         copy.passwords.addAll(passwords);
         copy.rights = rights.copy();
@@ -116,8 +108,8 @@ public final class User {
                 needsNoPassword = false;
                 passwords.clear();
             }
-            case "sanitize-payload" -> sanitizing = Sanitizing.ON;
-            case "skip-sanitize-payload" -> sanitizing = Sanitizing.OFF;
+            case SANITIZE -> sanitizes = true;
+            case SKIP_SANITIZE -> sanitizes = false;
             case "clearselectors" -> selectors.clear();
             case "reset" -> reset(allChannels);
             case "" -> {}
@@ -130,7 +122,7 @@ public final class User {
         enabled = false;
         needsNoPassword = false;
         passwords.clear();
-        sanitizing = Sanitizing.ON;
+        sanitizes = true;
         limits = Limits.NONE;
         rights = new Rights(table, allChannels);
         selectors.clear();
@@ -189,27 +181,23 @@ public final class User {
         }
     }
 
-    /**
-     * Sets the result of {@link #rules}, which takes long to compute. The text must come from that method for the same
-     * rules.
-     */
-    void rulesAre(String text) {
-        rules = text;
-    }
-
     /** Returns the rules that create this user, as in ACL LIST and files, but without {@code user} and the name. */
     public String rules() {
         String known = rules;
         if (known == null) {
-            known = describe();
+            known = describe(flags());
             rules = known;
         }
         return known;
     }
 
-    private String describe() {
-        StringBuilder rules = new StringBuilder(enabled ? "on" : "off");
-        rules.append(needsNoPassword ? " nopass" : "").append(sanitizing.rule);
+    /** Returns {@link #rules} without the flag that each new user has anyway. A cluster stores this shorter form. */
+    String shortRules() {
+        return describe(flags().stream().filter(flag -> !flag.equals(SANITIZE)).toList());
+    }
+
+    private String describe(List<String> flags) {
+        StringBuilder rules = new StringBuilder(String.join(" ", flags));
         passwords.forEach(hash -> rules.append(" #").append(hash));
         rules.append(limits.rules());
         rules.append(' ').append(rights.rules());
@@ -220,9 +208,9 @@ public final class User {
 
     /** Returns flags such as {@code on} and {@code nopass}. */
     public List<String> flags() {
-        return List.of((enabled ? "on" : "off") + (needsNoPassword ? " nopass" : "") + sanitizing.rule).stream()
-                .flatMap(text -> List.of(text.split(" ")).stream())
-                .toList();
+        String state = enabled ? "on" : "off";
+        String payloads = sanitizes ? SANITIZE : SKIP_SANITIZE;
+        return needsNoPassword ? List.of(state, "nopass", payloads) : List.of(state, payloads);
     }
 
     public List<String> passwordHashes() {

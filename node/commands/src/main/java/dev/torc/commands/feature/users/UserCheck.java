@@ -46,6 +46,8 @@ public final class UserCheck {
         }
         KeyFinder.find(spec, arguments, keys);
         Rights.Verdict verdict = user.verdict(spec, arguments, keys, db, wrong);
-        return verdict == Rights.Verdict.ALLOWED ? null : verdict.error(spec, AdmissionCheck.Context.COMMAND);
+        return verdict == Rights.Verdict.ALLOWED
+                ? null
+                : verdict.error(user.name(), spec, AdmissionCheck.Context.COMMAND);
     }
 }

@@ -302,7 +302,7 @@ public final class UserCommands {
     }
 
     private static void describe(Reply reply, RefusalLog.Entry entry, long nowMs) {
-        reply.map(7);
+        reply.map(10);
         reply.bulk("count");
         reply.integer(entry.count());
         reply.bulk("reason");
@@ -317,6 +317,12 @@ public final class UserCommands {
         reply.doubleValue((nowMs - entry.atMs()) / 1000.0);
         reply.bulk("client-info");
         reply.bulk(entry.client());
+        reply.bulk("entry-id");
+        reply.integer(entry.id());
+        reply.bulk("timestamp-created");
+        reply.integer(entry.firstMs());
+        reply.bulk("timestamp-last-updated");
+        reply.integer(entry.atMs());
     }
 
     private static void dryRun(Call call) {

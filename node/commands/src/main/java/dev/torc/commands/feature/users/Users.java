@@ -319,7 +319,7 @@ public final class Users {
     /**
      * Replaces this server's own users by those of a file or of the configuration. If a line is wrong, nothing changes.
      *
-     * @param lines lines of the form {@code user NAME RULES}
+     * @param lines lines of the form {@code user NAME RULES}, and comments that begin with {@code #}
      * @return a description of each wrong line; empty if the users were replaced
      */
     public List<String> replaceAll(List<String> lines) {
@@ -327,7 +327,7 @@ public final class Users {
         Map<String, User> next = new HashMap<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).trim();
-            if (!line.isEmpty()) {
+            if (!line.isEmpty() && !line.startsWith("#")) {
                 String fault = read(line, next);
                 if (fault != null) {
                     faults.add((i + 1) + ": " + fault);
