@@ -51,7 +51,7 @@ final class ClientCommand {
             return Answer.error(Errors.TIMEOUT_NOT_AN_INTEGER.text());
         }
         if (millis < 0 || millis > PAUSE_MAX_MS) {
-            return Answer.error(millis < 0 ? Errors.TIMEOUT_NEGATIVE.text() : Errors.TIMEOUT_NOT_AN_INTEGER.text());
+            return Answer.error(millis < 0 ? Errors.TIMEOUT_NEGATIVE.text() : Errors.TIMEOUT_OUT_OF_RANGE.text());
         }
         boolean writesOnly = words.count() > 3 && words.is(3, "write");
         if (words.count() > 3 && !writesOnly && !words.is(3, "all")) {

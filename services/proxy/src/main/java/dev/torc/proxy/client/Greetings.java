@@ -32,13 +32,15 @@ final class Greetings {
         return isOwn || client.knowsUsers();
     }
 
+    /** Returns the user of the last AUTH option, which is the one that counts. */
     private static @Nullable String userOfHello(CommandWords words) {
-        for (int i = 2; i + 2 < words.count(); i++) {
+        String user = null;
+        for (int i = 2; i + 2 < words.count(); i += words.is(i, "auth") ? 3 : 2) {
             if (words.is(i, "auth")) {
-                return words.text(i + 1);
+                user = words.text(i + 1);
             }
         }
-        return null;
+        return user;
     }
 
     byte[] auth(Client client, CommandWords words) {

@@ -94,6 +94,10 @@ record ProxyCall(Client caller, CommandWords words, Reply reply) implements Conn
         return new Identity(caller.loop().settings().redisVersion(), "standalone", "master", "");
     }
 
+    /** MONITOR shows what the nodes run, and HELLO does not reach them. */
+    @Override
+    public void redact(int i) {}
+
     @Override
     public boolean logIn(int i) {
         String refusal = Greetings.refusal(caller, words.text(i), words.text(i + 1));

@@ -61,7 +61,7 @@ final class ClientCommand {
             return;
         }
         if (milliseconds > Long.MAX_VALUE - call.nowMs()) {
-            call.reply().ok(); // Redis's sum wraps around into the past: no pause
+            call.reply().error(Errors.TIMEOUT_OUT_OF_RANGE);
             return;
         }
         call.server().pause().start(Pause.Reason.COMMAND, call.nowMs() + milliseconds, writesOnly, call.nowMs());

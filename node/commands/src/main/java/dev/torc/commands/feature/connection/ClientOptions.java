@@ -28,13 +28,12 @@ public final class ClientOptions {
         return call.length(i) <= NAME_MAX && call.text(i).chars().allMatch(c -> c >= '!' && c <= '~');
     }
 
-    /** Gives the caller the name in word {@code i}. Returns false after an error reply. */
-    static boolean name(ConnectionCall call, int i) {
+    /** Checks the client's name in word {@code i}. Returns false after an error reply. */
+    static boolean requireName(ConnectionCall call, int i) {
         if (!isName(call, i)) {
             call.reply().error(Errors.BAD_CLIENT_NAME);
             return false;
         }
-        call.client().name(call.text(i));
         return true;
     }
 
@@ -47,7 +46,8 @@ public final class ClientOptions {
     }
 
     private static void setName(ConnectionCall call) {
-        if (name(call, 2)) {
+        if (requireName(call, 2)) {
+            call.client().name(call.text(2));
             call.reply().ok();
         }
     }

@@ -38,6 +38,9 @@ public interface ConnectionCall extends Arguments {
 
     Identity identity();
 
+    /** Marks word {@code i} as a secret, which MONITOR must not show. */
+    void redact(int i);
+
     /** Logs the caller in with the name in word {@code i} and the password behind it. False after an error reply. */
     boolean logIn(int i);
 

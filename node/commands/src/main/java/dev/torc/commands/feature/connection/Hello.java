@@ -19,15 +19,18 @@ public final class Hello {
             call.reply().error(Errors.NO_PROTOCOL);
             return;
         }
+        // Nothing happens before all options are read. Of an option that is repeated, the last counts.
+        int user = 0;
+        int name = 0;
         for (int i = 2; i < call.count(); i++) {
             int more = call.count() - 1 - i;
             if (call.is(i, "auth") && more >= 2) {
-                if (!call.logIn(i + 1)) {
-                    return;
-                }
-                i += 2;
+                user = i + 1;
+                call.redact(++i);
+                call.redact(++i);
             } else if (call.is(i, "setname") && more >= 1) {
-                if (!ClientOptions.name(call, ++i)) {
+                name = ++i;
+                if (!ClientOptions.requireName(call, name)) {
                     return;
                 }
             } else {
@@ -35,11 +38,17 @@ public final class Hello {
                 return;
             }
         }
-        if (call.isLoggedIn()) {
-            greet(call, (int) protocol);
-        } else {
-            call.reply().error(ConnectionErrors.HELLO_NEEDS_AUTH);
+        if (user > 0 && !call.logIn(user)) {
+            return;
         }
+        if (!call.isLoggedIn()) {
+            call.reply().error(ConnectionErrors.HELLO_NEEDS_AUTH);
+            return;
+        }
+        if (name > 0) {
+            call.client().name(call.text(name));
+        }
+        greet(call, (int) protocol);
     }
 
     private static void greet(ConnectionCall call, int protocol) {

@@ -81,9 +81,12 @@ record ServerCall(Call call) implements ConnectionCall {
     }
 
     @Override
-    public boolean logIn(int i) {
+    public void redact(int i) {
         call.redact(i);
-        call.redact(i + 1);
+    }
+
+    @Override
+    public boolean logIn(int i) {
         return Handshake.authenticate(call, call.text(i), call.bytes(i + 1));
     }
 
