@@ -60,7 +60,7 @@ public final class NewerServersSettings extends SettingGroup {
         tuning("cluster-blacklist-ttl", "60", "Seconds for which a forgotten node stays so");
         tuning("cluster-compatibility-sample-ratio", "0", "Commands that are checked for use in a cluster");
         tuning("cluster-manual-failover-timeout", "5000", "Milliseconds for a planned failover");
-        tuning("cluster-slot-migration-handoff-max-lag-bytes", "1mb", "How close a slot's copy must be");
+        tuning("cluster-slot-migration-handoff-max-lag-bytes", "1048576", "How close a slot's copy must be");
         tuning("cluster-slot-migration-log-max-len", "1000", "Moves of slots that are remembered");
         tuning(
                 "cluster-slot-migration-write-pause-timeout",

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 /** MEMORY: shows what uses memory. */
 final class MemoryCommand {
     /** How many fields MEMORY STATS has besides those of databases. */
-    private static final int FIELDS = 27;
+    private static final int FIELDS = 35;
 
     /** The most index bytes that a key is charged with, so that keys in a nearly empty index do not look large. */
     private static final long INDEX_SHARE_MAX = 64;
@@ -69,13 +69,17 @@ final class MemoryCommand {
         field(reply, "total.allocated", memory.used());
         field(reply, "startup.allocated", 0);
         field(reply, "replication.backlog", 0);
+        field(reply, "replica.fullsync.buffer", 0);
         field(reply, "clients.slaves", 0);
         field(reply, "clients.normal", memory.network());
+        field(reply, "clients.normal.shared", 0);
+        field(reply, "clients.normal.unshared", 0);
         field(reply, "cluster.links", 0);
         field(reply, "aof.buffer", 0);
         ScriptFigures scripts = ScriptFigures.of(call.server());
         field(reply, "lua.caches", scripts.cachedBytes());
         field(reply, "functions.caches", scripts.libraries().bytes());
+        field(reply, "script.VMs", 0);
         for (int db = 0; db < keyspace.databases(); db++) {
             if (keyspace.size(db) > 0) {
                 reply.bulk("db." + db);
@@ -86,7 +90,10 @@ final class MemoryCommand {
                 field(reply, "overhead.hashtable.slot-to-keys", 0);
             }
         }
+        field(reply, "overhead.db.hashtable.lut", memory.index());
+        field(reply, "overhead.db.hashtable.rehashing", 0);
         field(reply, "overhead.total", memory.overhead());
+        field(reply, "db.dict.rehashing.count", 0);
         field(reply, "keys.count", keys);
         field(reply, "keys.bytes-per-key", keys == 0 ? 0 : memory.used() / keys);
         field(reply, "dataset.bytes", memory.records());
@@ -95,6 +102,7 @@ final class MemoryCommand {
         field(reply, "allocator.allocated", memory.used());
         field(reply, "allocator.active", memory.held());
         field(reply, "allocator.resident", memory.resident());
+        field(reply, "allocator.muzzy", 0);
         compare(reply, "allocator-fragmentation", memory.held(), memory.used());
         compare(reply, "allocator-rss", memory.resident(), memory.held());
         compare(reply, "rss-overhead", memory.process(), memory.resident());

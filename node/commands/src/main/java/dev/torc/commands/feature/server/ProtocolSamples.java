@@ -48,7 +48,8 @@ final class ProtocolSamples {
                     reply.error("ERR RESP2 is not supported by this command");
                     return;
                 }
-                // A push is not a reply, so CLIENT REPLY does not keep it back, and one follows.
+                reply.bulk("Some real reply following the push reply");
+                // A push is not a reply, so CLIENT REPLY does not keep it back.
                 reply.output().resume();
                 reply.push(2);
                 reply.bulk("server-cpu-usage");
@@ -56,7 +57,6 @@ final class ProtocolSamples {
                 if (call.client().replyMode() != Client.ReplyMode.ON) {
                     reply.output().suppress();
                 }
-                reply.bulk("Some real reply following the push reply");
             }
             case "verbatim" -> reply.verbatim("txt", "This is a verbatim\nstring".getBytes(StandardCharsets.US_ASCII));
             case "true" -> reply.bool(true);

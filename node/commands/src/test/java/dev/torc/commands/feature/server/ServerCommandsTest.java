@@ -38,14 +38,14 @@ class ServerCommandsTest {
     }
 
     @Test
-    void aSampleOfAPushIsFollowedByAReplyAndNeedsResp3() {
+    void aSampleOfAPushFollowsAReplyAndNeedsResp3() {
         commands.server().settings().load("enable-debug-command yes", path -> "", _ -> false);
         assertThat(commands.run("DEBUG", "PROTOCOL", "push"))
                 .isEqualTo("-ERR RESP2 is not supported by this command\r\n");
         commands.client().protocol(3);
         assertThat(commands.run("DEBUG", "PROTOCOL", "push"))
                 .isEqualTo(
-                        ">2\r\n$16\r\nserver-cpu-usage\r\n:42\r\n$40\r\nSome real reply following the push reply\r\n");
+                        "$40\r\nSome real reply following the push reply\r\n>2\r\n$16\r\nserver-cpu-usage\r\n:42\r\n");
     }
 
     @Test
@@ -87,7 +87,7 @@ class ServerCommandsTest {
         commands.run("SET", "k", "v");
         commands.client().protocol(3);
         String stats = commands.run("MEMORY", "STATS");
-        assertThat(stats).startsWith("%28\r\n").contains("db.0").endsWith("\r\n");
+        assertThat(stats).startsWith("%36\r\n").contains("db.0").endsWith("\r\n");
         assertThat(commands.run("PING")).isEqualTo("+PONG\r\n");
     }
 

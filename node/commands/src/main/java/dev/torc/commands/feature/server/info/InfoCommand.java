@@ -30,7 +30,7 @@ public final class InfoCommand {
             new Section("stats", true, StatsSection::stats),
             new Section("replication", true, ReplicationSection::replication),
             new Section("cpu", true, ProcessSections::cpu),
-            new Section("hotkeys", false, StatsSection::hotKeys),
+            new Section("hotkeys", true, StatsSection::hotKeys),
             new Section("modules", true, RestingSections::modules),
             new Section("commandstats", false, CommandSections::commandStats),
             new Section("errorstats", true, CommandSections::errorStats),
