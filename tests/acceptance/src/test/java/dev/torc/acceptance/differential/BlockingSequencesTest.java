@@ -15,8 +15,7 @@ class BlockingSequencesTest {
 
     @Test
     void waitingClientsGetWhatRedisGivesThem() {
-        try (Duel duel =
-                new Duel(OlderFamilies.oracleOf("blocking").start(), Servers.underTest(), Differences.documented())) {
+        try (Duel duel = new Duel(Oracle.REDIS.start(), Servers.underTest(), Differences.documented())) {
             for (long seed = SEED; seed < SEED + SEQUENCES; seed++) {
                 Script.Session session = seed % 2 == 0 ? Script.Session.RESP2 : Script.Session.RESP3;
                 List<List<String>> commands = new BlockingSequences(seed).sequence(LENGTH);

@@ -89,8 +89,6 @@ final class CommandGenerator {
 
     private static final Set<String> SECOND_WORDS =
             Set.of("ex", "exat", "hexpire", "hexpireat", "setex", "expire", "expireat");
-    /** Versions up to that of the server beside Torc. */
-    private static final Pattern REDIS_7 = Pattern.compile("[1-6]\\..*|7\\.0\\..*");
 
     private static final Pattern SOON_MS = Pattern.compile("[1-9]\\d{0,5}");
     private static final Pattern SOON_SECONDS = Pattern.compile("[1-9]\\d?");
@@ -119,8 +117,6 @@ final class CommandGenerator {
 
     private final Random random;
     private final Pools pools;
-    private final Oracle oracle;
-    private final List<CommandSpec> all;
     private final List<CommandSpec> themed;
 
     /** Whether the command is about streams, where arguments are ids. */
@@ -130,17 +126,12 @@ final class CommandGenerator {
     private int keys;
 
     /** @param themes groups of commands, one of which the sequence is mostly about */
-    CommandGenerator(long seed, long nowSeconds, Oracle oracle, List<String> themes) {
-        this.oracle = oracle;
-        this.all = WEIGHTED.stream().filter(spec -> oracleOf(spec) == oracle).toList();
+    CommandGenerator(long seed, long nowSeconds, List<String> themes) {
         this.random = new Random(seed);
         this.pools = new Pools(random, nowSeconds);
         String theme = themes.get(random.nextInt(themes.size()));
-        this.themed = all.stream().filter(spec -> spec.group().equals(theme)).toList();
-    }
-
-    private static Oracle oracleOf(CommandSpec spec) {
-        return OlderFamilies.oracleOf(spec.fullName().startsWith("command|") ? "command" : spec.group());
+        this.themed =
+                WEIGHTED.stream().filter(spec -> spec.group().equals(theme)).toList();
     }
 
     private static List<CommandSpec> weighted() {
@@ -159,7 +150,7 @@ final class CommandGenerator {
 
     List<List<String>> sequence(int length) {
         List<List<String>> commands = new ArrayList<>();
-        for (int i = 0; i < length && !themed.isEmpty(); i++) {
+        for (int i = 0; i < length; i++) {
             commands.add(next());
         }
         return withoutWhatOnlyTorcTakes(commands);
@@ -174,7 +165,7 @@ final class CommandGenerator {
             int cursor = name.equals("scan") ? 1 : 2;
             if (name.matches("[hsz]?scan")
                     && cursor < words.size()
-                    && words.get(cursor).matches("(-\\d+)?")) {
+                    && words.get(cursor).matches("(?s)(-\\d+|\0.*)?")) {
                 words.set(cursor, "x");
             }
             if (isSortedLater) {
@@ -187,7 +178,7 @@ final class CommandGenerator {
     }
 
     List<String> next() {
-        List<CommandSpec> from = random.nextInt(THEME_SHARE) == 0 ? all : themed;
+        List<CommandSpec> from = random.nextInt(THEME_SHARE) == 0 ? WEIGHTED : themed;
         CommandSpec spec = from.get(random.nextInt(from.size()));
         keys = 0;
         List<String> fixed = new ArrayList<>();
@@ -231,11 +222,7 @@ final class CommandGenerator {
                 .filter(argument -> {
                     String since = argument.since();
                     String token = Objects.requireNonNullElse(argument.token(), "");
-                    return !UNSTEADY.contains(token)
-                            && (since == null
-                                    || (oracle == Oracle.REDIS_7
-                                            ? REDIS_7.matcher(since).matches()
-                                            : !since.startsWith("0.")));
+                    return !(ids && UNSTEADY.contains(token)) && (since == null || !since.startsWith("0."));
                 })
                 .toList();
     }
@@ -272,7 +259,9 @@ final class CommandGenerator {
             }
             case "block" -> {
                 for (CommandArgument inner : argument.arguments()) {
-                    if (!inner.isOptional() || random.nextBoolean()) {
+                    // Redis does not answer a wrong password while earlier replies wait to be sent.
+                    boolean isLogin = "AUTH".equals(inner.token());
+                    if (!isLogin && (!inner.isOptional() || random.nextBoolean())) {
                         addAll(inner, words);
                     }
                 }
@@ -337,7 +326,7 @@ final class CommandGenerator {
             case "min", "max", "start", "stop" -> pools.rangeEnd();
             case "field", "member", "element", "pivot" -> random.nextInt(4) == 0 ? pools.value() : pools.element();
             case "command-name", "command" ->
-                all.get(random.nextInt(all.size())).fullName();
+                WEIGHTED.get(random.nextInt(WEIGHTED.size())).fullName();
             case "parameter" -> SETTINGS.get(random.nextInt(SETTINGS.size()));
             case "subcommand" ->
                 List.of("ENCODING", "decode", "GETREG", "todense").get(random.nextInt(4));

@@ -22,6 +22,9 @@ final class Differences {
     /** Stands for the reply where the server under test lacks a field of INFO, a setting, and the like. */
     static final String MISSING = "(missing)";
 
+    /** Stands for the reply of a server that stays silent. */
+    static final String NOTHING = "(nothing)";
+
     private record Row(Pattern request, Pattern expected, Pattern actual) {}
 
     private final List<Row> rows = new ArrayList<>();

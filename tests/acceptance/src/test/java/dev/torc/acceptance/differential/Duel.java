@@ -240,10 +240,10 @@ final class Duel implements AutoCloseable {
                 expected += left.readUntilQuiet(QUIET_MS);
             }
         }
-        if (!expected.equals(actual)) {
+        if (!rules.agreeOnBytes(raw.bytes(), expected, actual)) {
             mismatches.add(new Mismatch(raw.toString(), Quoting.quote(expected), Quoting.quote(actual)));
         }
-        if (expected.endsWith(RespReply.END.wire())) {
+        if (expected.endsWith(RespReply.END.wire()) || actual.endsWith(RespReply.END.wire())) {
             closeClient(raw.client());
         }
     }
@@ -274,8 +274,7 @@ final class Duel implements AutoCloseable {
     }
 
     private void compareKeys(List<Mismatch> mismatches) {
-        boolean withEncodings = !redis.server().name().equals(Oracle.REDIS_7.name());
-        mismatches.addAll(KeyspaceDump.of(redis.control()).compare(KeyspaceDump.of(tested.control()), withEncodings));
+        mismatches.addAll(KeyspaceDump.of(redis.control()).compare(KeyspaceDump.of(tested.control())));
     }
 
     @SuppressWarnings("ThreadSleep")

@@ -17,15 +17,14 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HarnessTest {
     private static final int SEQUENCES = 60;
-    private static final Oracle ORACLE = OlderFamilies.oracleOf("string");
 
     private @Nullable ServerUnderTest redis;
     private @Nullable ServerUnderTest other;
 
     @BeforeAll
     void start() {
-        redis = ORACLE.start();
-        other = ORACLE.start();
+        redis = Oracle.REDIS.start();
+        other = Oracle.REDIS.start();
     }
 
     @AfterAll
@@ -42,8 +41,7 @@ class HarnessTest {
     void findsNoDifferenceBetweenTwoRedisServers() {
         try (Duel duel =
                 new Duel(borrowed(requireNonNull(redis)), borrowed(requireNonNull(other)), Differences.none())) {
-            assertThat(new RandomSequences(duel, ORACLE).failures(1, 5 * SEQUENCES))
-                    .isEmpty();
+            assertThat(new RandomSequences(duel).failures(1, 5 * SEQUENCES)).isEmpty();
         }
     }
 
@@ -51,6 +49,13 @@ class HarnessTest {
     void findsAnOptionThatIsIgnored() {
         assertThat(failures(8 * SEQUENCES, words -> without(words, "SET", "XX"), reply -> reply))
                 .anySatisfy(report -> assertThat(report).containsIgnoringCase(" xx"));
+    }
+
+    /** No reply shows this fault at once. */
+    @Test
+    void findsAnIgnoredOptionThatOnlyKeepsAnExpiry() {
+        assertThat(failures(8 * SEQUENCES, words -> without(words, "SET", "KEEPTTL"), reply -> reply))
+                .anySatisfy(report -> assertThat(report).containsIgnoringCase("KEEPTTL"));
     }
 
     @Test
@@ -74,7 +79,7 @@ class HarnessTest {
 
     @Test
     void findsAnExpiryThatOnlyTheKeySpaceShows() {
-        assertThat(failures(HarnessTest::forgetExpiry, reply -> reply)).anySatisfy(report -> {
+        assertThat(failures(4 * SEQUENCES, HarnessTest::forgetExpiry, reply -> reply)).anySatisfy(report -> {
             assertThat(report).contains("afterwards, db 0 key");
             assertThat(commandsIn(report)).isEqualTo(1);
         });
@@ -162,7 +167,7 @@ class HarnessTest {
             int sequences, UnaryOperator<List<String>> requestFault, UnaryOperator<String> replyFault) {
         try (FaultyProxy proxy = new FaultyProxy(requireNonNull(other), requestFault, replyFault);
                 Duel duel = new Duel(borrowed(requireNonNull(redis)), proxy, Differences.none())) {
-            return new RandomSequences(duel, ORACLE, List.of("string", "generic")).failures(1, sequences);
+            return new RandomSequences(duel, List.of("string", "generic")).failures(1, sequences);
         }
     }
 

@@ -27,16 +27,14 @@ final class KeyspaceDump {
      * @param expiresAtMs -1 without expiry
      */
     private record Entry(String type, String encoding, String value, long expiresAtMs) {
-        boolean agrees(Entry other, boolean withEncoding) {
+        boolean agrees(Entry other) {
             boolean bothExpire = expiresAtMs >= 0 && other.expiresAtMs >= 0;
             boolean sameExpiry = bothExpire
                     ? Math.abs(expiresAtMs - other.expiresAtMs) <= EXPIRY_APART_MS
                     : expiresAtMs == other.expiresAtMs;
             return sameExpiry
                     && type.equals(other.type)
-                    && (!withEncoding
-                            || encoding.equals(other.encoding)
-                            || CONVERTED.contains(List.of(encoding, other.encoding)))
+                    && (encoding.equals(other.encoding) || CONVERTED.contains(List.of(encoding, other.encoding)))
                     && value.equals(other.value);
         }
     }
@@ -93,14 +91,14 @@ final class KeyspaceDump {
     }
 
     /** The keys that differ, {@code this} being Redis's. */
-    List<Mismatch> compare(KeyspaceDump actual, boolean withEncodings) {
+    List<Mismatch> compare(KeyspaceDump actual) {
         List<Mismatch> mismatches = new ArrayList<>();
         TreeSet<String> keys = new TreeSet<>(entries.keySet());
         keys.addAll(actual.entries.keySet());
         for (String key : keys) {
             Entry left = entries.get(key);
             Entry right = actual.entries.get(key);
-            if (left == null || right == null || !left.agrees(right, withEncodings)) {
+            if (left == null || right == null || !left.agrees(right)) {
                 mismatches.add(new Mismatch("afterwards, " + key, String.valueOf(left), String.valueOf(right)));
             }
         }

@@ -9,10 +9,7 @@ enum Oracle {
     REDIS("TORC_NEWER_REDIS"),
 
     /** Valkey 9.1, for what only it has. */
-    VALKEY("TORC_VALKEY"),
-
-    /** Redis 7.0, for the families in {@link OlderFamilies}. */
-    REDIS_7("");
+    VALKEY("TORC_VALKEY");
 
     /** The environment variable that holds the program's path. */
     private final String variable;
@@ -23,10 +20,6 @@ enum Oracle {
 
     /** Starts the server. Skips the test without its program, see {@link Programs#require}. */
     ProcessServer start() {
-        if (this == REDIS_7) {
-            Programs.require("redis-server", "redis-server");
-            return ProcessServer.start(name(), Servers.ROOT, "redis-server");
-        }
         String program = System.getenv(variable);
         Programs.require(program != null, variable + " names no server");
         return ProcessServer.start(name(), Servers.ROOT, Objects.requireNonNull(program));

@@ -20,15 +20,13 @@ final class RandomSequences {
     private final long nowSeconds = System.currentTimeMillis() / 1000;
 
     private final Duel duel;
-    private final Oracle oracle;
     private final List<String> themes;
 
-    RandomSequences(Duel duel, Oracle oracle) {
-        this(duel, oracle, CommandGenerator.THEMES);
+    RandomSequences(Duel duel) {
+        this(duel, CommandGenerator.THEMES);
     }
 
-    RandomSequences(Duel duel, Oracle oracle, List<String> themes) {
-        this.oracle = oracle;
+    RandomSequences(Duel duel, List<String> themes) {
         this.duel = duel;
         this.themes = themes;
     }
@@ -51,7 +49,7 @@ final class RandomSequences {
 
     /** Half of them run in small transactions: a command that is refused spoils only its own. */
     private List<List<String>> commands(long seed) {
-        List<List<String>> commands = new CommandGenerator(seed, nowSeconds, oracle, themes).sequence(LENGTH);
+        List<List<String>> commands = new CommandGenerator(seed, nowSeconds, themes).sequence(LENGTH);
         if (seed % 4 < 2) {
             return commands;
         }

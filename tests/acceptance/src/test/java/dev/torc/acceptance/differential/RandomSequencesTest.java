@@ -3,19 +3,17 @@ package dev.torc.acceptance.differential;
 import static org.assertj.core.api.Assertions.fail;
 
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 /** Generated commands: the same seeds every time, or others by system properties (see the package). */
 class RandomSequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 1500);
 
-    @ParameterizedTest
-    @EnumSource(names = {"REDIS", "REDIS_7"})
-    void generatedCommandsGetRedissReplies(Oracle oracle) {
-        try (Duel duel = new Duel(oracle.start(), Servers.underTest(), Differences.documented())) {
-            List<String> failures = new RandomSequences(duel, oracle).failures(SEED, SEQUENCES);
+    @Test
+    void generatedCommandsGetRedissReplies() {
+        try (Duel duel = new Duel(Oracle.REDIS.start(), Servers.underTest(), Differences.documented())) {
+            List<String> failures = new RandomSequences(duel).failures(SEED, SEQUENCES);
             if (!failures.isEmpty()) {
                 fail(String.join("\n", failures));
             }

@@ -32,6 +32,10 @@ final class ReplyRules {
     /** How Redis keeps a stream. */
     private static final Set<String> TREE_FIELDS = Set.of("radix-tree-keys", "radix-tree-nodes");
 
+    /** The fields of ACL LOG that depend on time and place. */
+    private static final Set<String> LOG_FIELDS =
+            Set.of("age-seconds", "client-info", "entry-id", "timestamp-created", "timestamp-last-updated");
+
     private static final int DUMP_FOOTER = 10;
     private static final long SECONDS_APART = 2;
     private static final long MS_APART = 2000;
@@ -118,6 +122,10 @@ final class ReplyRules {
                 "xinfo|stream",
                 (words, expected, actual) -> words.size() > 3 && sameShape(expected, actual)
                         || sameFields("XINFO STREAM ", fields(expected), fields(actual), TREE_FIELDS));
+        rules.put(
+                "acl|log",
+                (_, expected, actual) ->
+                        sameShape(expected, actual) && refusals(expected).equals(refusals(actual)));
         rules.put("slowlog|get", (_, expected, actual) -> same(slowCommands(expected), slowCommands(actual)));
         rules.put("latency|histogram", (_, expected, actual) -> same(calls(expected), calls(actual)));
         rules.put(
@@ -138,7 +146,12 @@ final class ReplyRules {
         if (same(expected, actual) || agreeByRule(words, match, expected, actual)) {
             return true;
         }
-        return differences.allow(String.join(" ", words), unquoted(expected), unquoted(actual));
+        return differences.allow(String.join(" ", words), unquoted(expected.wire()), unquoted(actual.wire()));
+    }
+
+    /** Whether all that the servers have sent after some raw bytes agrees. */
+    boolean agreeOnBytes(String request, String expected, String actual) {
+        return expected.equals(actual) || differences.allow(unquoted(request), unquoted(expected), unquoted(actual));
     }
 
     private boolean agreeByRule(List<String> words, Step.Match match, RespReply expected, RespReply actual) {
@@ -167,8 +180,11 @@ final class ReplyRules {
                 : name;
     }
 
-    private static String unquoted(RespReply reply) {
-        String quoted = Quoting.quote(reply.wire());
+    private static String unquoted(String bytes) {
+        if (bytes.isEmpty()) {
+            return Differences.NOTHING;
+        }
+        String quoted = Quoting.quote(bytes);
         return quoted.substring(1, quoted.length() - 1);
     }
 
@@ -287,6 +303,19 @@ final class ReplyRules {
             fields.put(name, colon < 0 ? "" : Masks.infoField(name, line.substring(colon + 1)));
         });
         return fields;
+    }
+
+    /** Reduces a reply to ACL LOG to the names of the fields, and the values that are the same on all servers. */
+    private static List<String> refusals(RespReply reply) {
+        return reply.items().stream()
+                .flatMap(entry -> entry.entries().stream())
+                .map(field -> {
+                    String name = field.getFirst().text();
+                    return LOG_FIELDS.contains(name)
+                            ? name
+                            : name + "=" + field.getLast().text();
+                })
+                .toList();
     }
 
     /** Reduces a reply to SLOWLOG GET to the words of the commands and the clients' names. */

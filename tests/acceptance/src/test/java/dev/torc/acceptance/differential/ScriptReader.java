@@ -46,11 +46,10 @@ final class ScriptReader {
     private final String source;
     private final List<Script> scripts = new ArrayList<>();
     private List<Step> steps = new ArrayList<>();
-    private Oracle oracle;
+    private Oracle oracle = Oracle.REDIS;
 
     private ScriptReader(String source) {
         this.source = source;
-        this.oracle = OlderFamilies.oracleOf(source.replace(".script", ""));
     }
 
     /** The scripts of a resource beside this class. */

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.assertj.core.api.junit.jupiter.InjectSoftAssertions;
 import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
@@ -38,20 +39,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The committed command specs against the table of redis-server, without any server of ours. */
 @ExtendWith(SoftAssertionsExtension.class)
 class SpecRepliesTest {
-    /** The groups whose specs are compared in full. The others are on their way from Redis 7.0 to 8.8. */
-    private static final Set<String> GROUPS = Set.of(
-            "string",
-            "generic",
-            "hash",
-            "list",
-            "set",
-            "sorted-set",
-            "bitmap",
-            "hyperloglog",
-            "geo",
-            "transactions",
-            "pubsub",
-            "stream");
+    /** What Valkey has and Redis lacks. */
+    private static final Set<String> VALKEYS = Set.of("clusterscan", "commandlog", "client|capa", "script|show");
+
+    /** Commands that have Valkey's arguments too, so that their COMMAND DOCS differ. */
+    private static final Set<String> WITH_MORE_ARGUMENTS = Set.of("bgsave", "client|kill", "client|list");
+
+    /** Commands that a client must not send to all nodes, as one node changes the whole cluster's users. */
+    private static final Set<String> WITHOUT_TIPS = Set.of("acl|setuser", "acl|deluser");
+
+    /** Subcommands of CLUSTER that a node refuses while it loads, as it joins its cluster only afterwards. */
+    private static final Pattern NOT_WHILE_LOADING = Pattern.compile(
+            "cluster\\|(info|nodes|slots|shards|myid|keyslot|links|replicas|slaves|count-failure-reports)");
+
+    /** Containers of which Torc has other subcommands than Redis, or some of those above. */
+    private static final Set<String> COMPARED_BY_SUBCOMMAND = Set.of("acl", "client", "cluster", "script");
 
     private static final CommandTable<Boolean> TABLE =
             CommandTable.<Boolean>builder().registerRest(true, _ -> true).build();
@@ -74,12 +76,16 @@ class SpecRepliesTest {
 
     @Test
     void hasEveryCommand() throws IOException {
-        try (ProcessServer redis = Oracle.REDIS_7.start();
+        try (ProcessServer redis = Oracle.REDIS.start();
                 RespConnection connection = new RespConnection(redis.host(), redis.port())) {
             Set<String> expected = new TreeSet<>();
             for (List<RespReply> entry : connection.expect("COMMAND", "DOCS").entries()) {
-                expected.add(entry.getFirst().text());
+                if (!Set.of("module", "array")
+                        .contains(entry.getLast().get("group").text())) {
+                    expected.add(entry.getFirst().text());
+                }
             }
+            expected.remove("trimslots"); // see docs/differences.md
             assertThat(TABLE.all()).extracting(CommandSpec::name).containsAll(expected);
         }
     }
@@ -87,14 +93,17 @@ class SpecRepliesTest {
     private void compareAll(RespConnection redis, boolean resp3) {
         for (CommandSpec spec : TABLE.all()) {
             String name = spec.name();
-            if (!GROUPS.contains(spec.group()) || spec.docs().since().startsWith("0.")) {
+            if (!isRediss(spec)) {
                 continue;
             }
-            compare(redis, resp3, "COMMAND", "INFO", name);
-            compare(redis, resp3, "COMMAND", "DOCS", name);
+            boolean isWhole = !COMPARED_BY_SUBCOMMAND.contains(name);
+            if (isWhole) {
+                compareOne(redis, resp3, name, "nosuch");
+            }
             for (CommandSpec subcommand : spec.subcommands()) {
-                compare(redis, resp3, "COMMAND", "INFO", subcommand.fullName(), name.toUpperCase(Locale.ROOT));
-                compare(redis, resp3, "COMMAND", "DOCS", subcommand.fullName(), "nosuch");
+                if (isRediss(subcommand)) {
+                    compareOne(redis, resp3, subcommand.fullName(), isWhole ? name.toUpperCase(Locale.ROOT) : "GET");
+                }
             }
         }
         compare(redis, resp3, "COMMAND", "INFO", "nosuch", "get|x", "config|nosuch", "");
@@ -130,6 +139,20 @@ class SpecRepliesTest {
             compare(redis, resp3, words.toArray(String[]::new));
             words.set(1, "GETKEYSANDFLAGS");
             compare(redis, resp3, words.toArray(String[]::new));
+        }
+    }
+
+    private static boolean isRediss(CommandSpec spec) {
+        return !spec.docs().since().startsWith("0.") && !VALKEYS.contains(spec.fullName());
+    }
+
+    /** @param beside another name to ask for in the same request */
+    private void compareOne(RespConnection redis, boolean resp3, String name, String beside) {
+        if (!WITHOUT_TIPS.contains(name) && !NOT_WHILE_LOADING.matcher(name).matches()) {
+            compare(redis, resp3, "COMMAND", "INFO", name, beside);
+        }
+        if (!WITH_MORE_ARGUMENTS.contains(name)) {
+            compare(redis, resp3, "COMMAND", "DOCS", name, "nosuch");
         }
     }
 

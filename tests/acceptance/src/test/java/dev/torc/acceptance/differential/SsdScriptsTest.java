@@ -133,14 +133,13 @@ class SsdScriptsTest {
 
     @Test
     void stringsOnTheSsdGetRedissReplies() throws IOException {
-        Oracle oracle = OlderFamilies.oracleOf("strings");
         Tiny server = new Tiny();
-        try (Duel duel = new Duel(oracle.start(), server, Differences.documented())) {
+        try (Duel duel = new Duel(Oracle.REDIS.start(), server, Differences.documented())) {
             List<String> failures = new ArrayList<>();
             for (String file :
                     FILES.stream().filter(name -> name.matches(WANTED)).toList()) {
                 for (Script script : ScriptReader.read(file + ".script")) {
-                    if (script.oracle() == oracle
+                    if (script.oracle() == Oracle.REDIS
                             && !OTHERWISE.matcher(script.steps().toString()).find()) {
                         Script.Session session = script.sessions().getFirst();
                         for (Mismatch mismatch : duel.run(script.steps(), session)) {
@@ -149,7 +148,7 @@ class SsdScriptsTest {
                     }
                 }
             }
-            failures.addAll(new RandomSequences(duel, oracle).failures(SEED, SEQUENCES));
+            failures.addAll(new RandomSequences(duel).failures(SEED, SEQUENCES));
             failures.removeIf(failure -> OTHERWISE.matcher(failure).find());
             assertThat(server.tier().log().stats().reads()).isGreaterThan(1_000);
             if (!failures.isEmpty()) {
