@@ -19,7 +19,6 @@ import dev.torc.store.Record;
  */
 final class BoundedCounter {
     private static final ErrorReply OVERFLOW = ErrorReply.of("ERR applied increment would overflow");
-    private static final ErrorReply INFINITE_INCREMENT = ErrorReply.of("ERR BYFLOAT increment cannot be Infinity");
     private static final ErrorReply INFINITE_VALUE = ErrorReply.of("ERR value cannot be Infinity");
 
     private BoundedCounter() {}
@@ -27,10 +26,6 @@ final class BoundedCounter {
     static void increment(Call call) {
         CounterOptions options = new CounterOptions();
         if (!options.parse(call)) {
-            return;
-        }
-        if (!options.byFloat.isFinite()) {
-            call.reply().error(INFINITE_INCREMENT);
             return;
         }
         long record = call.find(call.key(), Access.WRITE);

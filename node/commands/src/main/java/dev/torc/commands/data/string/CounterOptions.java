@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The options of INCREX. Each may be given once. */
 final class CounterOptions {
+    private static final ErrorReply INFINITE_INCREMENT = ErrorReply.of("ERR BYFLOAT increment cannot be Infinity");
     private static final ErrorReply BOUNDS = ErrorReply.of("ERR LBOUND can't be greater than UBOUND");
     private static final ErrorReply ENX_ALONE = ErrorReply.of("ERR ENX flag requires an expiration");
 
@@ -134,6 +135,10 @@ final class CounterOptions {
 
     private boolean readFloats(Call call) {
         LongDouble given = number(call, byAt, byFloat, "Increment");
+        if (given != null && !given.isFinite()) {
+            call.reply().error(INFINITE_INCREMENT);
+            return false;
+        }
         LongDouble low = given == null ? null : number(call, leastAt, leastFloat, "LBOUND");
         LongDouble high = low == null ? null : number(call, mostAt, mostFloat, "UBOUND");
         if (given == null || low == null || high == null) {
