@@ -213,6 +213,9 @@ final class CommandGenerator {
         if (words.stream().anyMatch(word -> word.matches("(?i)ifd?(eq|ne)"))) {
             words.removeIf(word -> word.matches("(?i)[nx]x")); // Redis overlooks some of these conflicts
         }
+        if (spec.name().equals("increx")) {
+            words.removeIf(word -> word.matches("(?i)[nx]x")); // only Torc has these options
+        }
         return withoutSoonExpiry(words);
     }
 
