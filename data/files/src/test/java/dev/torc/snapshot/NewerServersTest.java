@@ -71,14 +71,14 @@ class NewerServersTest {
         }
     }
 
-    /** Consumers can give entries back in Redis 8.8. They stay pending, for a consumer without a name. */
+    /** Consumers can give entries back in Redis 8.8. They stay pending, without a consumer. */
     @Test
     void entriesThatConsumersGaveBackStayPending() throws Exception {
         try (Data data = new Data(1)) {
             data.load(file("redis-8.8.rdb"));
 
             assertThat(Objects.requireNonNull(data.entries().get("0 stream")).value())
-                    .contains("[group 3-1 3[[1-1 0 1, 3-1 0 1], consumer[2-1 ");
+                    .contains("[group 3-1 3[consumer1798022760328[2-1 1798022760328 1]], released 1-1, released 3-1]");
         }
     }
 

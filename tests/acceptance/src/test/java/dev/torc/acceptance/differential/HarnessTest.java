@@ -79,10 +79,11 @@ class HarnessTest {
 
     @Test
     void findsAnExpiryThatOnlyTheKeySpaceShows() {
-        assertThat(failures(4 * SEQUENCES, HarnessTest::forgetExpiry, reply -> reply)).anySatisfy(report -> {
-            assertThat(report).contains("afterwards, db 0 key");
-            assertThat(commandsIn(report)).isEqualTo(1);
-        });
+        assertThat(failures(4 * SEQUENCES, HarnessTest::forgetExpiry, reply -> reply))
+                .anySatisfy(report -> {
+                    assertThat(report).contains("afterwards, db 0 key");
+                    assertThat(commandsIn(report)).isEqualTo(1);
+                });
     }
 
     @Test

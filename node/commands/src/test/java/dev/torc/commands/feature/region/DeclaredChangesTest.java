@@ -28,7 +28,8 @@ class DeclaredChangesTest {
     /** Commands that declare the missing key {@code k} changed. An underscore is a blank within an argument. */
     private static final String TELLING = """
             append k v, bitfield k set u8 0 1, bitop and k a, decr k, decrby k 1, del k, del a k b, delex k,
-            delex k ifeq v, expire k 0, expireat k 1, geoadd k xx 1 1 m, georadius a 1 1 1 m store k,
+            delex k ifeq v, delifeq k v, xdelex k ids 1 1-1,
+            expire k 0, expireat k 1, geoadd k xx 1 1 m, georadius a 1 1 1 m store k,
             georadiusbymember a m 1 m store k, geosearchstore k a fromlonlat 1 1 byradius 1 m, getdel k,
             getex k exat 1, getset k v, hdel k f, hexpire k 0 fields 1 f, hexpireat k 1 fields 1 f,
             hgetdel k fields 1 f, hgetex k pxat 1 fields 1 f, hincrby k f 0, hincrbyfloat k f 0, hmset k f v,
@@ -56,6 +57,7 @@ class DeclaredChangesTest {
             set s w nx, set k v lease 1, setnx s w, spop k, tag k t, xack k g 1-1, xautoclaim k g c 0 0,
             xclaim k g c 0 1-1, xgroup create k g 0, xgroup createconsumer k g c, xgroup delconsumer k g c,
             xgroup destroy k g, xgroup setid k g 0, xsetid k 1-1, zmpop 1 k min, zpopmax k, zpopmin k, hdel s f,
+            xackdel k g ids 1 1-1, xcfgset k idmp-maxsize 1, xidmprecord k p m 1-1, xnack k g fail ids 1 1-1,
             memcached s add_s_0_0_1 v, memcached k touch_k_9, memcached k gat_9_k, memcached k mg_k_N9,
             memcached s ms_s_1_ME v""";
 
