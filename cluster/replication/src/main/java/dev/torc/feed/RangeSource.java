@@ -126,7 +126,7 @@ public final class RangeSource implements AutoCloseable {
             swaps = keyspace.swaps();
             if (!begun) {
                 begun = true;
-                keyspace.notes().all().forEach(note -> write(to, note));
+                keyspace.invalidations().notesOfCopy().forEach(note -> write(to, note));
             }
             done = walk(range, (db, hash, record) -> {
                 keys++;

@@ -126,7 +126,7 @@ public final class MovingSlots implements AutoCloseable {
         if (OlderServers.of(server).limit().level() >= FormatLevel.ANNOUNCED) {
             return;
         }
-        for (byte[] pattern : PatternInvalidations.of(server).since(server.keyspace(), server.wallMs() - PATTERNS_MS)) {
+        for (byte[] pattern : PatternInvalidations.of(server).since(server.wallMs() - PATTERNS_MS)) {
             server.replication()
                     .allShards()
                     .run(List.of(

@@ -2,7 +2,9 @@ package dev.torc.slots;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.store.Change;
+import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -11,7 +13,8 @@ import java.util.Map;
 /**
  * The patterns of INVALIDATE MATCH whose keys the source of a slot move has yet to delete. While the source walks, its
  * deletes come by the link. The target takes over only the patterns that are unfinished when the slots change their
- * owner, so a finished one never deletes a key again. Not thread-safe.
+ * owner, so a finished one never deletes a key again. A shard that had no slots also takes over the notes of
+ * {@linkplain Notes#PAST earlier invalidations}, since it may have missed them. Not thread-safe.
  */
 final class SourcePatterns {
     private record Pattern(int db, String text) {}
@@ -19,9 +22,14 @@ final class SourcePatterns {
     /** The time of each unfinished pattern, in Unix milliseconds. */
     private final Map<Pattern, Long> unfinished = new LinkedHashMap<>();
 
+    private final Map<String, Long> past = new LinkedHashMap<>();
+
     /** Takes note of a change of one of the source's notes. */
     void follow(Change note) {
         String text = new String(note.valueToArray(), StandardCharsets.ISO_8859_1);
+        if (text.startsWith(Notes.PAST)) {
+            past.compute(text, (_, _) -> note.number() == 0 ? null : note.number());
+        }
         if (!text.startsWith(Notes.MATCH)) {
             return;
         }
@@ -36,20 +44,26 @@ final class SourcePatterns {
     /** Forgets all patterns, because a new copy brings them again. */
     void clear() {
         unfinished.clear();
+        past.clear();
     }
 
     boolean isEmpty() {
-        return unfinished.isEmpty();
+        return unfinished.isEmpty() && past.isEmpty();
     }
 
     /** Lets this server walk for the unfinished patterns. Returns false if too many wait. All partitions are locked. */
     boolean takeOver(ServerState server) {
+        if (SourceMarks.of(server).slots().isEmpty()) {
+            Keyspace keyspace = server.keyspace();
+            past.forEach((text, number) ->
+                    keyspace.note(0, text, Math.max(number, keyspace.notes().numberOf(0, text))));
+        }
         PatternInvalidations own = PatternInvalidations.of(server);
         return unfinished.entrySet().stream()
                 .allMatch(each -> own.takeOver(
-                        server.keyspace(),
                         each.getKey().db,
                         each.getKey().text.getBytes(StandardCharsets.ISO_8859_1),
-                        each.getValue()));
+                        each.getValue(),
+                        server.wallMs()));
     }
 }

@@ -48,7 +48,7 @@ class RegionsDuringMoveTest {
             assertThat(left.item(7).integer()).isNotEqualTo(source.item(7).integer());
             assertThat(ask(shards, from, "region shards").item(to).item(3).text())
                     .isEqualTo(shards.owned(to).toString());
-            assertThat(ask(shards, from, "region match * 1 " + slot + " 0").text())
+            assertThat(ask(shards, from, "region match * 1 " + slot + " 0 us").text())
                     .startsWith("TRYAGAIN");
             assertThat(ask(shards, to, "get {a}moved").text()).isEqualTo("1");
         }

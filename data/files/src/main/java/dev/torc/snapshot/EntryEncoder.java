@@ -31,7 +31,7 @@ final class EntryEncoder implements Encoder {
         this.keyspace = keyspace;
         this.facts = new LinkedHashMap<>(options.aux());
         this.compress = options.compress();
-        this.notes = keyspace.notes().all();
+        this.notes = keyspace.invalidations().notesOfCopy();
         this.pieces = new EntryPieces(keyspace.pages());
         for (int db = 0; db < keyspace.databases(); db++) {
             if (keyspace.size(db) > 0) {

@@ -187,7 +187,7 @@ public final class Snapshot {
     }
 
     private void writeNotes() {
-        List<Notes.Note> notes = keyspace.notes().all();
+        List<Notes.Note> notes = keyspace.invalidations().notesOfCopy();
         if (notes.isEmpty()) {
             return;
         }

@@ -2,9 +2,11 @@ package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
 import dev.torc.store.KeyspaceMemory.KeyFilter;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -249,6 +251,44 @@ public final class Invalidations {
     /** Returns whether another region's value must be dropped, because later invalidations were forgotten early. */
     boolean refusesLateValue(long tag, long number) {
         return isUnknown(tag, number, refusedValues);
+    }
+
+    /**
+     * Returns the notes that a copy of the data begins with. A copy lacks the {@link RecentTags}, so one more note says
+     * up to which number it does.
+     */
+    public List<Notes.Note> notesOfCopy() {
+        List<Notes.Note> all = keyspace.notes().all();
+        long lacked = Math.max(invalidator.lastShared(), keyspace.notes().numberOf(0, Notes.PAST_TAGS));
+        if (replicated == null || lacked == 0) {
+            return all;
+        }
+        return Stream.concat(
+                        all.stream().filter(note -> !note.text().equals(Notes.PAST_TAGS)),
+                        Stream.of(new Notes.Note(0, Notes.PAST_TAGS, lacked)))
+                .toList();
+    }
+
+    /**
+     * Returns whether another region's tagged value must be dropped, because the data here is a copy that was made
+     * after a later invalidation. Counts the value if so.
+     *
+     * @param extension address of the value's {@link Extension}, or 0
+     */
+    public boolean mayLack(long extension, long writtenMs, long nowMs) {
+        if (!Extension.hasTags(extension)) {
+            return false;
+        }
+        long number = Extension.tagged(extension);
+        Replicated now = replicated;
+        long lacked = keyspace.notes().numberOf(0, Notes.PAST_TAGS);
+        long lackedMs = lacked >>> COUNT_BITS;
+        boolean mayLack =
+                now != null && number < lacked && writtenMs <= lackedMs && nowMs - lackedMs < now.lateMs.getAsLong();
+        if (mayLack) {
+            refusedValues.incrementAndGet();
+        }
+        return mayLack;
     }
 
     private boolean isUnknown(long tag, long number, AtomicLong counter) {

@@ -28,6 +28,7 @@ final class Invalidator {
     private final AtomicLong invalidated = new AtomicLong();
     private final AtomicLong hits = new AtomicLong();
     private int count;
+    private volatile long lastShared;
 
     Invalidator(Keyspace keyspace, Invalidations invalidations) {
         this.keyspace = keyspace;
@@ -42,6 +43,11 @@ final class Invalidator {
     /** Returns how many of the invalidated tags may have had entries. Needs no lock. */
     long hits() {
         return hits.get();
+    }
+
+    /** Returns the highest number of an invalidation that concerns replicated values. All regions learn these. */
+    long lastShared() {
+        return lastShared;
     }
 
     /** Repeats an earlier version's effect that ends all tagged entries. All partitions are locked. */
@@ -135,6 +141,9 @@ final class Invalidator {
 
     private void report(long number, int reach, Cause cause) {
         invalidated.addAndGet(count);
+        if (tags[0] == TagHash.unmarked(tags[0])) {
+            lastShared = Math.max(lastShared, number);
+        }
         keyspace.curve().invalidated(tags, count);
         keyspace.partition(0).stats().addChanges(1);
         ChangeSink sink = keyspace.sink();

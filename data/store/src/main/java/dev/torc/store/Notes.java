@@ -25,6 +25,15 @@ public final class Notes {
     /** First word of texts that are patterns whose keys INVALIDATE MATCH has yet to delete. */
     public static final String MATCH = "match ";
 
+    /** First word of texts that are earlier invalidations, which values from other regions are checked against. */
+    public static final String PAST = "past ";
+
+    /** Begins the note of an earlier pattern. */
+    public static final String PAST_MATCH = PAST + "match ";
+
+    /** The note of a copy that lacks the invalidations of tags up to its number: {@link Invalidations#mayLack}. */
+    public static final String PAST_TAGS = PAST + "tags";
+
     /** First word of texts that say how far the data has heard a source of changes: {@link MarkNotes}. */
     public static final String HEARD = "heard ";
 
@@ -46,6 +55,7 @@ public final class Notes {
     private final Map<Name, Note> byName = new LinkedHashMap<>();
 
     private int characters;
+    private volatile int patterns;
 
     /** The notes as readers get them, or null after a change. */
     private volatile @Nullable List<Note> all = List.of();
@@ -63,6 +73,17 @@ public final class Notes {
             all = known;
         }
         return known;
+    }
+
+    /** Returns whether a note begins with {@link #MATCH}. Each command may ask this. */
+    public boolean hasPatterns() {
+        return patterns > 0;
+    }
+
+    /** Returns a text's number, or 0. */
+    public synchronized long numberOf(int db, String text) {
+        Note note = byName.get(new Name(db, text));
+        return note == null ? 0 : note.number;
     }
 
     /** Returns the notes whose text starts with a word. */
@@ -90,6 +111,9 @@ public final class Notes {
             return false;
         }
         all = null;
+        if (text.startsWith(MATCH)) {
+            patterns = of(MATCH).size();
+        }
         return true;
     }
 

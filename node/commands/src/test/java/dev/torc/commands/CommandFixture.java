@@ -68,7 +68,12 @@ public final class CommandFixture implements AutoCloseable {
     }
 
     public CommandFixture(CommandRegistry registry) {
-        SplittableRandom random = new SplittableRandom(1);
+        this(registry, 1);
+    }
+
+    /** @param seed decides the hashes of keys and the tokens of leases */
+    public CommandFixture(CommandRegistry registry, long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
         keyspace = new Keyspace(PARTITIONS, DATABASES, pages, random::nextLong, nowMs);
         server = new ServerState(
                 keyspace, registry, new Settings("/"), world(random), LoggerFactory.getLogger(CommandFixture.class));

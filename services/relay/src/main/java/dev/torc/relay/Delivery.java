@@ -43,7 +43,7 @@ final class Delivery {
                 case Event.Key key -> keys.put(i, key);
                 case Event.Match match -> {
                     merge(keys, refusals);
-                    follow(match);
+                    follow(entries.get(i).partition().source(), match);
                 }
                 case Event.Tags tags -> {
                     merge(keys, refusals);
@@ -108,8 +108,8 @@ final class Delivery {
         return false;
     }
 
-    private void follow(Event.Match match) throws IOException {
-        if (PatternReplay.apply(nodes, match)) {
+    private void follow(String origin, Event.Match match) throws IOException {
+        if (PatternReplay.apply(nodes, origin, match)) {
             traffic.merged();
         } else {
             traffic.refused("a node is too old to follow INVALIDATE MATCH");

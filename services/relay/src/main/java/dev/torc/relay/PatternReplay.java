@@ -16,11 +16,11 @@ final class PatternReplay {
      * @return false if a node is of a release that cannot do it. It only hears of the keys that the other region had
      * @throws IOException if some keys may be left
      */
-    static boolean apply(Nodes nodes, Event.Match match) throws IOException {
+    static boolean apply(Nodes nodes, String origin, Event.Match match) throws IOException {
         List<ClusterClient.Request> slices = new ArrayList<>();
         match.slots().forEachRange((first, last) -> {
             for (int slot = first; slot <= last; slot++) {
-                slices.add(slice(match, slot, 0));
+                slices.add(slice(origin, match, slot, 0));
             }
         });
         boolean[] isKnown = {true};
@@ -33,15 +33,15 @@ final class PatternReplay {
                 } else if (reply.isError()) {
                     throw new IOException(reply.text());
                 } else if (reply.integer() != 0) {
-                    slices.add(slice(match, asked.get(index).slot(), reply.integer()));
+                    slices.add(slice(origin, match, asked.get(index).slot(), reply.integer()));
                 }
             });
         }
         return isKnown[0];
     }
 
-    private static ClusterClient.Request slice(Event.Match match, int slot, long cursor) {
+    private static ClusterClient.Request slice(String origin, Event.Match match, int slot, long cursor) {
         return new ClusterClient.Request(
-                slot, NodeClient.words("REGION", "MATCH", match.pattern(), match.asOfMs(), slot, cursor));
+                slot, NodeClient.words("REGION", "MATCH", match.pattern(), match.asOfMs(), slot, cursor, origin));
     }
 }

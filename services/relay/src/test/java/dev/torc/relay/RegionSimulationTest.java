@@ -132,7 +132,10 @@ class RegionSimulationTest {
             SimulatedServer primary = cluster.primaries.get(shard);
             SimulatedTopic topic = regions.topics.get(cluster.name);
             String where = cluster.name + "'s shard " + shard;
-            if (choice >= 5) {
+            boolean walksAgain = (choice == 2 || choice == 3)
+                    && cluster.primaries.stream()
+                            .anyMatch(server -> server.keyspace.notes().hasPatterns());
+            if (choice >= 5 || walksAgain) {
                 rule.valuesMayGo();
             }
             switch (choice) {

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -41,18 +43,24 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     /** The last error that the relay got. */
     String lastRefusal = "none";
 
+    private final Set<Integer> usedSlots;
     private final LongSupplier clockMs;
     private final RandomGenerator random;
+    private final RandomGenerator seeds;
     private final Replies replies = new Replies();
     private final List<Node> addresses = new ArrayList<>();
     private short[] owners = new short[Slots.COUNT];
     private SlotMap map;
     private long epoch = 1;
 
-    SimulatedCluster(String name, LongSupplier clockMs, RandomGenerator random) throws IOException {
+    /** @param usedSlots the slots that may have keys. Patterns pass over the others, to save time */
+    SimulatedCluster(String name, Set<Integer> usedSlots, LongSupplier clockMs, RandomGenerator random)
+            throws IOException {
         this.name = name;
+        this.usedSlots = usedSlots;
         this.clockMs = clockMs;
         this.random = random;
+        this.seeds = new SplittableRandom(name.hashCode());
         Arrays.fill(owners, Slots.COUNT / 2, Slots.COUNT, (short) 1);
         for (int shard = 0; shard < SHARDS; shard++) {
             addresses.add(NodeAccess.node("primary", 1 + shard, false));
@@ -66,7 +74,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     }
 
     private SimulatedServer server(int shard, boolean isReplica) {
-        SimulatedServer server = new SimulatedServer(view(shard, isReplica), this::runEverywhere);
+        SimulatedServer server = new SimulatedServer(view(shard, isReplica), seeds.nextLong(), this::runEverywhere);
         server.commands.advance(clockMs.getAsLong() - server.commands.nowMs());
         server.run(
                 server.peer,
@@ -138,10 +146,14 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         replace(shard, replicas.get(shard));
     }
 
-    /** The primary starts with the first steps of its history, and its replica copies that. */
+    /** The primary starts with a snapshot of the first steps of its history, and its replica copies that. */
     void restart(int shard, int steps) throws IOException {
         SimulatedServer next = server(shard, false);
         next.follow(primaries.get(shard).history, steps);
+        try (SimulatedServer saved = server(shard, false)) {
+            saved.follow(primaries.get(shard).history, steps);
+            next.reload(saved);
+        }
         replicas.get(shard).close();
         replace(shard, next);
     }
@@ -197,6 +209,9 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         meanwhile.run();
         for (int i = 0; i < requests.size(); i++) {
             ClusterClient.Request request = requests.get(i);
+            if (request.slot() % 1_024 != 0 && !usedSlots.contains(request.slot())) {
+                continue;
+            }
             RespValue reply = run(owners[request.slot()], request.words());
             if (reply.isError() && reply.text().startsWith("BUSY")) {
                 throw new IOException(reply.text()); // as a client does whose patience is over

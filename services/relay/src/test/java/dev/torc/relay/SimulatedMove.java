@@ -1,11 +1,6 @@
 package dev.torc.relay;
 
 import dev.torc.commands.feature.stats.SourceMarks;
-import dev.torc.feed.Feed;
-import dev.torc.feed.HashRange;
-import dev.torc.feed.RangeTarget;
-import dev.torc.journal.BadFrameException;
-import dev.torc.journal.PositionGoneException;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
@@ -28,25 +23,13 @@ record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slo
     void copy() throws IOException {
         while (source.tidy()) {}
         Set<String> marks = new HashSet<>();
-        RangeTarget copy =
-                new RangeTarget(target.keyspace, source.keyspace.hasher().seed(), (change, _) -> {
-                    if (change.effect() != Change.Effect.NOTE) {
-                        adopt(target, change);
-                    } else if (MarkNotes.isOne(change)) {
-                        marks.add(MarkNotes.text(change));
-                    }
-                });
-        try (Feed feed = new Feed(source.journal, source.journal.endPosition())) {
-            feed.copy(source.keyspace, slots, HashRange.of(slots), (_, _, _, _) -> {}, (slice, _) -> {
-                try {
-                    copy.slice(slice.address(), slice.length(), target.commands.nowMs());
-                } catch (BadFrameException e) {
-                    throw new AssertionError(e);
-                }
-            });
-        } catch (PositionGoneException e) {
-            throw new AssertionError(e);
-        }
+        source.copy(slots, target.keyspace, change -> {
+            if (change.effect() != Change.Effect.NOTE) {
+                adopt(target, change);
+            } else if (MarkNotes.isOne(change)) {
+                marks.add(MarkNotes.text(change));
+            }
+        });
         target.keyspace.lockAll();
         try {
             SourceMarks.of(target.commands.server())

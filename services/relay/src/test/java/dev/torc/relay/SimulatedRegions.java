@@ -31,7 +31,7 @@ final class SimulatedRegions implements Regions, AutoCloseable {
     SimulatedRegions(List<String> names, RandomGenerator random) throws IOException {
         this.names = names;
         for (String name : names) {
-            clusters.put(name, new SimulatedCluster(name, this::nowMs, random));
+            clusters.put(name, new SimulatedCluster(name, usedSlots, this::nowMs, random));
             topics.put(name, new SimulatedTopic(1 + random.nextInt(3)));
         }
         for (String name : names) {
@@ -83,14 +83,6 @@ final class SimulatedRegions implements Regions, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    @Override
-    public boolean awaitPatterns(String region) {
-        for (SimulatedServer primary : clusters.get(region).primaries) {
-            while (primary.tidy()) {}
-        }
-        return true;
     }
 
     @Override

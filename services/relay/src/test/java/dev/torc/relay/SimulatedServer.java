@@ -7,20 +7,28 @@ import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.Replication;
+import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.cluster.FixedCluster;
+import dev.torc.feed.Feed;
+import dev.torc.feed.HashRange;
+import dev.torc.feed.RangeTarget;
 import dev.torc.journal.Appender;
+import dev.torc.journal.BadFrameException;
 import dev.torc.journal.Effects;
 import dev.torc.journal.Epoch;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.FsyncPolicy;
 import dev.torc.journal.Journal;
 import dev.torc.journal.JournalSettings;
+import dev.torc.journal.PositionGoneException;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.nearcache.OwnChanges;
+import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
+import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -28,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -42,26 +51,32 @@ final class SimulatedServer implements AutoCloseable {
     record Step(
             long timeMs, byte @Nullable [] effect, @Nullable Epoch epoch) {}
 
-    final CommandFixture commands = new CommandFixture();
-    final Keyspace keyspace = commands.keyspace();
+    final CommandFixture commands;
+    final Keyspace keyspace;
     final Journal journal = Journal.inMemory(JOURNAL, 0, EpochTable.EMPTY, () -> {}, _ -> {});
     final List<Step> history = new ArrayList<>();
     final FixedCluster cluster;
-    final Client user = commands.newClient();
-    final Client relay = commands.newClient();
-    final Client peer = commands.newClient();
+    final Client user;
+    final Client relay;
+    final Client peer;
 
     /** Whether a script keeps it from answering. */
     boolean isBusy;
 
     private final Appender appender = journal.appender();
-    private final OwnChanges ownChanges = new OwnChanges(commands.server());
+    private final OwnChanges ownChanges;
     private final Function<String[], String> allShards;
     private String @Nullable [] forAllShards;
     private @Nullable String answerOfAll;
 
     /** @param allShards runs a command on all shards, and returns a line of RESP without its end */
-    SimulatedServer(ClusterView view, Function<String[], String> allShards) {
+    SimulatedServer(ClusterView view, long seed, Function<String[], String> allShards) {
+        this.commands = new CommandFixture(CommandFamilies.all(), seed);
+        this.keyspace = commands.keyspace();
+        this.user = commands.newClient();
+        this.relay = commands.newClient();
+        this.peer = commands.newClient();
+        this.ownChanges = new OwnChanges(commands.server());
         this.allShards = allShards;
         cluster = new FixedCluster(view);
         commands.server().settings().load("cluster-databases 16", _ -> "", _ -> false);
@@ -138,6 +153,30 @@ final class SimulatedServer implements AutoCloseable {
         }
     }
 
+    /** Replaces its data by a copy of an equal server, so that it knows only what a snapshot holds. */
+    void reload(SimulatedServer saved) {
+        keyspace.lockAll();
+        keyspace.clear();
+        keyspace.unlockAll();
+        saved.copy(SlotSet.ALL, keyspace, change -> ChangeReplay.apply(keyspace, change, new Key(), commands.nowMs()));
+    }
+
+    /** Gives the changes of a copy of some slots to a consumer, by the real feed. */
+    void copy(SlotSet slots, Keyspace target, Consumer<Change> to) {
+        RangeTarget copy = new RangeTarget(target, keyspace.hasher().seed(), (change, _) -> to.accept(change));
+        try (Feed feed = new Feed(journal, journal.endPosition())) {
+            feed.copy(keyspace, slots, HashRange.of(slots), (_, _, _, _) -> {}, (slice, _) -> {
+                try {
+                    copy.slice(slice.address(), slice.length(), commands.nowMs());
+                } catch (BadFrameException e) {
+                    throw new AssertionError(e);
+                }
+            });
+        } catch (IOException | PositionGoneException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     /** Runs a command to its end. Words and the reply are Latin-1 text. */
     String run(Client by, String... words) {
         if (isBusy) {
@@ -161,7 +200,7 @@ final class SimulatedServer implements AutoCloseable {
     /** Does a slice of the background work. Returns whether a pattern needs more. */
     boolean tidy() {
         journal.runOnce(0);
-        return !isBusy && PatternInvalidations.of(commands.server()).run(keyspace, commands.nowMs());
+        return !isBusy && PatternInvalidations.of(commands.server()).run(commands.nowMs());
     }
 
     @Override

@@ -42,7 +42,9 @@ final class ChangedKeys {
     }
 
     void add(Change change) {
-        if (MarkNotes.isOne(change)) {
+        if (MarkNotes.isOne(change)
+                || change.effect() == Change.Effect.NOTE
+                        && MarkNotes.text(change).startsWith(Notes.PAST)) {
             return;
         }
         changes++;

@@ -11,6 +11,7 @@ import dev.torc.commands.call.ValueAwayException;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.feature.caching.OutdatedKeys;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.interest.BlockedCommand;
 import dev.torc.commands.feature.interest.LockSet;
@@ -65,6 +66,7 @@ final class Execution {
     private final KeyWatch watch;
     private final LocalRegion regions;
     private final DeclaredChanges declared;
+    private final OutdatedKeys outdated;
     private final LockSet locks;
     private final ReadAhead ahead;
     private final ReadyKeys ready;
@@ -88,6 +90,7 @@ final class Execution {
         this.watch = KeyWatch.of(server);
         this.regions = LocalRegion.of(server);
         this.declared = new DeclaredChanges(call, stats::errorsSoFar);
+        this.outdated = new OutdatedKeys(call);
         this.sampler = stats.keys();
         this.latencies = LatencyMonitor.of(server);
         this.logs = CommandLogs.of(server);
@@ -463,6 +466,9 @@ final class Execution {
     }
 
     private void invokeObserved(CommandHandler handler) {
+        if (!outdated.clearAway()) {
+            return;
+        }
         if (regions.isOn() && call.spec().isWrite()) {
             CommandHandler declaring =
                     declared.around(watch.isOn() ? observed -> watch.run(observed, handler) : handler);

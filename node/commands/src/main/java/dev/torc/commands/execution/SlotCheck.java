@@ -77,9 +77,7 @@ final class SlotCheck {
                 return refusalOfFrozen(view);
             }
         }
-        // Where slots of one shard may be used together, keys are not apart just because a slot has no owner for now.
-        boolean goesByShard = spec.has(Trait.SEVERAL_SLOTS) || settings.multiSlotCommands.isOn();
-        if ((view.owner(slot) != null || !goesByShard) && !canServeTogether(client, spec, keys, slot, view, call)) {
+        if (view.owner(slot) != null && !canServeTogether(client, spec, keys, slot, view, call)) {
             return Errors.CROSS_SLOT.text();
         }
         return refusalOf(slot, view, client, spec);

@@ -107,7 +107,7 @@ final class Housekeeping implements LoopTask {
             loops.sample(nowNs);
         }
         boolean more = evict(nowMs);
-        more |= first == 0 && patterns.run(keyspace, nowMs);
+        more |= first == 0 && patterns.run(nowMs);
         more |= first == 0 && keyspace.invalidations().tidy(nowMs);
         more |= first == 0 && stamps.run(nowMs);
         long end = nowNs + SLICE_NS;

@@ -135,8 +135,10 @@ public final class OneRule {
 
     private void change(String region, Item named, String way, List<Item> changed) {
         long version = ++versions;
-        boolean isAcknowledged = isDone(run(region, named, way, version, ""))
-                && (!way.startsWith("INVALIDATE MATCH") || regions.awaitPatterns(region));
+        boolean isAcknowledged = isDone(run(region, named, way, version, ""));
+        if (way.startsWith("INVALIDATE MATCH") && regions.mayWalkAgain(region)) {
+            valuesMayGo();
+        }
         for (Item item : changed) {
             item.version = version;
             touch(region, item, isAcknowledged ? version : 0);

@@ -20,6 +20,11 @@ public interface Regions {
      */
     List<RespReply> call(String region, String key, boolean atReplica, List<List<String>> commands);
 
-    /** Waits until no shard of a region works on a pattern. Returns false if that is not known. */
-    boolean awaitPatterns(String region);
+    /**
+     * Returns whether another node may take a region's last pattern over without a word from the runner. That node
+     * deletes later values too.
+     */
+    default boolean mayWalkAgain(String region) {
+        return false;
+    }
 }

@@ -164,8 +164,9 @@ final class ClusterRegions implements Regions, AutoCloseable {
                 .toList();
     }
 
+    /** Waits until the pattern is done, if all nodes answer. */
     @Override
-    public boolean awaitPatterns(String region) {
+    public boolean mayWalkAgain(String region) {
         List<RespReply> states = TestCluster.await("the pattern is done")
                 .pollDelay(0, TimeUnit.MILLISECONDS)
                 .until(
@@ -174,7 +175,7 @@ final class ClusterRegions implements Regions, AutoCloseable {
                                 || all.stream()
                                         .allMatch(state ->
                                                 state.get("patterns").items().isEmpty()));
-        return states.stream().noneMatch(RespReply::isError);
+        return states.stream().anyMatch(RespReply::isError);
     }
 
     @Override

@@ -54,30 +54,6 @@ public final class SortOptions {
     }
 
     /**
-     * Whether all keys that the pattern in argument {@code i} leads to have the pattern's own hash slot. They do if it
-     * has no star, or a whole hash tag before it. As in Redis, the other signs of glob patterns count as stars.
-     */
-    public static boolean hasOneSlot(Arguments args, int i) {
-        int open = -1;
-        boolean mayHaveTag = true;
-        for (int at = 0; at < args.length(i); at++) {
-            byte character = Memory.getByte(args.address(i) + at);
-            if ("*?[\\".indexOf(character) >= 0) {
-                return false;
-            }
-            if (character == '{' && open < 0) {
-                open = at;
-            } else if (character == '}' && open >= 0 && mayHaveTag) {
-                if (at > open + 1) {
-                    return true;
-                }
-                mayHaveTag = false; // after empty braces the whole key is hashed
-            }
-        }
-        return true;
-    }
-
-    /**
      * Returns where the pattern in argument {@code i} has its star, or -1. As in Redis, a zero byte ends the search.
      */
     public static int star(Arguments args, int i) {

@@ -4,10 +4,8 @@ import dev.torc.protocol.reply.ErrorReply;
 
 /** Errors of the commands for keys of any type. Texts that Redis has too are worded as there. */
 final class KeyErrors {
-    static final ErrorReply SORT_BY_IN_CLUSTER = ErrorReply.of(
-            "ERR BY option of SORT denied in Cluster mode when keys formed by the pattern may be in different slots.");
-    static final ErrorReply SORT_GET_IN_CLUSTER = ErrorReply.of(
-            "ERR GET option of SORT denied in Cluster mode when keys formed by the pattern may be in different slots.");
+    static final ErrorReply SORT_BY_IN_CLUSTER = ErrorReply.of("ERR BY option of SORT denied in Cluster mode.");
+    static final ErrorReply SORT_GET_IN_CLUSTER = ErrorReply.of("ERR GET option of SORT denied in Cluster mode.");
     static final ErrorReply SAME_OBJECT = ErrorReply.of("ERR source and destination objects are the same");
     static final ErrorReply SORT_NOT_A_NUMBER = ErrorReply.of("ERR One or more scores can't be converted into double");
     static final ErrorReply BUSY_KEY = ErrorReply.of("BUSYKEY Target key name already exists.");

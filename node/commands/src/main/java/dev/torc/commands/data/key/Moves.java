@@ -48,7 +48,7 @@ final class Moves {
      * Runs MOVE. It is locked like a command with several keys, because its two effects are one group of the journal.
      */
     static void move(Call call) {
-        if (call.server().cluster() != null && call.server().databases() == 1) {
+        if (isClusterWithOneDatabase(call)) {
             call.reply().error(Errors.notInCluster("MOVE"));
             return;
         }
@@ -70,13 +70,21 @@ final class Moves {
         call.reply().integer(1);
     }
 
+    private static boolean isClusterWithOneDatabase(Call call) {
+        return call.server().cluster() != null && call.server().databases() == 1;
+    }
+
     /** Returns the database in argument {@code i}, or -1 after an error reply. */
     private static int database(Call call, int i) {
         if (!call.requireInt(i)) {
             return -1;
         }
         long db = call.integer(i);
-        if (db < 0 || db >= call.server().databases()) {
+        // Where there is only database 0, the caller says so.
+        int databases = isClusterWithOneDatabase(call)
+                ? call.keyspace().databases()
+                : call.server().databases();
+        if (db < 0 || db >= databases) {
             call.reply().error(Errors.DB_OUT_OF_RANGE);
             return -1;
         }
@@ -102,6 +110,10 @@ final class Moves {
                 call.reply().error(Errors.SYNTAX);
                 return;
             }
+        }
+        if (target != 0 && isClusterWithOneDatabase(call)) {
+            call.reply().error(Errors.notInCluster("Copying to another database"));
+            return;
         }
         Key from = call.key(1, new Key());
         Key to = call.key(2, new Key());

@@ -9,7 +9,6 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionView;
-import dev.torc.store.Hasher;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Bytes;
@@ -96,13 +95,13 @@ final class Sort {
             } else if (call.is(i, "by") && left >= 1) {
                 by = i + 1;
                 sorts = star(by) >= 0;
-                if (sorts && mayLeaveSlot(by)) {
+                if (sorts && isInCluster()) {
                     call.reply().error(KeyErrors.SORT_BY_IN_CLUSTER);
                     return false;
                 }
             } else if (call.is(i, "get") && left >= 1) {
                 gets.add(i + 1);
-                if (!call.is(i + 1, "#") && mayLeaveSlot(i + 1)) {
+                if (isInCluster()) {
                     call.reply().error(KeyErrors.SORT_GET_IN_CLUSTER);
                     return false;
                 }
@@ -114,11 +113,9 @@ final class Sort {
         return true;
     }
 
-    /** Whether the pattern in argument {@code i} may lead to keys that another node of a cluster has. */
-    private boolean mayLeaveSlot(int i) {
-        return call.server().cluster() != null
-                && !call.keyspace().whole().has(call.db())
-                && !(SortOptions.hasOneSlot(call, i) && Hasher.slot(call.hash(i)) == Hasher.slot(call.hash(1)));
+    /** Whether patterns may lead to keys of other nodes: in a cluster, unless the database is whole. */
+    private boolean isInCluster() {
+        return call.server().cluster() != null && !call.keyspace().whole().has(call.db());
     }
 
     /** Returns where the pattern in argument {@code i} has its star, or -1. */

@@ -18,6 +18,9 @@ final class CachingErrors {
 
     static final ErrorReply PATTERN_TOO_LONG = ErrorReply.of("ERR pattern too long (expected: at most 494 bytes)");
 
+    static final ErrorReply NOT_DELETED_YET = ErrorReply.of(
+            "STALE INVALIDATE MATCH has outdated a key, which cannot be deleted while writes are paused or refused");
+
     static final ErrorReply TOO_MANY_PATTERNS =
             ErrorReply.of("ERR 100 patterns are waiting already. INVALIDATE STATUS shows them.");
 }

@@ -49,8 +49,7 @@ final class Invalidate {
     static void match(Call call) {
         if (call.length(2) > PatternInvalidations.PATTERN_MAX) {
             call.reply().error(CachingErrors.PATTERN_TOO_LONG);
-        } else if (PatternInvalidations.of(call.server())
-                .add(call.keyspace(), call.db(), call.bytes(2), call.nowMs())) {
+        } else if (PatternInvalidations.of(call.server()).add(call.db(), call.bytes(2), call.nowMs())) {
             call.reply().ok();
         } else {
             call.reply().error(CachingErrors.TOO_MANY_PATTERNS);
@@ -68,7 +67,7 @@ final class Invalidate {
 
     static void status(Call call) {
         List<PatternInvalidations.Progress> patterns =
-                PatternInvalidations.of(call.server()).progress(call.keyspace());
+                PatternInvalidations.of(call.server()).progress();
         Reply reply = call.reply();
         reply.map(2);
         reply.bulk("tags");

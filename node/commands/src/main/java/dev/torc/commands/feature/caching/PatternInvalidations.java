@@ -14,18 +14,19 @@ import dev.torc.store.Record;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import org.slf4j.Logger;
 
 /**
  * INVALIDATE MATCH: deletes the keys whose names match patterns, in short slices while commands go on. Patterns take
- * turns. A key that exists when the pattern comes is deleted; one that is written meanwhile may be deleted too.
+ * turns. {@link OutdatedKeys} deletes the keys that commands name before the walk is there, and spares new values.
  *
  * <p>Waiting patterns are {@link Notes}. After a restart or a failover their walks begin anew.
  */
 public final class PatternInvalidations {
-    private static final StateKey<ServerState, PatternInvalidations> KEY =
-            new StateKey<>(server -> new PatternInvalidations(Leases.of(server)));
+    private static final StateKey<ServerState, PatternInvalidations> KEY = new StateKey<>(PatternInvalidations::new);
 
     /** Prefix of a pattern's note. The note's number is the time of the last call, Unix milliseconds. */
     private static final String WORD = Notes.MATCH;
@@ -35,6 +36,11 @@ public final class PatternInvalidations {
 
     /** Most patterns that may wait. */
     private static final int PATTERNS_MAX = 100;
+
+    /** Most keys that all walks together remember as written. They take about 30 MB of the Java heap. */
+    private static final int SPARED_MAX = 500_000;
+
+    private static final Waiting NONE = new Waiting(List.of(), List.of());
 
     /** About how many keys a slice visits. */
     private static final int KEYS_AT_ONCE = 200;
@@ -47,124 +53,146 @@ public final class PatternInvalidations {
 
     private record Ended(byte[] pattern, long atMs) {}
 
-    private static final class Walk {
-        final Notes.Note note;
-        final byte[] pattern;
-        volatile long cursor;
-        volatile long deleted;
-
-        /** Whether keys have come that this walk may have passed. */
-        volatile boolean isIncomplete;
-
-        Walk(Notes.Note note) {
-            this.note = note;
-            this.pattern = pattern(note);
-        }
-    }
+    /** The walks for one list of notes. */
+    private record Waiting(List<Notes.Note> notes, List<PatternWalk> walks) {}
 
     /** Deletes the keys that match. */
     @FunctionalInterface
     public interface Deletion {
-        /** Called when a pattern comes. Returns its time: values that were written up to then are out of date. */
-        default long begin(long nowMs) {
+        /** Returns the time of a new pattern: values that were written up to then are out of date. */
+        default long timeOfNew(long nowMs) {
             return nowMs;
         }
 
-        /** Called when a pattern comes that has a time already. */
-        default void resume(long asOfMs) {}
+        /** Called when a pattern begins to wait. All partitions are locked. */
+        default void begin(int db, byte[] pattern, long asOfMs, long nowMs) {}
 
         /** Returns whether a key was deleted. Its partition is locked. */
         boolean delete(Partition partition, int db, Key key, long asOfMs, long nowMs);
     }
 
     private volatile Deletion deletion = (partition, db, key, _, _) -> partition.delete(db, key);
+    private final Keyspace keyspace;
     private final Leases leases;
-
-    /** The current walk. Only the thread that walks writes it. */
-    private volatile @Nullable Walk walk;
+    private final Logger log;
+    private volatile Waiting known = NONE;
 
     /** The patterns that ended last. Guarded by itself. */
     private final ArrayDeque<Ended> ended = new ArrayDeque<>();
 
-    private PatternInvalidations(Leases leases) {
-        this.leases = leases;
+    private PatternInvalidations(ServerState server) {
+        this.keyspace = server.keyspace();
+        this.leases = Leases.of(server);
+        this.log = server.log();
     }
 
     public static PatternInvalidations of(ServerState server) {
         return server.states().get(KEY);
     }
 
-    private static byte[] pattern(Notes.Note note) {
-        return note.text().substring(WORD.length()).getBytes(StandardCharsets.ISO_8859_1);
-    }
-
     /**
      * Adds a pattern of at most {@link #PATTERN_MAX} bytes. Returns false if too many wait. All partitions are locked.
      */
-    public boolean add(Keyspace keyspace, int db, byte[] pattern, long nowMs) {
-        String text = WORD + new String(pattern, StandardCharsets.ISO_8859_1);
-        long waitingMs = timeOf(keyspace, db, text);
+    public boolean add(int db, byte[] pattern, long nowMs) {
         // The current walk may have passed new keys, so a waiting note gets another number.
-        return (waitingMs != 0 || hasRoom(keyspace))
-                && keyspace.note(db, text, deletion.begin(Math.max(nowMs, waitingMs + 1)));
+        long waitingMs = keyspace.notes().numberOf(db, text(pattern));
+        return takeOver(db, pattern, deletion.timeOfNew(Math.max(nowMs, waitingMs + 1)), nowMs);
     }
 
     /**
-     * Like {@link #add}, for a pattern that comes with the keys of another shard. It keeps its time, so replicated
-     * values that were written afterwards stay.
+     * Like {@link #add}, for a pattern that has its time already, as it comes with the keys of another shard.
+     * Replicated values that were written afterwards stay.
      */
-    public boolean takeOver(Keyspace keyspace, int db, byte[] pattern, long asOfMs) {
-        String text = WORD + new String(pattern, StandardCharsets.ISO_8859_1);
-        long waitingMs = timeOf(keyspace, db, text);
-        deletion.resume(asOfMs);
-        if (waitingMs < asOfMs) {
-            return (waitingMs != 0 || hasRoom(keyspace)) && keyspace.note(db, text, asOfMs);
+    public boolean takeOver(int db, byte[] pattern, long asOfMs, long nowMs) {
+        String text = text(pattern);
+        long waitingMs = keyspace.notes().numberOf(db, text);
+        if (waitingMs >= asOfMs) {
+            waiting().stream()
+                    .filter(walk -> walk.note.db() == db && walk.note.text().equals(text))
+                    .forEach(walk -> walk.isIncomplete = true);
+            return true;
         }
-        Walk at = walk;
-        if (at != null && at.note.db() == db && at.note.text().equals(text)) {
-            at.isIncomplete = true;
+        boolean hasRoom = waitingMs != 0 || keyspace.notes().of(WORD).size() < PATTERNS_MAX;
+        if (!hasRoom || !keyspace.note(db, text, asOfMs)) {
+            return false;
         }
+        deletion.begin(db, pattern, asOfMs, nowMs);
+        leases.outdate(keyspace, db, pattern); // the values that clients are loading are old too
         return true;
     }
 
-    /** Returns the time of a waiting pattern, or 0. */
-    private static long timeOf(Keyspace keyspace, int db, String text) {
-        return keyspace.notes().of(WORD).stream()
-                .filter(note -> note.db() == db && note.text().equals(text))
-                .mapToLong(Notes.Note::number)
-                .findAny()
-                .orElse(0);
+    private static String text(byte[] pattern) {
+        return WORD + new String(pattern, StandardCharsets.ISO_8859_1);
     }
 
-    private static boolean hasRoom(Keyspace keyspace) {
-        return keyspace.notes().of(WORD).size() < PATTERNS_MAX;
+    /** Returns the walks in their order. There are none while another server, or the journal, decides on the data. */
+    List<PatternWalk> waiting() {
+        if (keyspace.isHeld(Keyspace.Hold.REPLICA) || keyspace.isHeld(Keyspace.Hold.LOADING)) {
+            known = NONE; // a full copy may replace the data, and the rest of a journal may end the pattern
+            return List.of();
+        }
+        Waiting last = known;
+        return isCurrent(last) ? last.walks : findWalks();
     }
 
-    /** Sets how keys are deleted. Only the thread of {@link #run} calls {@link Deletion#delete}. */
+    @SuppressWarnings("ReferenceEquality") // each change of the notes makes another list
+    private boolean isCurrent(Waiting waiting) {
+        return waiting.notes == keyspace.notes().all();
+    }
+
+    private synchronized List<PatternWalk> findWalks() {
+        Map<Notes.Note, PatternWalk> begun = new HashMap<>();
+        known.walks.forEach(walk -> begun.put(walk.note, walk));
+        List<Notes.Note> notes = keyspace.notes().all();
+        List<PatternWalk> walks = notes.stream()
+                .filter(note -> note.text().startsWith(WORD))
+                .map(note -> begun.computeIfAbsent(note, PatternWalk::new))
+                .toList();
+        known = new Waiting(notes, walks);
+        return walks;
+    }
+
+    /** Lets a key's later values stay, if there is room to remember the key. Its partition is locked. */
+    void spare(PatternWalk walk, Key key) {
+        if (known.walks.stream().mapToInt(PatternWalk::spared).sum() < SPARED_MAX) {
+            walk.spare(key);
+        } else if (!walk.isOverfull) {
+            walk.isOverfull = true;
+            log.warn(
+                    "More than {} keys were written while INVALIDATE MATCH walks. Further matching keys miss until it"
+                            + " is done",
+                    SPARED_MAX);
+        }
+    }
+
+    /** Deletes a key that a pattern outdates, and returns whether it was there. Its partition is locked. */
+    boolean delete(PatternWalk walk, Partition partition, Key key, long nowMs) {
+        return deletion.delete(partition, walk.note.db(), key, walk.note.number(), nowMs);
+    }
+
+    /** Sets how keys are deleted. */
     public void deletion(Deletion to) {
         deletion = to;
     }
 
     /** Returns the patterns that wait, and those that ended after a time. */
-    public List<byte[]> since(Keyspace keyspace, long ms) {
+    public List<byte[]> since(long ms) {
         List<byte[]> patterns = new ArrayList<>();
         synchronized (ended) {
             ended.stream().filter(each -> each.atMs >= ms).forEach(each -> patterns.add(each.pattern));
         }
-        keyspace.notes().of(WORD).forEach(note -> patterns.add(pattern(note)));
+        keyspace.notes().of(WORD).forEach(note -> patterns.add(PatternWalk.patternOf(note)));
         return patterns;
     }
 
-    public List<Progress> progress(Keyspace keyspace) {
-        Walk at = walk;
-        return keyspace.notes().of(WORD).stream()
-                .map(note -> at != null && at.note.equals(note)
-                        ? new Progress(
-                                note.db(),
-                                at.pattern,
-                                (int) (100 * (at.cursor >>> CURSOR_BITS - 20) >>> 20),
-                                at.deleted)
-                        : new Progress(note.db(), pattern(note), 0, 0))
+    public List<Progress> progress() {
+        List<PatternWalk> walks = waiting();
+        return (walks.isEmpty() ? keyspace.notes().of(WORD).stream().map(PatternWalk::new) : walks.stream())
+                .map(walk -> new Progress(
+                        walk.note.db(),
+                        walk.pattern,
+                        (int) (100 * (walk.cursor >>> CURSOR_BITS - 20) >>> 20),
+                        walk.deleted))
                 .toList();
     }
 
@@ -173,36 +201,25 @@ public final class PatternInvalidations {
      *
      * @return whether there is more to do now
      */
-    public boolean run(Keyspace keyspace, long nowMs) {
-        if (keyspace.isHeld(Keyspace.Hold.REPLICA) || keyspace.isHeld(Keyspace.Hold.LOADING)) {
-            walk = null; // a full copy may replace the data, and the rest of a journal may end the pattern
+    public boolean run(long nowMs) {
+        List<PatternWalk> walks = waiting();
+        if (walks.isEmpty() || !keyspace.mayDelete()) {
             return false;
         }
-        Walk at = walk;
-        if (at == null) {
-            List<Notes.Note> waiting = keyspace.notes().of(WORD);
-            if (waiting.isEmpty()) {
-                return false;
-            }
-            at = new Walk(waiting.getFirst());
-            walk = at;
-            outdate(keyspace, at);
+        PatternWalk walk = walks.getFirst();
+        if (walk.cursor == 0) {
+            walk.isIncomplete = false;
         }
-        if (!keyspace.mayDelete()) {
-            return false;
-        }
-        slice(keyspace, at, nowMs);
-        if (at.cursor == 0) {
-            end(keyspace, at, nowMs);
-            walk = null;
+        slice(walk, nowMs);
+        if (walk.cursor == 0) {
+            end(walk, nowMs);
         }
         return true;
     }
 
-    private void slice(Keyspace keyspace, Walk walk, long nowMs) {
-        int db = walk.note.db();
+    private void slice(PatternWalk walk, long nowMs) {
         List<byte[]> found = new ArrayList<>();
-        long cursor = keyspace.walks().scan(db, walk.cursor, KEYS_AT_ONCE, nowMs, record -> {
+        long cursor = keyspace.walks().scan(walk.note.db(), walk.cursor, KEYS_AT_ONCE, nowMs, record -> {
             long layout = Record.layout(record);
             long key = Record.keyAddress(record, layout);
             if (Glob.matches(walk.pattern, key, Record.keyLength(layout), false)) {
@@ -212,17 +229,35 @@ public final class PatternInvalidations {
         long deleted = walk.deleted;
         Key key = new Key();
         for (byte[] name : found) {
-            deleted += delete(keyspace, walk.note, key, name, nowMs) ? 1 : 0;
+            deleted += deleteIfOutdated(walk, key, name, nowMs) ? 1 : 0;
         }
         walk.deleted = deleted;
         walk.cursor = cursor;
     }
 
-    private void end(Keyspace keyspace, Walk walk, long nowMs) {
+    private boolean deleteIfOutdated(PatternWalk walk, Key key, byte[] name, long nowMs) {
+        try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
+            key.set(copy.address(), name.length, keyspace.hasher());
+            Partition partition = keyspace.partitionOf(key);
+            partition.lock();
+            try {
+                // If the pattern has come again, its next walk knows which keys were written since.
+                return isWaiting(walk) && walk.outdates(walk.note.db(), key) && delete(walk, partition, key, nowMs);
+            } finally {
+                partition.unlock();
+            }
+        }
+    }
+
+    private boolean isWaiting(PatternWalk walk) {
+        return keyspace.notes().numberOf(walk.note.db(), walk.note.text()) == walk.note.number();
+    }
+
+    private void end(PatternWalk walk, long nowMs) {
         keyspace.lockAll();
         try {
-            if (walk.isIncomplete || !keyspace.notes().all().contains(walk.note)) {
-                return; // the pattern came again, so it needs another walk
+            if (walk.isIncomplete || !isWaiting(walk)) {
+                return; // it needs another walk
             }
             keyspace.note(walk.note.db(), walk.note.text(), 0);
         } finally {
@@ -232,32 +267,6 @@ public final class PatternInvalidations {
             ended.add(new Ended(walk.pattern, nowMs));
             if (ended.size() > PATTERNS_MAX) {
                 ended.remove();
-            }
-        }
-    }
-
-    /** Ends the leases of matching keys before the walk, because the values that clients are loading are old too. */
-    private void outdate(Keyspace keyspace, Walk walk) {
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            Partition partition = keyspace.partition(i);
-            partition.lock();
-            try {
-                leases.outdate(partition, walk.note.db(), walk.pattern);
-            } finally {
-                partition.unlock();
-            }
-        }
-    }
-
-    private boolean delete(Keyspace keyspace, Notes.Note note, Key key, byte[] name, long nowMs) {
-        try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
-            key.set(copy.address(), name.length, keyspace.hasher());
-            Partition partition = keyspace.partitionOf(key);
-            partition.lock();
-            try {
-                return deletion.delete(partition, note.db(), key, note.number(), nowMs);
-            } finally {
-                partition.unlock();
             }
         }
     }

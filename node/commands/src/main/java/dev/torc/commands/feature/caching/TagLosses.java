@@ -3,7 +3,7 @@ package dev.torc.commands.feature.caching;
 import dev.torc.commands.call.ServerState;
 import dev.torc.store.TagFigures;
 
-/** Says in the log that values were refused because invalidated tags outgrew their memory. One thread. */
+/** Says in the log that values were refused because invalidated tags were forgotten. One thread. */
 public final class TagLosses {
     private static final long PAUSE_MS = 60_000;
 
@@ -24,9 +24,10 @@ public final class TagLosses {
         }
         server.log()
                 .warn(
-                        "More tags were invalidated than memory can remember: {} loaded values and {} values of other"
-                                + " regions were not stored. Stored entries are not affected. Shorter leases or a"
-                                + " higher maxmemory help",
+                        "{} loaded values and {} values of other regions were not stored, because their tags may have"
+                                + " been invalidated. More tags were invalidated than memory can remember, or the"
+                                + " data is a copy that was made later. Stored entries are not affected. Shorter"
+                                + " leases or a higher maxmemory help with the first",
                         now.voidedLeases() - voidedLeases,
                         now.refusedValues() - refusedValues);
         voidedLeases = now.voidedLeases();

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Leases for loading the values of missing and ageing keys. Of many clients that want a value, one gets a lease with a
- * token, loads the value and stores it with the token. The token becomes invalid when another client changes or deletes
- * the key, when one of its tags is invalidated, and when its time is over. So the origin is asked once, and a slow
- * loader never replaces a new value by an old one. If the client disconnects, the next one that asks gets the lease.
+ * token, loads the value and stores it with the token. The token becomes invalid when another client or region changes
+ * or deletes the key, when one of its tags is invalidated, and when its time is over. So the origin is asked once, and
+ * a slow loader never replaces a new value by an old one. If the client disconnects, the next one that asks gets the
+ * lease.
  *
  * <p>Leases are in memory only: after a restart or a failover no token is valid. Callers hold the lock of the key's
  * partition.
@@ -55,7 +56,7 @@ public final class Leases {
 
         @Override
         public void changed(Cause cause) {
-            if (cause == Cause.COMMAND) {
+            if (cause == Cause.COMMAND || cause == Cause.REGION) {
                 end(this);
             }
         }
@@ -249,6 +250,13 @@ public final class Leases {
             if (lease.key.db == db && Glob.matches(pattern, lease.key.name, false)) {
                 lease.outdated();
             }
+        }
+    }
+
+    /** Ends the leases of all matching keys. All partitions are locked. */
+    public void outdate(Keyspace keyspace, int db, byte[] pattern) {
+        for (int i = 0; i < keyspace.partitions(); i++) {
+            outdate(keyspace.partition(i), db, pattern);
         }
     }
 

@@ -28,6 +28,8 @@ public final class LocalRegion {
     /** Gives the writes of this server their stamps. */
     final RegionClock clock = new RegionClock();
 
+    final MatchedKeys matched;
+
     private final RegionFigures figures = new RegionFigures();
     private final StampTidying tidying;
 
@@ -35,7 +37,8 @@ public final class LocalRegion {
         this.settings = server.settings().regions;
         this.keyspace = server.keyspace();
         this.tidying = new StampTidying(this, keyspace);
-        PatternInvalidations.of(server).deletion(new MatchedKeys(this, keyspace));
+        this.matched = new MatchedKeys(this, keyspace);
+        PatternInvalidations.of(server).deletion(matched);
         use(RegionConfig.of(settings));
         Setting.Listener listener = this::settingsChanged;
         List.of(settings.region, settings.regions, settings.replicated, settings.homes)

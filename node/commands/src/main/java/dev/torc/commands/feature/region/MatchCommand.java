@@ -17,9 +17,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * REGION MATCH pattern time slot cursor: follows another region's INVALIDATE MATCH in a slice of one slot. Replies with
- * the next cursor, or 0 at the slot's end. So the relay knows when the pattern is done, and nothing waits here for a
- * failover to carry it on. Locks as it goes. One per event loop.
+ * REGION MATCH pattern time slot cursor origin: follows another region's INVALIDATE MATCH in a slice of one slot.
+ * Replies with the next cursor, or 0 at the slot's end. So the relay knows when the pattern is done, and nothing waits
+ * here for a failover to carry it on. Locks as it goes. One per event loop.
  */
 final class MatchCommand {
     private static final StateKey<Call, MatchCommand> KEY = new StateKey<>(MatchCommand::new);
@@ -32,7 +32,7 @@ final class MatchCommand {
 
     private MatchCommand(Call call) {
         this.regions = LocalRegion.of(call.server());
-        this.matched = new MatchedKeys(regions, call.keyspace());
+        this.matched = regions.matched;
     }
 
     static void match(Call call) {
@@ -51,25 +51,40 @@ final class MatchCommand {
         } else if (!call.isInteger(5) || call.integer(5) < 0) {
             call.reply().error(RegionErrors.BAD_CURSOR);
         } else {
+            long asOfMs = Math.min(call.integer(3), call.nowMs() + RegionClock.MOST_AHEAD_MS - 1);
+            remember(call, asOfMs);
             int slot = (int) call.integer(4);
             Partition partition = call.keyspace().partitionOf(SlotSet.firstHash(slot));
             partition.lock();
             try {
-                slice(call, partition, slot);
+                slice(call, partition, slot, asOfMs);
             } finally {
                 partition.unlock();
             }
         }
     }
 
-    private void slice(Call call, Partition partition, int slot) {
+    private void remember(Call call, long asOfMs) {
+        int origin = regions.config().numbers().getOrDefault(call.text(6), PastPatterns.OWN);
+        if (matched.past().isNew(origin, call.bytes(2), asOfMs)) {
+            call.keyspace().lockAll();
+            try {
+                matched.past().remember(origin, call.bytes(2), asOfMs, call.nowMs());
+                // Loads count as later than the remembered patterns.
+                Leases.of(call.server()).outdate(call.keyspace(), RegionCommands.DB, call.bytes(2));
+            } finally {
+                call.keyspace().unlockAll();
+            }
+        }
+    }
+
+    private void slice(Call call, Partition partition, int slot, long asOfMs) {
         Cluster cluster = call.server().cluster();
         if (cluster != null && !cluster.view().leads(slot)) {
             call.reply().error("TRYAGAIN slot " + slot + " is moving, or is another shard's");
             return;
         }
         byte[] pattern = call.bytes(2);
-        long asOfMs = Math.min(call.integer(3), call.nowMs() + RegionClock.MOST_AHEAD_MS - 1);
         regions.clock.saw(MatchedKeys.stampBehind(asOfMs));
         Leases.of(call.server()).outdate(partition, RegionCommands.DB, pattern);
         Set<String> found = new LinkedHashSet<>();

@@ -161,11 +161,13 @@ public final class RegionCommands {
         regions.clock.saw(newest);
         try {
             Partition partition = call.partition(key);
-            reply(
-                    call,
-                    isOutdated
-                            ? outdated.merge(partition, key, event, call.nowMs())
-                            : replicated.merge(partition, key, event, call.nowMs()));
+            boolean isNews = isOutdated
+                    ? outdated.merge(partition, key, event, call.nowMs())
+                    : replicated.merge(partition, key, event, call.nowMs());
+            if (isNews) {
+                regions.matched.deleteIfOvertaken(partition, key, event.state().oldestWrite(), call.nowMs());
+            }
+            reply(call, isNews);
         } catch (RdbFormatException e) {
             return RegionErrors.BAD_EVENT;
         }

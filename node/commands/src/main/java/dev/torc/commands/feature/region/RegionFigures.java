@@ -9,6 +9,7 @@ public final class RegionFigures {
     final LongAdder refused = new LongAdder();
     final LongAdder tooLarge = new LongAdder();
     final LongAdder forgotten = new LongAdder();
+    final LongAdder patternsForgotten = new LongAdder();
     volatile long missingBytes;
 
     /** Returns the number of events that have changed something here. */
@@ -34,6 +35,11 @@ public final class RegionFigures {
     /** Returns how many missing keys were forgotten early, because memory for them was full. */
     public long forgotten() {
         return forgotten.sum();
+    }
+
+    /** Returns how many patterns of INVALIDATE MATCH were forgotten early, because there were too many. */
+    public long patternsForgotten() {
+        return patternsForgotten.sum();
     }
 
     /** Returns the bytes that the stamps of missing keys took when they were visited last. */

@@ -12,6 +12,7 @@ import dev.torc.store.Record;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -123,12 +124,16 @@ final class ReplicateMode {
         Map<String, Element> redone =
                 Merge.toRedo(known, event, regions.config().number());
         KeyState joined = Merge.of(known, event);
-        KeyState merged = redone.isEmpty() ? joined : joined.changed(joined.type(), redone);
+        KeyState untraced = redone.isEmpty() ? joined : joined.changed(joined.type(), redone);
+        KeyState dropped = event.base() > known.base() && StampRecords.hasElements(known.type())
+                ? Objects.requireNonNullElse(stamps.read(partition, key, nowMs, null), known)
+                : event;
+        KeyState merged = Merge.withTraces(untraced, dropped);
         if (merged.equals(known) || isGoneHere(known, event)) {
             return false;
         }
         partition.follow(() -> write(partition, key, known, merged, nowMs));
-        if (!redone.isEmpty()) {
+        if (!merged.equals(joined)) {
             regions.writes.ofThread().ignoring(() -> partition.declareChange(RegionCommands.DB, key, nowMs));
         }
         return true;
@@ -151,7 +156,9 @@ final class ReplicateMode {
         boolean isSameLife = Merge.compareBases(known, merged) == 0;
         boolean hasElements = StampRecords.hasElements(merged.type());
         boolean isOver = merged.type() == KeyState.DELETED || merged.expiry().isOver(nowMs);
+        boolean hasSurvived = isSameLife && values.find(partition, key, nowMs) != 0;
         boolean isHere = !isOver
+                && (hasSurvived || !values.mayBeInvalidated(merged, nowMs))
                 && (isSameLife && hasElements
                         ? changeElements(partition, key, known, merged, nowMs)
                         : hasElements

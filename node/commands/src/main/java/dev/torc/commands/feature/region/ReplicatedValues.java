@@ -3,6 +3,7 @@ package dev.torc.commands.feature.region;
 import dev.torc.commands.feature.region.state.Count;
 import dev.torc.commands.feature.region.state.Element;
 import dev.torc.commands.feature.region.state.KeyState;
+import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.DumpPayload;
@@ -84,6 +85,12 @@ final class ReplicatedValues {
             return "";
         }
         return NativeText.latin1(extension.read(own).unique(0).toArray());
+    }
+
+    /** Returns whether another region's value has tags whose invalidation this server may not know of. */
+    boolean mayBeInvalidated(KeyState state, long nowMs) {
+        long told = state.extension().isEmpty() ? 0 : extension(state.extension());
+        return keyspace.invalidations().mayLack(told, Stamp.ms(state.base()), nowMs);
     }
 
     /**

@@ -130,8 +130,11 @@ public final class WriteStamps {
      */
     private long stampOfLoad(Partition partition, long nowMs) {
         KeyState known = mode.stamps().read(partition, key, nowMs, null);
-        return Stamp.after(
-                known == null ? Stamp.NONE : known.newest(), regions.config().number());
+        long patternMs = regions.matched.past().lastAfter(key, Stamp.NONE); // it would have ended an older lease
+        long heard = Math.max(
+                known == null ? Stamp.NONE : known.newest(),
+                patternMs == 0 ? Stamp.NONE : MatchedKeys.stampBehind(patternMs));
+        return Stamp.after(heard, regions.config().number());
     }
 
     /** The store writes a hash anew when its first fields get an expiry time. Only those fields have changed. */

@@ -11,7 +11,8 @@
  * REGION MERGE key event [key event …]     for each key 1 changed, 0 older or equal, or an error
  * REGION FORGET TAG hash [hash …]          another region invalidated these tags; on all shards; OK
  * REGION FORGET SLOTS first last           forgets all keys in invalidate mode; on all shards; OK
- * REGION MATCH pattern time slot cursor    follows another region's INVALIDATE MATCH; next cursor (0: the end)
+ * REGION MATCH pattern time slot cursor origin
+ *                                          follows another region's INVALIDATE MATCH; next cursor (0: the end)
  * REGION SHARDS                            for each shard: name, host and port of its primary, slots
  * REGION INVALIDATE origin hash number …   follows another region's INVALIDATE TAG
  * REGION DIGEST first last                 for each slot a digest of its replicated keys: equal if these are equal

@@ -138,11 +138,11 @@ class CopiesOfTaggedKeysTest {
         copy.keyspace().hold(Keyspace.Hold.LOADING, true);
         follow();
         origin.run("invalidate", "match", "page:*");
-        loading.run(copy.keyspace(), copy.nowMs());
-        while (PatternInvalidations.of(origin.server()).run(origin.keyspace(), origin.nowMs())) {}
+        loading.run(copy.nowMs());
+        while (PatternInvalidations.of(origin.server()).run(origin.nowMs())) {}
         origin.run("set", "page:1", "new");
         copy.keyspace().hold(Keyspace.Hold.LOADING, false);
-        while (loading.run(copy.keyspace(), copy.nowMs())) {}
+        while (loading.run(copy.nowMs())) {}
 
         assertThat(copy.run("exists", "page:1")).isEqualTo(":1\r\n");
     }

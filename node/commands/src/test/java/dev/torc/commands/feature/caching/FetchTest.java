@@ -114,7 +114,7 @@ class FetchTest {
         String page = token("fetch page:1");
         String user = token("fetch user:1");
         run("invalidate match page:*");
-        while (PatternInvalidations.of(commands.server()).run(commands.keyspace(), commands.nowMs())) {}
+        while (PatternInvalidations.of(commands.server()).run(commands.nowMs())) {}
         assertThat(run("set page:1 old lease " + page)).isEqualTo(NULL);
         assertThat(run("set user:1 v lease " + user)).isEqualTo(OK);
     }

@@ -172,7 +172,7 @@ class TagsTest {
         }
         assertThat(run("invalidate match page:*")).isEqualTo("+OK\r\n");
         assertThat(run("invalidate status")).contains("page:*");
-        while (PatternInvalidations.of(commands.server()).run(commands.keyspace(), commands.nowMs())) {}
+        while (PatternInvalidations.of(commands.server()).run(commands.nowMs())) {}
         assertThat(run("dbsize")).isEqualTo(":1500\r\n");
         assertThat(run("exists page:2 user:1")).isEqualTo(":1\r\n");
         assertThat(run("invalidate status")).doesNotContain("page:*");
@@ -189,7 +189,7 @@ class TagsTest {
             commands.keyspace().sink(null); // it dies
 
             assertThat(replica.run("invalidate", "status")).contains("page:*");
-            while (PatternInvalidations.of(replica.server()).run(replica.keyspace(), replica.nowMs())) {}
+            while (PatternInvalidations.of(replica.server()).run(replica.nowMs())) {}
             assertThat(replica.run("exists", "page:1")).isEqualTo(":0\r\n");
             assertThat(replica.run("exists", "user:1")).isEqualTo(":1\r\n");
             assertThat(replica.run("invalidate", "status")).doesNotContain("page:*");
@@ -202,13 +202,13 @@ class TagsTest {
             run("set page:" + i + " v");
         }
         run("invalidate match page:*");
-        assertThat(PatternInvalidations.of(commands.server()).run(commands.keyspace(), commands.nowMs()))
+        assertThat(PatternInvalidations.of(commands.server()).run(commands.nowMs()))
                 .isTrue();
-        run("invalidate match page:*");
         for (int i = 0; i < 3_000; i++) {
             run("set page:" + i + " v");
         }
-        while (PatternInvalidations.of(commands.server()).run(commands.keyspace(), commands.nowMs())) {}
+        run("invalidate match page:*");
+        while (PatternInvalidations.of(commands.server()).run(commands.nowMs())) {}
         assertThat(run("dbsize")).isEqualTo(":0\r\n");
         assertThat(run("invalidate match " + "x".repeat(495))).startsWith("-ERR pattern too long");
     }

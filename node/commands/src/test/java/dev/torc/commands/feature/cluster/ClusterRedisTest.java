@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -117,15 +116,6 @@ class ClusterRedisTest {
             "SORT b BY nosort GET #",
             "SORT b GET #",
             "SORT b GET {b}*",
-            "MSET {b}1 9 {b}2 8 {b}3 7|HSET {b}h2 f 5",
-            "SORT b BY {b}* GET # GET {b}* GET {b}h*->f",
-            "SORT b BY {b}* GET {b}* STORE {b}x|LRANGE {b}x 0 -1",
-            "SORT b BY {c}*",
-            "SORT b GET *{b}",
-            "SORT b GET {b*}",
-            "SORT b GET {}{b}*",
-            "SORT b GET ?{b}*",
-            "SORT b GET b",
             "SORT b GET",
             "SORT_RO b BY {b}*",
             "SORT b STORE {b}x",
@@ -198,15 +188,6 @@ class ClusterRedisTest {
                 .replace("$7\r\nloading", "$6\r\nonline");
     }
 
-    /** Divides a reply to CLUSTER SHARDS into its shards, and these into their nodes. Redis's orders are random. */
-    private static Set<List<String>> shards(String reply) {
-        return Arrays.stream(masked(reply).split("(?=[*%]\\d\r\n\\$5\r\nslots\r\n)", -1))
-                .map(shard -> Arrays.stream(shard.split("(?=[*%]\\d+\r\n\\$2\r\nid\r\n)", -1))
-                        .sorted()
-                        .toList())
-                .collect(Collectors.toSet());
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"ip", "hostname", "unknown-endpoint"})
     void theClusterIsDescribedAsRedisDescribesIt(String endpointType) {
@@ -219,8 +200,8 @@ class ClusterRedisTest {
                 assertSame(server, "CLUSTER SLOTS");
                 assertSame(server, "GET a");
                 assertSame(server, "GET b");
-                assertThat(shards(torc.run("CLUSTER", "SHARDS")))
-                        .isEqualTo(shards(redis.exchange(server, "CLUSTER", "SHARDS")));
+                assertThat(masked(torc.run("CLUSTER", "SHARDS")))
+                        .isEqualTo(masked(redis.exchange(server, "CLUSTER", "SHARDS")));
                 assertThat(masked(torc.run("CLUSTER", "NODES")).lines())
                         .containsExactlyInAnyOrderElementsOf(masked(redis.exchange(server, "CLUSTER", "NODES"))
                                 .lines()

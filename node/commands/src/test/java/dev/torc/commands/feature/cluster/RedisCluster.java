@@ -27,7 +27,7 @@ final class RedisCluster implements AutoCloseable {
         for (String name : List.of("first.example", "second.example", "")) {
             int port = FreePort.find();
             clusterPorts.add(port);
-            RedisServer server = RedisServer.startNewer(
+            RedisServer server = RedisServer.start(
                     Files.createDirectory(directory.resolve("node" + port)),
                     "--save",
                     "",
@@ -56,7 +56,6 @@ final class RedisCluster implements AutoCloseable {
         await(() -> servers.stream()
                 .allMatch(server -> server.text("CLUSTER", "INFO").contains("cluster_state:ok")
                         && server.text("CLUSTER", "REPLICAS", second).contains("slave")
-                        && server.list("CLUSTER", "SHARDS").size() == 2
                         && server.text("CLUSTER", "SLOTS")
                                 .contains(Integer.toString(servers.get(2).port()))
                         && server.text("CLUSTER", "SLOTS").contains("first.example")

@@ -36,7 +36,7 @@ class PatternsBetweenRegionsTest {
         PatternInvalidations patterns = PatternInvalidations.of(eu.commands.server());
         boolean hasMore = true;
         while (hasMore) {
-            hasMore = patterns.run(eu.commands.keyspace(), eu.commands.nowMs());
+            hasMore = patterns.run(eu.commands.nowMs());
         }
     }
 
@@ -45,7 +45,7 @@ class PatternsBetweenRegionsTest {
         int slices = 0;
         String cursor = "0";
         do {
-            cursor = us.run("region match " + pattern + " " + asOfMs + " " + SLOT + " " + cursor)
+            cursor = us.run("region match " + pattern + " " + asOfMs + " " + SLOT + " " + cursor + " eu")
                     .strip();
             assertThat(cursor).startsWith(":");
             cursor = cursor.substring(1);
@@ -70,7 +70,8 @@ class PatternsBetweenRegionsTest {
     void aCursorOfAnotherProcessBeginsAnew() {
         us.run("set {a}p v");
 
-        assertThat(us.run("region match * 1 " + SLOT + " " + Long.MAX_VALUE)).isEqualTo(":0\r\n");
+        assertThat(us.run("region match * 1 " + SLOT + " " + Long.MAX_VALUE + " eu"))
+                .isEqualTo(":0\r\n");
 
         assertThat(us.run("exists {a}p")).isEqualTo(GONE);
     }
@@ -93,11 +94,51 @@ class PatternsBetweenRegionsTest {
         long asOfMs = invalidate("*");
         walk();
         eu.merge("{a}:r", late);
+        assertThat(eu.run("exists {a}:r")).as("before us has heard").isEqualTo(GONE);
         follow("*", asOfMs);
         us.tell(eu, "{a}:r");
 
         assertThat(us.run("exists {a}:r")).isEqualTo(GONE);
         assertThat(eu.run("exists {a}:r")).isEqualTo(GONE);
+    }
+
+    @Test
+    void aThirdRegionsValueThatComesAfterThePatternIsGone() {
+        try (Region ap = new Region("ap", "region-replicate", "*:r*")) {
+            ap.run("set {a}:r old");
+            follow("*", invalidate("*"));
+
+            ap.tell(us, "{a}:r");
+
+            assertThat(us.run("exists {a}:r")).isEqualTo(GONE);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set {a}:r v", "hset {a}:r f v", "incr {a}:r", "hincrby {a}:r f 1", "set {a}:r v lease "})
+    void aValueThatBeginsAfterThePatternHasArrivedLives(String write) {
+        follow("*", invalidate("*"));
+        walk();
+        us.commands.advance(10);
+        String token = us.run("fetch {a}:r").lines().toList().getLast();
+
+        us.run(write.endsWith(" ") ? write + token : write);
+        us.tell(eu, "{a}:r");
+
+        assertThat(eu.run("exists {a}:r")).isEqualTo(THERE);
+    }
+
+    @Test
+    void theOldestPatternsAreForgottenAndCounted() {
+        for (int i = 0; i < 103; i++) {
+            follow("p" + i, 1_000 + i + us.commands.nowMs());
+        }
+
+        assertThat(us.commands.keyspace().notes().of(Notes.PAST_MATCH))
+                .hasSize(100)
+                .noneMatch(note -> note.text().endsWith(" p2"));
+        assertThat(LocalRegion.of(us.commands.server()).figures().patternsForgotten())
+                .isEqualTo(3);
     }
 
     @Test
@@ -157,6 +198,6 @@ class PatternsBetweenRegionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"* soon 0 0", "* -1 0 0", "* 1 16384 0", "* 1 0 -1"})
     void wrongArgumentsAreRefused(String arguments) {
-        assertThat(us.run("region match " + arguments)).startsWith("-ERR");
+        assertThat(us.run("region match " + arguments + " eu")).startsWith("-ERR");
     }
 }

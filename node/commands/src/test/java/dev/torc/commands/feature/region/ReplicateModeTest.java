@@ -37,6 +37,33 @@ class ReplicateModeTest {
         }
     }
 
+    @Test
+    void aChangeThatADeleteHasOvertakenStillEndsAnEarlierWriteOfItsField() {
+        us.run("del h");
+        String deleted = us.event("h");
+        us.run("hset h f earlier");
+        eu.commands.advance(10);
+        eu.run("hset h f later");
+
+        eu.merge("h", deleted);
+        assertThat(eu.run("exists h")).isEqualTo(":0\r\n");
+        us.tell(eu, "h");
+        eu.tell(us, "h");
+
+        assertThat(eu.run("hget h f")).isEqualTo(NULL);
+        assertThat(us.run("hget h f")).isEqualTo(NULL);
+    }
+
+    @Test
+    void aValueFromAnotherRegionEndsALease() {
+        String token = eu.run("fetch r:k").lines().toList().getLast();
+        us.run("set r:k new");
+
+        us.tell(eu, "r:k");
+
+        assertThat(eu.run("set r:k old lease " + token)).isEqualTo("$-1\r\n");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             set k value                       | get k
@@ -357,7 +384,7 @@ class ReplicateModeTest {
         exchange("page:1");
         eu.run("invalidate match page:*");
         PatternInvalidations patterns = PatternInvalidations.of(eu.commands.server());
-        while (patterns.run(eu.commands.keyspace(), eu.commands.nowMs())) {}
+        while (patterns.run(eu.commands.nowMs())) {}
         exchange("page:1");
         assertThat(us.run("exists page:1")).isEqualTo(":0\r\n");
         assertThat(us.merge("page:1", late)).isEqualTo("0");

@@ -55,6 +55,21 @@ public record KeyState(
         return newest;
     }
 
+    /** Returns the stamp of the oldest write that shows in the value. Of a count, only each region's last is known. */
+    public long oldestWrite() {
+        if (elements.isEmpty()) {
+            boolean hasStart = parts.isEmpty() || value == null || new BigDecimal(value).signum() != 0;
+            return hasStart
+                    ? base
+                    : parts.values().stream().mapToLong(Part::stamp).min().orElseThrow();
+        }
+        return elements.values().stream()
+                .filter(Element::isThere)
+                .mapToLong(element -> Math.max(base, element.newest()))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /** Whether anything of this state was written in a region. */
     public boolean isPartlyOf(int region) {
         return Stamp.region(base) == region

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.region.state;
 
+import dev.torc.store.Record;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BinaryOperator;
@@ -62,6 +63,27 @@ public final class Merge {
             }
         });
         return redone;
+    }
+
+    /**
+     * Returns a state that has replaced another one, with a trace of the later changes that were lost with that one.
+     * Each trace is a removed element with the change's stamp. So an earlier write of the element cannot take its
+     * place.
+     */
+    public static KeyState withTraces(KeyState kept, KeyState dropped) {
+        if (kept.base() <= dropped.base() || kept.type() != dropped.type() && kept.type() != KeyState.DELETED) {
+            return kept;
+        }
+        Map<String, Element> traces = new HashMap<>();
+        dropped.elements().forEach((name, change) -> {
+            boolean hasNoOlderForm = dropped.type() == Record.SET && change.isThere();
+            if (change.stamp() > kept.base()
+                    && !hasNoOlderForm
+                    && !kept.elements().containsKey(name)) {
+                traces.put(name, Element.removed(change.stamp()));
+            }
+        });
+        return traces.isEmpty() ? kept : kept.changed(dropped.type(), traces);
     }
 
     /** Returns the value for both states. That of a counter counts first, because only a number can have parts. */

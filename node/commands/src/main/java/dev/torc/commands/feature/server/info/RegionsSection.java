@@ -33,6 +33,7 @@ final class RegionsSection {
         out.field("region_values_too_large", figures.tooLarge());
         out.field("region_missing_keys_bytes", figures.missingBytes());
         out.field("region_missing_keys_forgotten", figures.forgotten());
+        out.field("region_patterns_forgotten", figures.patternsForgotten());
         boolean isPrimary = now.server().replication().primary() == null; // replicas hear no confirmations
         for (String region : clocks.others()) {
             out.field(

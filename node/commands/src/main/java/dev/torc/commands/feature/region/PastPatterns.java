@@ -1,0 +1,85 @@
+package dev.torc.commands.feature.region;
+
+import dev.torc.commands.feature.region.state.Stamp;
+import dev.torc.protocol.text.Glob;
+import dev.torc.store.Key;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Notes;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Remembers the patterns of INVALIDATE MATCH, because older replicated values may still be on their way. They are
+ * {@link Notes}, with their time as the number, and count for as long as deleted keys do.
+ *
+ * <p>A note names the region that has told the pattern, or 0 for the own one. It spares that region's values: the older
+ * ones have come ahead of it, and the times of that region's shards differ a little.
+ */
+final class PastPatterns {
+    static final int OWN = 0;
+    private static final int COUNT_MAX = 100;
+
+    private final LocalRegion regions;
+    private final Keyspace keyspace;
+
+    PastPatterns(LocalRegion regions, Keyspace keyspace) {
+        this.regions = regions;
+        this.keyspace = keyspace;
+    }
+
+    private static String text(int origin, byte[] pattern) {
+        return Notes.PAST_MATCH + origin + " " + NativeText.latin1(pattern);
+    }
+
+    /** Returns whether {@link #remember} would change something. Needs no lock. */
+    boolean isNew(int origin, byte[] pattern, long asOfMs) {
+        String text = text(origin, pattern);
+        return !regions.config().replicated().isEmpty()
+                && keyspace.notes().all().stream()
+                        .noneMatch(
+                                note -> note.number() >= asOfMs && note.text().equals(text));
+    }
+
+    /** All partitions are locked. */
+    void remember(int origin, byte[] pattern, long asOfMs, long nowMs) {
+        if (!isNew(origin, pattern, asOfMs)) {
+            return;
+        }
+        if (!keyspace.note(RegionCommands.DB, text(origin, pattern), asOfMs)) {
+            regions.figures().patternsForgotten.increment();
+        }
+        List<Notes.Note> newestFirst = keyspace.notes().of(Notes.PAST_MATCH).stream()
+                .sorted(Comparator.comparingLong(Notes.Note::number).reversed())
+                .toList();
+        for (int i = 0; i < newestFirst.size(); i++) {
+            Notes.Note note = newestFirst.get(i);
+            boolean isOver = note.number() < nowMs - regions.keptMs();
+            if (isOver || i >= COUNT_MAX) {
+                keyspace.note(note.db(), note.text(), 0);
+                regions.figures().patternsForgotten.add(isOver ? 0 : 1);
+            }
+        }
+    }
+
+    /** Returns the time of the last pattern that outdates a value with this stamp, or 0. */
+    long lastAfter(Key key, long stamp) {
+        long lastMs = 0;
+        for (Notes.Note note : keyspace.notes().all()) {
+            if (note.text().startsWith(Notes.PAST_MATCH)
+                    && note.number() > lastMs
+                    && MatchedKeys.stampBehind(note.number()) > stamp
+                    && concerns(note.text().substring(Notes.PAST_MATCH.length()), key, stamp)) {
+                lastMs = note.number();
+            }
+        }
+        return lastMs;
+    }
+
+    private static boolean concerns(String originAndPattern, Key key, long stamp) {
+        int blank = originAndPattern.indexOf(' ');
+        byte[] pattern = originAndPattern.substring(blank + 1).getBytes(StandardCharsets.ISO_8859_1);
+        boolean isSpared = Stamp.region(stamp) != OWN && originAndPattern.startsWith(Stamp.region(stamp) + " ");
+        return !isSpared && Glob.matches(pattern, key.address(), key.length(), false);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.torc.commands.feature.caching;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.FakeProcess;
+import dev.torc.store.Keyspace;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** INVALIDATE MATCH holds from its reply on, before its walk has begun. */
+class OutdatedKeysTest {
+    private final CommandFixture commands = new CommandFixture();
+
+    @BeforeEach
+    void invalidate() {
+        commands.server().process(new FakeProcess());
+        run("mset page:1 7 page:2 7 user:1 7");
+        run("invalidate match page:*");
+    }
+
+    @AfterEach
+    void close() {
+        commands.close();
+    }
+
+    private String run(String words) {
+        return commands.run(words.split(" ")).replace("\r\n", " ").strip();
+    }
+
+    private void walk() {
+        while (PatternInvalidations.of(commands.server()).run(commands.nowMs())) {}
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "get page:1 | $-1",
+                "mget page:1 user:1 page:2 | *3 $-1 $1 7 $-1",
+                "incr page:1 | :1",
+                "setnx page:1 v | :1",
+                "copy page:1 other | :0",
+                "eval return(redis.call('exists',KEYS[1])) 1 page:1 | :0",
+                "eval return(redis.call('exists','page:1')) 0 | :0"
+            })
+    void noCommandFindsTheOldValue(String command, String reply) {
+        assertThat(run(command)).isEqualTo(reply);
+    }
+
+    @Test
+    void norDoesATransaction() {
+        run("multi");
+        run("get page:1");
+
+        assertThat(run("exec")).isEqualTo("*1 $-1");
+    }
+
+    @Test
+    void laterValuesOutliveTheWalk() {
+        run("incr page:1");
+        run("incr page:1");
+        run("set page:3 new");
+
+        walk();
+
+        assertThat(run("mget page:1 page:2 page:3")).isEqualTo("*3 $1 2 $-1 $3 new");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"page:*", "p*"})
+    void theNextPatternEndsThem(String pattern) {
+        run("set page:1 new");
+
+        run("invalidate match " + pattern);
+
+        assertThat(run("get page:1")).isEqualTo("$-1");
+    }
+
+    @Test
+    void otherDatabasesKeepTheirKeys() {
+        run("select 1");
+        run("set page:1 v");
+
+        assertThat(run("get page:1")).isEqualTo("$1 v");
+    }
+
+    @Test
+    void aLoadThatBeginsAfterwardsIsStored() {
+        String token = run("fetch page:1").replaceAll(".* ", "");
+
+        walk();
+
+        assertThat(run("set page:1 new lease " + token)).isEqualTo("+OK");
+    }
+
+    @Test
+    void aReadWaitsWhileWritesArePaused() {
+        run("client pause 10000 write");
+        assertThat(run("get user:1")).isEqualTo("$1 7");
+        var reader = commands.newClient();
+
+        assertThat(commands.run(reader, "get", "page:1")).isEmpty();
+
+        assertThat(reader.postponed()).isTrue();
+        assertThat(run("dbsize")).isEqualTo(":3");
+    }
+
+    @Test
+    void aReadIsRefusedWhileTheJournalIsFull() {
+        commands.keyspace().hold(Keyspace.Hold.JOURNAL, true);
+
+        assertThat(run("get page:1")).startsWith("-STALE");
+        assertThat(run("get page:3")).isEqualTo("$-1");
+    }
+}
