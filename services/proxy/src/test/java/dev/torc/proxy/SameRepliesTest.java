@@ -163,9 +163,10 @@ class SameRepliesTest {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         Set<String> differences = new TreeSet<>();
-        try (RedisServer alone = RedisServer.start(Files.createDirectory(directory.resolve("alone")), "--save", "");
+        try (RedisServer alone =
+                        RedisServer.startNewer(Files.createDirectory(directory.resolve("alone")), "--save", "");
                 RedisServer behind =
-                        RedisServer.start(Files.createDirectory(directory.resolve("behind")), "--save", "");
+                        RedisServer.startNewer(Files.createDirectory(directory.resolve("behind")), "--save", "");
                 ProxyServer proxy = TestProxy.to(behind.port())) {
             for (int run = 0; run < 20; run++) {
                 try (TestClient direct = new TestClient(alone.port());

@@ -36,6 +36,9 @@ enum Route {
 
     private static final Set<String> ABOUT_USERS = Set.of("acl|getuser", "acl|list", "acl|users", "acl|dryrun");
 
+    /** Commands whose tips name no rule to merge the shards' replies, and for which the proxy has its own. */
+    private static final Set<String> MERGED_HERE = Set.of("scan", "randomkey");
+
     private static final String ALL_SHARDS = "request_policy:all_shards";
     private static final String ALL_NODES = "request_policy:all_nodes";
 
@@ -81,7 +84,8 @@ enum Route {
         if (spec.has(Trait.CHANGES_USERS) || ABOUT_USERS.contains(name)) {
             return USERS;
         }
-        boolean admin = spec.has(CommandFlag.ADMIN) || spec.tips().contains("response_policy:special");
+        boolean lacksMerge = spec.tips().contains("response_policy:special") && !MERGED_HERE.contains(name);
+        boolean admin = spec.has(CommandFlag.ADMIN) || lacksMerge;
         if (spec.has(Trait.ONE_SERVER) || admin && !FOR_EVERYBODY.contains(name)) {
             return REFUSED;
         }
