@@ -73,7 +73,8 @@ public final class ReplicationSettings extends SettingGroup {
                 "disabled",
                 "disabled",
                 "on-empty-db",
-                "swapdb");
+                "swapdb",
+                "flushdb");
         flag(notNeeded("repl-disable-tcp-nodelay", "Let the system gather small packets to replicas"), false);
         pingPeriod = number(
                 used("repl-ping-replica-period", "Seconds between a primary's pings")

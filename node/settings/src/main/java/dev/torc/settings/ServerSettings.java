@@ -11,8 +11,8 @@ public final class ServerSettings extends SettingGroup {
 
     public final NumberSetting databases =
             number(used("databases", "Databases to SELECT from").asImmutable(), 16, 1, INT_MAX);
-    public final ChoiceSetting logLevel =
-            choice(used("loglevel", "How much is logged"), "notice", "debug", "verbose", "notice", "warning");
+    public final ChoiceSetting logLevel = choice(
+            used("loglevel", "How much is logged"), "notice", "debug", "verbose", "notice", "warning", "nothing");
     public final NumberSetting hz = number(
                     notNeeded("hz", "Background rounds a second; taken as 1 to 500. INFO shows it"), 10, 0, INT_MAX)
             .clampedTo(1, 500);

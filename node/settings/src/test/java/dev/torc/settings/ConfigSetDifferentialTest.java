@@ -48,6 +48,10 @@ class ConfigSetDifferentialTest {
     private static final List<String> NEWER_BUT_USED =
             List.of("set-max-listpack-", "slowlog-entry-max-", "commandlog-", "stream-idmp-", "cluster-slot-stats-");
 
+    /** Settings with more values than in Redis 7.0. The differential scripts compare them with Redis 8.8. */
+    private static final Set<String> WITH_NEWER_VALUES =
+            Set.of("notify-keyspace-events", "loglevel", "repl-diskless-load");
+
     private static final List<String> VALUES = List.of(
             "",
             " ",
@@ -262,8 +266,7 @@ class ConfigSetDifferentialTest {
                 new ArrayList<>(pairs(redis.list("CONFIG", "GET", "*")).keySet());
         names.addAll(List.of("key-load-delay", "rdb-key-save-delay", "loading-process-events-interval-bytes"));
         for (String name : names) {
-            // Events have more classes than in Redis 7.0. The differential scripts compare them with Redis 8.8.
-            if (!LEFT_OUT.contains(name) && !name.equals("notify-keyspace-events")) {
+            if (!LEFT_OUT.contains(name) && !WITH_NEWER_VALUES.contains(name)) {
                 compare(softly, name, VALUES);
             }
         }

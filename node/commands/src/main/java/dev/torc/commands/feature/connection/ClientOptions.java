@@ -59,9 +59,7 @@ public final class ClientOptions {
             return;
         }
         if (!isName(call, 3)) {
-            call.reply()
-                    .error("ERR " + (library ? "lib-name" : "lib-ver")
-                            + " cannot contain spaces, newlines or special characters.");
+            call.reply().error("ERR " + call.text(2) + " cannot contain spaces, newlines or special characters.");
             return;
         }
         if (library) {

@@ -8,6 +8,7 @@ import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.KeyFinder;
+import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.reply.ErrorReply;
@@ -143,7 +144,7 @@ public final class CommandCommand {
             reply.error(INVALID_COMMAND);
             return;
         }
-        if (spec.keySpecs().isEmpty()) {
+        if (spec.keySpecs().stream().allMatch(key -> key.has(KeyFlag.NOT_KEY))) {
             reply.error(NO_KEYS);
             return;
         }

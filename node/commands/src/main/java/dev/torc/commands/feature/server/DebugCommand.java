@@ -82,8 +82,11 @@ final class DebugCommand {
                     call.reply().error("ERR argument must be a memory value bigger than 1 and smaller than 4gb");
                 }
             }
-            case "set-skip-checksum-validation", "pause-cron", "aof-flush-sleep" ->
-                call.reply().ok();
+            case "set-skip-checksum-validation",
+                    "pause-cron",
+                    "aof-flush-sleep",
+                    "dict-resizing",
+                    "reply-copy-avoidance" -> call.reply().ok();
             case "set-disable-deny-scripts" -> {
                 RunningScripts.of(call.server()).mayDebug(call.is(2, "1"));
                 call.reply().ok();
@@ -116,6 +119,7 @@ final class DebugCommand {
                                         ? 1
                                         : 0);
             }
+            case "htstats" -> tableStats(call); // FULL tells no more
             case "replybuffer" -> call.reply().ok();
             case "reload" -> reload(call);
             default -> {
@@ -254,7 +258,7 @@ final class DebugCommand {
         int size = 0;
         if (call.count() == 5) {
             if (!call.isInteger(4) || call.integer(4) < 0 || call.integer(4) > Record.VALUE_MAX) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
+                call.reply().error(Errors.NOT_POSITIVE);
                 return;
             }
             size = (int) call.integer(4);
