@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Takes out of a text what depends on time, place or the allocator, and leaves the rest to be compared. */
 final class Masks {
-    /** The fields of CLIENT LIST that differ between servers: identities, times and sizes of buffers. */
+    /** The fields of CLIENT LIST that differ between servers: identities, times, traffic and sizes of buffers. */
     private static final Set<String> CLIENT_FIELDS = Set.of(
             "id",
             "addr",
@@ -16,16 +16,26 @@ final class Masks {
             "fd",
             "age",
             "idle",
+            "qbuf",
             "qbuf-free",
             "argv-mem",
             "multi-mem",
             "rbs",
             "rbp",
+            "obl",
+            "oll",
+            "events",
             "omem",
-            "tot-mem");
+            "tot-mem",
+            "tot-net-in",
+            "tot-net-out",
+            "tot-cmds");
 
     private static final Pattern CLIENT_FIELD = Pattern.compile("\\b([a-z-]+)=(\\S*)");
-    private static final Pattern LIBRARY = Pattern.compile(" lib-name=\\S* lib-ver=\\S*");
+    /** The fields of CLIENT LIST that only one of the peers has. */
+    private static final Pattern ONE_PEERS =
+            Pattern.compile(" (capa|io-thread|omem-(un)?shared|read-events|avg-pipeline-len-\\w+)=\\S*");
+
     private static final Pattern MONITOR_LINE = Pattern.compile("^\\d+\\.\\d{6} \\[(\\d+) (lua|[^ \\]]+)]");
     private static final Pattern DEBUG_OBJECT =
             Pattern.compile("(Value at:)0x[0-9a-f]+|(lru:)\\d+|(lru_seconds_idle:)\\d+");
@@ -47,10 +57,9 @@ final class Masks {
         return reply.withItems(items);
     }
 
-    /** Also without the two fields that Redis has since 7.2. */
     static String clientFields(String text) {
         return CLIENT_FIELD
-                .matcher(LIBRARY.matcher(text).replaceAll(""))
+                .matcher(ONE_PEERS.matcher(text).replaceAll(""))
                 .replaceAll(field -> CLIENT_FIELDS.contains(field.group(1)) ? field.group(1) + "=_" : "$0");
     }
 

@@ -126,6 +126,11 @@ final class ReplyRules {
                 "acl|log",
                 (_, expected, actual) ->
                         sameShape(expected, actual) && refusals(expected).equals(refusals(actual)));
+        // Redis's offset also counts writes from while it had an append-only file.
+        rules.put(
+                "role",
+                (_, expected, actual) -> sameShape(expected, actual)
+                        && same(expected.items().getFirst(), actual.items().getFirst()));
         rules.put("slowlog|get", (_, expected, actual) -> same(slowCommands(expected), slowCommands(actual)));
         rules.put("latency|histogram", (_, expected, actual) -> same(calls(expected), calls(actual)));
         rules.put(

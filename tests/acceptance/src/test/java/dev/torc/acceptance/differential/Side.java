@@ -106,7 +106,8 @@ final class Side implements AutoCloseable {
 
     /** The server notices closed connections at its own pace. */
     private static void awaitNoClients(RespConnection connection) {
-        for (int i = 0; i < 200; i++) {
+        long end = System.nanoTime() + 5_000_000_000L;
+        while (System.nanoTime() - end < 0) {
             if (connection.call("CLIENT", "LIST").text().lines().count() <= 1) {
                 return;
             }
