@@ -87,9 +87,6 @@ public final class ExtensionEditor {
         }
         if (Extension.hasTags(extension)) {
             keyspace.invalidations().saw(Extension.tagged(extension));
-            if (isRepeating) {
-                keyspace.invalidations().heard().entryCopied();
-            }
             PartitionTags tags = partition.tags();
             if (tags.ending(extension) != 0 || !isRepeating && tags.isOvertaken(extension, reporter.isByRegion())) {
                 partition.delete(db, key);

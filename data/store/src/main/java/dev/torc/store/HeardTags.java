@@ -1,7 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
-import java.util.stream.IntStream;
+import java.util.function.IntToLongFunction;
 
 /**
  * Applies invalidations of other regions. Each has two moments here.
@@ -13,74 +13,56 @@ import java.util.stream.IntStream;
  *       invalidation's arrival.
  * </ul>
  *
- * <p>An invalidation that comes again ends nothing, as long as the {@link RecentTags} remember it and no tagged entry
- * was copied here since. The lock of the first partition guards this object.
+ * <p>An invalidation that comes again keeps the number of its first arrival, as long as the {@link RecentTags} remember
+ * it. So it ends only older entries that another shard has brought since. The lock of the first partition guards this
+ * object.
  */
 final class HeardTags {
     private final Invalidations invalidations;
     private final Invalidator invalidator;
-
-    /** Changes the names of all invalidations, so that they count as new. */
-    private long generation;
-
-    private volatile boolean hasCopiedEntries;
 
     HeardTags(Invalidations invalidations, Invalidator invalidator) {
         this.invalidations = invalidations;
         this.invalidator = invalidator;
     }
 
-    /** Notes that a tagged entry was copied here, which may be older than what was heard. Needs no lock. */
-    void entryCopied() {
-        if (!hasCopiedEntries) {
-            hasCopiedEntries = true;
-        }
-    }
-
     /** @param sparesReplicated whether this region has replicated keys */
     void apply(long origin, long[] tags, long[] numbers, boolean sparesReplicated, long nowMs) {
-        if (hasCopiedEntries) {
-            hasCopiedEntries = false;
-            generation++;
-        }
         RecentTags recent = invalidations.recent();
-        int[] news = IntStream.range(0, tags.length)
-                .filter(i -> numbers[i] == 0 || !recent.has(name(origin, tags[i], numbers[i])))
-                .toArray();
         if (sparesReplicated) {
-            applyByOrigin(news, tags, numbers, nowMs);
+            invalidate(i -> tags[i], numbers, nowMs);
         }
-        invalidator.run(
-                i -> sparesReplicated && numbers[news[i]] != 0 ? TagHash.marked(tags[news[i]]) : tags[news[i]],
-                news.length,
-                0,
-                TagReach.ALL,
-                0,
-                Cause.REGION,
-                nowMs);
-        for (int i : news) {
-            recent.add(name(origin, tags[i], numbers[i]), invalidations.last(), true);
+        long now = invalidations.next(nowMs);
+        long[] arrivals = new long[tags.length];
+        for (int i = 0; i < tags.length; i++) {
+            long first = numbers[i] == 0 ? 0 : recent.numberOf(name(origin, tags[i], numbers[i]));
+            arrivals[i] = first == 0 ? now : first;
+        }
+        invalidate(i -> sparesReplicated && numbers[i] != 0 ? TagHash.marked(tags[i]) : tags[i], arrivals, nowMs);
+        for (int i = 0; i < tags.length; i++) {
+            recent.add(name(origin, tags[i], numbers[i]), arrivals[i], true);
         }
     }
 
-    /** Applies each run of tags with one number as one invalidation. */
-    private void applyByOrigin(int[] news, long[] tags, long[] numbers, long nowMs) {
+    /** Applies each run of tags with one number as one invalidation. Passes over the number 0. */
+    private void invalidate(IntToLongFunction tags, long[] numbers, long nowMs) {
         int next = 0;
-        while (next < news.length) {
+        while (next < numbers.length) {
             int first = next;
-            long number = numbers[news[first]];
-            while (next < news.length && numbers[news[next]] == number) {
+            long number = numbers[first];
+            while (next < numbers.length && numbers[next] == number) {
                 next++;
             }
             if (number != 0) {
-                invalidator.run(i -> tags[news[first + i]], next - first, number, TagReach.ALL, 0, Cause.REGION, nowMs);
+                invalidator.run(
+                        i -> tags.applyAsLong(first + i), next - first, number, TagReach.ALL, 0, Cause.REGION, nowMs);
             }
         }
     }
 
     /** Returns the hash under which one invalidation of one tag is remembered. */
-    private long name(long origin, long tag, long number) {
-        return mix(mix(mix(mix(generation) + origin) + number) + tag);
+    private static long name(long origin, long tag, long number) {
+        return mix(mix(mix(origin) + number) + tag);
     }
 
     /** The finalizer of SplitMix64. */

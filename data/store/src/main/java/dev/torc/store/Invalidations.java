@@ -79,10 +79,6 @@ public final class Invalidations {
         return recent;
     }
 
-    HeardTags heard() {
-        return heard;
-    }
-
     public TagSweeps sweeps() {
         return sweeps;
     }

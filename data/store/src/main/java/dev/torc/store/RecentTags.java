@@ -134,11 +134,11 @@ final class RecentTags {
         return range[1];
     }
 
-    /** Returns whether there is a row with exactly this hash. */
-    boolean has(long tag) {
+    /** Returns the number in the row with exactly this hash, or 0. */
+    long numberOf(long tag) {
         TagTable part = parts[TagTable.partOf(tag, PARTS)];
         synchronized (part) {
-            return part.get(tag) != 0;
+            return part.get(tag) >>> 1;
         }
     }
 

@@ -70,6 +70,17 @@ final class SimulatedRegions implements Regions, AutoCloseable {
         if (atReplica) {
             server.run(server.user, "READONLY");
         }
+        return call(server, commands);
+    }
+
+    @Override
+    public List<RespReply> callPrimaries(String region, List<List<String>> commands) {
+        return clusters.get(region).primaries.stream()
+                .flatMap(server -> call(server, commands).stream())
+                .toList();
+    }
+
+    private static List<RespReply> call(SimulatedServer server, List<List<String>> commands) {
         List<RespReply> replies = new ArrayList<>();
         for (List<String> command : commands) {
             replies.add(parse(server.run(server.user, command.toArray(String[]::new))));

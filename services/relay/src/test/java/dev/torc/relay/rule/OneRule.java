@@ -164,7 +164,10 @@ public final class OneRule {
         regions.pause();
     }
 
-    /** Whether nothing is on its way to a region that could end a new value of the key. */
+    /**
+     * Whether nothing is on its way to a region that could end a new value of the key. The key's slot may move to any
+     * shard, and gets the events again that this one lacks.
+     */
     private boolean hasHeardAll(String region, Item item) {
         List<List<String>> questions = new ArrayList<>();
         for (String other : regions.names()) {
@@ -173,7 +176,7 @@ public final class OneRule {
                     .findFirst()
                     .ifPresent(touch -> questions.add(vouchFor(other, touch.endMs())));
         }
-        return isDone(regions.call(region, item.key, false, questions));
+        return isDone(regions.callPrimaries(region, questions));
     }
 
     /** Returns a question that is answered with OK only if the node has heard a region beyond a time. */

@@ -20,6 +20,9 @@ public interface Regions {
      */
     List<RespReply> call(String region, String key, boolean atReplica, List<List<String>> commands);
 
+    /** Runs commands at each primary of a region, or at more nodes. Returns all replies. */
+    List<RespReply> callPrimaries(String region, List<List<String>> commands);
+
     /**
      * Returns whether another node may take a region's last pattern over without a word from the runner. That node
      * deletes later values too.

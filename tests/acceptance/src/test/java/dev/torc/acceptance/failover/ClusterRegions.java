@@ -157,6 +157,13 @@ final class ClusterRegions implements Regions, AutoCloseable {
         return replies;
     }
 
+    @Override
+    public List<RespReply> callPrimaries(String region, List<List<String>> commands) {
+        return cluster(region).clientPorts().stream()
+                .flatMap(port -> callAt(port, commands).stream())
+                .toList();
+    }
+
     /** Runs a command at each node of a region. */
     List<RespReply> callAll(String region, String... command) {
         return cluster(region).clientPorts().stream()

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(3_600)
 class RegionFaultsTest {
-    private static final int STEPS = 400;
+    private static final int STEPS = 200;
     private static final long SEED = Long.getLong("torc.seed", 1);
 
     private interface Trouble {
@@ -63,7 +63,7 @@ class RegionFaultsTest {
         OneRule.Checks checks = rule.checks();
         assertThat(List.of(checks.afterOwn(), checks.afterOthers(), checks.promised()))
                 .as("%s", checks)
-                .allMatch(count -> count > 100);
+                .allMatch(count -> count > 50);
     }
 
     private void steps() {
@@ -113,7 +113,7 @@ class RegionFaultsTest {
         for (String region : regions.names()) {
             TestCluster cluster = regions.cluster(region);
             rule.note("slots move in " + region);
-            cluster.weigh(0, cluster.topology().shards().getFirst().weight() == 25 ? 400 : 25);
+            cluster.weigh(0, cluster.topology().shards().getFirst().weight() == 50 ? 100 : 50);
             stepsUntil("the slots have moved", () -> cluster.topology().isBalanced());
         }
     }

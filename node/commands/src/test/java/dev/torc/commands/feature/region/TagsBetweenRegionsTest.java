@@ -3,7 +3,9 @@ package dev.torc.commands.feature.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.store.Change;
+import dev.torc.store.ChangeReplay;
 import dev.torc.store.InvalidatedTags;
+import dev.torc.store.Key;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +75,51 @@ class TagsBetweenRegionsTest {
 
         us.run(invalidation.replace(" eu ", " ap "));
         assertThat(us.run("exists k")).isEqualTo(GONE);
+    }
+
+    @Test
+    void anEventThatComesAgainAfterASlotMoveEndsOnlyTheOldValuesOfThatSlot() {
+        String invalidation = invalidate();
+        us.run(invalidation);
+        us.run("set new v tags 1 t");
+        try (Region lagging = new Region("us")) {
+            lagging.commands
+                    .keyspace()
+                    .sink(change -> ChangeReplay.apply(us.commands.keyspace(), change, new Key(), us.commands.nowMs()));
+            lagging.run("set old v tags 1 t");
+            lagging.commands.keyspace().sink(null);
+        }
+        assertThat(us.run("exists old")).isEqualTo(THERE);
+
+        us.run(invalidation);
+
+        assertThat(us.run("exists old")).isEqualTo(GONE);
+        assertThat(us.run("exists new")).isEqualTo(THERE);
+    }
+
+    @Test
+    void aCopyDropsALateValueThatItsOriginalWouldHaveKnownAsOld() {
+        us.run("set r:late v tags 1 t");
+        eu.commands.advance(10);
+        String invalidation = invalidate();
+        try (Region copy = new Region("eu", "region-replicate", "r:*")) {
+            copy.commands.advance(10);
+            eu.commands
+                    .keyspace()
+                    .invalidations()
+                    .notesOfCopy()
+                    .forEach(note -> copy.commands.keyspace().note(note.db(), note.text(), note.number()));
+
+            us.tell(copy, "r:late");
+            us.run(invalidation);
+            us.run("set r:new v tags 1 t");
+            us.tell(copy, "r:new");
+
+            assertThat(copy.run("exists r:late")).isEqualTo(GONE);
+            assertThat(copy.run("exists r:new")).isEqualTo(THERE);
+            assertThat(copy.commands.keyspace().invalidations().figures().refusedValues())
+                    .isEqualTo(1);
+        }
     }
 
     @Test

@@ -77,9 +77,9 @@ public final class Merge {
         Map<String, Element> traces = new HashMap<>();
         dropped.elements().forEach((name, change) -> {
             boolean hasNoOlderForm = dropped.type() == Record.SET && change.isThere();
-            if (change.stamp() > kept.base()
-                    && !hasNoOlderForm
-                    && !kept.elements().containsKey(name)) {
+            Element staying = kept.elements().getOrDefault(name, Element.removed(Stamp.NONE));
+            // A change that was made again differs only in its region.
+            if (Stamp.inRegion(change.stamp(), 0) > Math.max(kept.base(), staying.newest()) && !hasNoOlderForm) {
                 traces.put(name, Element.removed(change.stamp()));
             }
         });
