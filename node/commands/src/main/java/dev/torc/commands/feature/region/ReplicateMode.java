@@ -83,7 +83,9 @@ final class ReplicateMode {
     /** Leaves out elements that were evicted with the value, and counts that may have been invalidated. */
     private static KeyState withoutValue(KeyState known, boolean hadTags) {
         if (hadTags) {
-            return new KeyState(known.base(), known.type(), null, "", known.expiry(), Map.of(), Map.of());
+            Map<String, Element> removed = new HashMap<>(known.elements());
+            removed.values().removeIf(Element::isThere);
+            return new KeyState(known.base(), known.type(), null, "", known.expiry(), Map.of(), Map.copyOf(removed));
         }
         Map<String, Element> kept = withStamps(Map.of(), known.elements());
         return new KeyState(known.base(), known.type(), known.value(), "", known.expiry(), known.parts(), kept);

@@ -55,6 +55,22 @@ class ReplicateModeTest {
     }
 
     @Test
+    void theLastFieldOfATaggedHashStaysRemovedWhenAnEarlierValueArrives() {
+        eu.run("hset h f v");
+        eu.run("tag h t");
+        us.commands.advance(10);
+        us.run("hset h f v");
+        us.run("tag h t");
+        eu.commands.advance(20);
+        eu.run("hdel h f");
+
+        us.tell(eu, "h");
+        eu.tell(us, "h");
+
+        assertThat(us.run("exists h")).isEqualTo(":0\r\n");
+    }
+
+    @Test
     void aValueFromAnotherRegionEndsALease() {
         String token = eu.run("fetch r:k").lines().toList().getLast();
         us.run("set r:k new");
