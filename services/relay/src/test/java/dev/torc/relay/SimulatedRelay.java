@@ -7,6 +7,7 @@ import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,9 +28,9 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
 
     private final Map<String, Long> times = new HashMap<>();
     private final List<ShardChanges> shards = new ArrayList<>();
+    private final Set<String> forgetting = new HashSet<>();
     private Receiver receiver;
     private SlotSet owed = SlotSet.NONE;
-    private boolean forgetting;
     private String lastProblem = "none";
 
     /** @param usedSlots the slots that may have keys. Mending passes over the others */
@@ -82,12 +83,13 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     }
 
     private void tell(int shard) throws IOException {
-        forgetting = false;
+        String name = SimulatedCluster.shardName(shard);
         shards.get(shard).step(cluster.address(shard));
         // The pauses between the steps that forget slots would make a life long.
-        for (int i = 0; forgetting && i < 130; i++) {
+        for (int i = 0; forgetting.contains(name) && i < 260; i++) {
             shards.get(shard).step(cluster.address(shard));
         }
+        forgetting.remove(name);
     }
 
     private void sendOwed() throws IOException {
@@ -130,7 +132,7 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
 
     @Override
     public void forgetting(String shard, SlotSet slots, String reason) {
-        forgetting = true;
+        forgetting.add(shard);
     }
 
     @Override
