@@ -99,6 +99,7 @@ class ClusterProxyTest {
         String cursor = "0";
         do {
             String[] reply = client.ask("SCAN", cursor, "COUNT", "50").split(" ", -1);
+            assertThat(reply[0]).isEqualTo("*2");
             cursor = reply[2];
             for (int i = 5; i < reply.length; i += 2) {
                 found.add(reply[i]);

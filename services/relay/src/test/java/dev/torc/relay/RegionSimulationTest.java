@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The {@link OneRule one rule} of invalidation holds in many random lives of simulated regions. More lives:
- * {@code -Dtorc.seeds=5000}.
+ * {@code -Dtorc.seeds=2000}.
  */
 class RegionSimulationTest {
     private static final int SEEDS = Integer.getInteger("torc.seeds", 40);

@@ -1,5 +1,6 @@
 package dev.torc.acceptance.versions;
 
+import dev.torc.peers.RespReply;
 import static dev.torc.acceptance.versions.Build.FIRST;
 import static dev.torc.acceptance.versions.Build.TODAY;
 import static dev.torc.acceptance.versions.Program.HOST;
@@ -125,6 +126,43 @@ class ReleasedServersTest {
             server.dropJournal();
 
             assertRefuses(server, FIRST, "dump.rdb");
+        }
+    }
+
+    @Test
+    void aReleasedRegionTakesTodaysCounts() throws Exception {
+        try (Program today = region("eu").start(TODAY);
+                Program old = region("us").start(Build.SECOND)) {
+            today.call("HINCRBY", "hash", "f", "5");
+            today.call("ZINCRBY", "scores", "1.5", "m");
+            today.call("INCRBYFLOAT", "fraction", "0.25");
+            today.call("HSET", "gone", "f", "v");
+            tell(today, old, "hash", "scores", "fraction", "gone");
+            today.call("HDEL", "gone", "f");
+            tell(today, old, "gone");
+
+            assertThat(old.call("HGETALL", "hash").items()).extracting(RespReply::text).containsExactly("f", "5");
+            assertThat(old.call("ZCARD", "scores").text()).isEqualTo("1");
+            assertThat(old.call("ZSCORE", "scores", "m").text()).isEqualTo("1.5");
+            assertThat(old.call("GET", "fraction").text()).isEqualTo("0.25");
+            assertThat(old.call("EXISTS", "gone").text()).isEqualTo("0");
+
+            old.call("HINCRBY", "hash", "f", "2");
+            tell(old, today, "hash");
+            assertThat(today.call("HGET", "hash", "f").text()).isEqualTo("7");
+        }
+    }
+
+    private Program region(String name) throws IOException {
+        return Program.server(home, name, "--regions", "eu=1 us=2", "--region", name, "--region-replicate", "*");
+    }
+
+    private static void tell(Program from, Program to, String... keys) throws IOException {
+        for (String key : keys) {
+            String event = from.call("REGION", "CHANGED", key).items().getFirst().text();
+            assertThat(to.call("REGION", "MERGE", key, event).items().getFirst().text())
+                    .as(key)
+                    .isEqualTo("1");
         }
     }
 
