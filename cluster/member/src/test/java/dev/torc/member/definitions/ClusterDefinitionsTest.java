@@ -394,6 +394,16 @@ class ClusterDefinitionsTest {
     }
 
     @Test
+    void theSlowLogHidesThePasswordOfAChangeThatHasWaited() throws Exception {
+        FollowingNode a = startAlone();
+        a.ask("CONFIG SET slowlog-log-slower-than 0");
+
+        assertThat(a.ask("ACL SETUSER ann on >secret")).isEqualTo("OK");
+
+        assertThat(a.ask("SLOWLOG GET")).contains("SETUSER").doesNotContain("secret");
+    }
+
+    @Test
     void managersThatHaveLostEverythingGetTheNodesCopy() throws Exception {
         FollowingNode a = start("a");
         start("b");

@@ -56,13 +56,14 @@ public record LoggedCommand(long unixSeconds, List<byte[]> arguments, String cli
     }
 
     /**
-     * Whether an argument must not be shown: users and passwords of AUTH and HELLO, and values of settings such as
-     * requirepass.
+     * Whether an argument must not be shown: users and passwords of AUTH, HELLO and ACL SETUSER, and values of settings
+     * such as requirepass.
      */
     private static boolean isSecret(Call call, int i) {
         return switch (call.spec().fullName()) {
             case "auth" -> i >= 1;
             case "hello" -> i >= 3 && call.is(i - 1, "auth") || i >= 4 && call.is(i - 2, "auth");
+            case "acl|setuser" -> i >= 2;
             case "config|set" ->
                 i >= 3 && i % 2 == 1 && call.server().settings().isSensitive(call.text(i - 1));
             default -> false;
