@@ -242,7 +242,8 @@ public final class KeyWaits implements KeyWaiting {
         Cluster cluster = server.cluster();
         KeyPositions keys = call.keys(command.spec);
         for (int i = 0; cluster != null && i < keys.count(); i++) {
-            if (cluster.view().isFrozen(Hasher.slot(call.hash(keys.position(i))))) {
+            int hashSlot = Hasher.slot(call.hash(keys.position(i)));
+            if (cluster.view().isFrozen(server.keyspace().whole().home(command.client.db(), hashSlot))) {
                 return true;
             }
         }
