@@ -9,6 +9,8 @@ public final class NumberSetting extends Setting<Long> {
         INTEGER("argument couldn't be parsed into an integer"),
         /** Bytes, with an optional unit; shown unsigned. */
         MEMORY("argument must be a memory value"),
+        /** Bytes with an optional unit, or a negative number that turns something off. */
+        MEMORY_OR_INTEGER("argument couldn't be parsed into an integer"),
         /** Bytes, or a percentage, which is stored as a negative number. */
         MEMORY_OR_PERCENT("argument must be a memory or percent value"),
         OCTAL("argument couldn't be parsed as an octal number");
@@ -91,6 +93,7 @@ public final class NumberSetting extends Setting<Long> {
     private long parse(String text) throws InvalidValueException {
         Long parsed = switch (form) {
             case INTEGER -> Numbers.parseLong(text);
+            case MEMORY_OR_INTEGER -> text.startsWith("-") ? Numbers.parseLong(text) : CText.memory(text);
             case OCTAL -> CText.integer(text, 8, false);
             case MEMORY, MEMORY_OR_PERCENT -> CText.memory(text);
         };
@@ -107,7 +110,7 @@ public final class NumberSetting extends Setting<Long> {
     @Override
     String text(Long shown) {
         return switch (form) {
-            case INTEGER -> Long.toString(shown);
+            case INTEGER, MEMORY_OR_INTEGER -> Long.toString(shown);
             case OCTAL -> Long.toOctalString(shown);
             case MEMORY -> Long.toUnsignedString(shown);
             case MEMORY_OR_PERCENT -> shown < 0 ? -shown + "%" : Long.toString(shown);

@@ -14,8 +14,8 @@ public final class ObservabilitySettings extends SettingGroup {
     public final NumberSetting slowlogArguments =
             number(used("slowlog-entry-max-argc", "Arguments that the logs keep of a command"), 32, 2, INT_MAX);
     public final NumberSetting slowlogArgumentBytes =
-            number(used("slowlog-entry-max-string-len", "Bytes that they keep of each argument"), 128, 1, LONG_MAX);
-    public final NumberSetting largeRequestBytes = number(
+            bytes(used("slowlog-entry-max-string-len", "Bytes that they keep of each argument"), 128, 1, LONG_MAX);
+    public final NumberSetting largeRequestBytes = bytes(
             used("commandlog-request-larger-than", "Bytes from which a request is large; -1: none is"),
             1 << 20,
             -1,
@@ -25,7 +25,7 @@ public final class ObservabilitySettings extends SettingGroup {
             128,
             0,
             LONG_MAX);
-    public final NumberSetting largeReplyBytes = number(
+    public final NumberSetting largeReplyBytes = bytes(
             used("commandlog-reply-larger-than", "Bytes from which a reply is large; -1: none is"),
             1 << 20,
             -1,

@@ -49,6 +49,11 @@ public abstract class SettingGroup {
         return add(new NumberSetting(spec, NumberSetting.Form.MEMORY, defaultValue, least, most));
     }
 
+    /** Declares a number of bytes that may have a unit, and is shown without one. */
+    final NumberSetting bytes(Spec spec, long defaultValue, long least, long most) {
+        return add(new NumberSetting(spec, NumberSetting.Form.MEMORY_OR_INTEGER, defaultValue, least, most));
+    }
+
     final ChoiceSetting choice(Spec spec, String defaultValue, String... choices) {
         return add(new ChoiceSetting(spec, false, defaultValue, choices));
     }

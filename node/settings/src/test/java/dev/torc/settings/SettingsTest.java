@@ -31,6 +31,17 @@ class SettingsTest {
     }
 
     @Test
+    void takesUnitsForTheLimitsOfTheLogs() {
+        Settings loaded = new Settings("/");
+
+        loaded.load("commandlog-reply-larger-than 2mb\ncommandlog-request-larger-than -1", _ -> "", _ -> true);
+
+        assertThat(loaded.get(List.of("commandlog-re*")))
+                .extracting(Settings.Pair::value)
+                .containsExactlyInAnyOrder("2097152", "-1");
+    }
+
+    @Test
     void resolvesPercentages() {
         assertThat(settings.set(List.of("maxmemory-clients", "25%"), true)).isNull();
         assertThat(settings.network.maxMemoryClients.bytesOf(1000)).isEqualTo(250);
