@@ -6,6 +6,7 @@ import dev.torc.store.SlotSet;
 import dev.torc.store.WholeDatabases;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -17,9 +18,11 @@ import org.slf4j.Logger;
  * not know the new owner yet may still answer reads.
  *
  * <p>A key may also seem foreign because {@code cluster-whole-databases} has changed. Such keys stay, and the log says
- * so.
+ * so. A note tells a setting under which there were none, so that a later process deletes what has moved away.
  */
 final class SlotCleaner implements AutoCloseable {
+    private static final String SETTING_NOTE = "whole databases";
+
     private final Keyspace keyspace;
     private final LoopLog log;
     private final Logger logger;
@@ -36,6 +39,9 @@ final class SlotCleaner implements AutoCloseable {
 
     /** Slots that this server has ever been told to keep. Only the cleaner's thread uses it. */
     private SlotSet once = SlotSet.NONE;
+
+    /** Whether keys were found that another setting has put here. Only the cleaner's thread uses it. */
+    private boolean hasMisplaced;
 
     SlotCleaner(Keyspace keyspace, LoopLog log, Logger logger, Consumer<String> steps, long delayMs) {
         this.keyspace = keyspace;
@@ -66,8 +72,11 @@ final class SlotCleaner implements AutoCloseable {
         SlotSet due = slots.without(clean);
         try (SlotWriter writer = new SlotWriter(keyspace, log, () -> foreign)) {
             Set<Integer> misplaced = new TreeSet<>();
+            int setting = keyspace.whole().count();
+            long noted = keyspace.notes().numberOf(0, SETTING_NOTE);
+            boolean mayHaveChanged = noted == 0 || noted != setting;
             long deleted = writer.delete(due, (db, slot) -> {
-                boolean stays = isOfOtherSetting(db, slot, slots);
+                boolean stays = mayHaveChanged && isOfOtherSetting(db, slot, slots);
                 if (stays) {
                     misplaced.add(db);
                 }
@@ -80,13 +89,26 @@ final class SlotCleaner implements AutoCloseable {
                                 + " written)",
                         misplaced);
             }
+            hasMisplaced |= !misplaced.isEmpty();
+            int confirmed = hasMisplaced ? 0 : setting;
+            if (noted != confirmed && slots.equals(foreign)) {
+                writer.note(slots, () -> note(confirmed));
+            }
             if (deleted > 0) {
                 steps.accept("source-cleaned");
                 logger.info("{} keys of slots that are another shard's are gone", deleted);
             }
             clean = clean.with(due).without(SlotSet.ALL.without(foreign));
+        } catch (CancellationException _) {
+            logger.debug("The slots have changed; they are cleaned again");
         } catch (RuntimeException | Error e) {
             logger.error("Deleting the keys of slots that are another shard's failed", e);
+        }
+    }
+
+    private void note(int setting) {
+        if (!keyspace.isHeld(Keyspace.Hold.REPLICA)) {
+            keyspace.note(0, SETTING_NOTE, setting);
         }
     }
 

@@ -115,6 +115,19 @@ class DatabasesMoveTest {
     }
 
     @Test
+    void aRestartedSourceDeletesAWholeDatabaseThatHasMovedAway() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, WHOLE, "appendonly yes")) {
+            fill(shards, 16);
+            awaitTrue(() ->
+                    !shards.server(0).state().keyspace().notes().of("whole").isEmpty());
+        }
+        int home = WholeDatabases.homeOf(16);
+        try (TwoShards shards = new TwoShards(directory, SlotSet.range(home, home), WHOLE, "appendonly yes")) {
+            awaitTrue(() -> keys(shards, 0, 16) == 0);
+        }
+    }
+
+    @Test
     void clusterScanFindsAllKeysOfAWholeDatabaseAtItsShard() throws IOException {
         try (TwoShards shards = new TwoShards(directory, OTHERS, WHOLE);
                 TestClient client = shards.connect(0)) {
