@@ -24,6 +24,7 @@ import dev.torc.store.SlotSet;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.VisibleText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -103,6 +104,7 @@ public final class Restore {
                     return copy(file, notes.get(manifest.files().indexOf(file.entry())), copier, passed);
                 }
             });
+            carryPast(notes, client, remarks);
             lowerMarks(marks, client, remarks);
             Map<String, String> users = ShardNotes.users(notes);
             if (options.leavesUsers) {
@@ -139,6 +141,19 @@ public final class Restore {
     private static RespValue beginRestore(NodeClient node) throws IOException {
         String token = node.ask("REGION", "MARKS", Marks.RESTORE).item(0).text();
         return node.ask("REGION", "MARKS", Marks.RESTORE, "RAISE", token, "backup 1");
+    }
+
+    /** Has the target refuse the late values of other regions that the backup's cluster would have refused. */
+    private static void carryPast(List<ShardNotes> notes, ClusterClient client, List<String> remarks)
+            throws IOException {
+        for (Map.Entry<String, Long> note : ShardNotes.past(notes).entrySet()) {
+            byte[] text = note.getKey().getBytes(StandardCharsets.ISO_8859_1);
+            changeMarks(
+                    client,
+                    remarks,
+                    "Invalidated values that are on their way from other regions may be stored",
+                    node -> node.ask("REGION", "PAST", text, note.getValue()));
+        }
     }
 
     /** Has the target hear again what other regions have changed since the backup. */

@@ -23,6 +23,7 @@ final class ShardNotes implements RdbWalk.Visitor {
     private static final Pattern FIELD = Pattern.compile("(?s)([0-9]{1,9}) [0-9]+ (.*)");
 
     private final Set<Notes.Note> notes = new LinkedHashSet<>();
+    private final Map<String, Long> past = new TreeMap<>();
     private long dumpedKeys;
 
     void add(Change effect) {
@@ -31,6 +32,9 @@ final class ShardNotes implements RdbWalk.Visitor {
             notes.remove(note);
             if (effect.number() != 0) {
                 notes.add(note);
+            }
+            if (note.text().startsWith(Notes.PAST)) {
+                past.compute(note.text(), (_, _) -> effect.number() == 0 ? null : effect.number());
             }
         }
     }
@@ -70,6 +74,13 @@ final class ShardNotes implements RdbWalk.Visitor {
     /** Returns how far the data of some of the shard's slots had heard other regions, by source. */
     Map<String, Marks> marks(SlotSet slots) {
         return MarkNotes.read(notes.stream().map(Notes.Note::text).toList()).of(slots);
+    }
+
+    /** Returns the highest number of each note about earlier invalidations, by its text. */
+    static Map<String, Long> past(List<ShardNotes> shards) {
+        Map<String, Long> highest = new TreeMap<>();
+        shards.forEach(shard -> shard.past.forEach((text, number) -> highest.merge(text, number, Math::max)));
+        return highest;
     }
 
     /** Returns the libraries' texts in Latin-1, by name. Each shard's file repeats them. */

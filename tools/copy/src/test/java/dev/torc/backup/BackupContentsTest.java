@@ -237,6 +237,23 @@ class BackupContentsTest {
     }
 
     @Test
+    void aRestoredRegionRefusesALateValueWhoseTagItHadInvalidated() throws IOException {
+        Node late = servers.start("regions eu=1 us=2", "region us", "region-replicate *");
+        source = servers.start("regions eu=1 us=2", "region eu", "region-replicate *");
+        target = servers.start("regions eu=1 us=2", "region eu", "region-replicate *");
+        run(late, "SET k old TAGS 1 t");
+        run(source, "INVALIDATE TAG t");
+        backUp();
+
+        assertThat(restore().exitCode()).isZero();
+        source = late;
+        tell(target);
+
+        assertThat(ask(target, "EXISTS", "k")).isEqualTo("0");
+        assertThat(ask(target, "INFO", "tags")).contains("tag_refused_values:1");
+    }
+
+    @Test
     void aRestoreHasTheTargetHearAgainWhatChangedSinceTheBackup() throws IOException {
         source = servers.start("regions eu=1 us=2", "region us");
         target = source;

@@ -1,12 +1,12 @@
 package dev.torc.acceptance.versions;
 
-import dev.torc.peers.RespReply;
 import static dev.torc.acceptance.versions.Build.FIRST;
 import static dev.torc.acceptance.versions.Build.TODAY;
 import static dev.torc.acceptance.versions.Program.HOST;
 import static dev.torc.acceptance.versions.Program.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -141,7 +141,9 @@ class ReleasedServersTest {
             today.call("HDEL", "gone", "f");
             tell(today, old, "gone");
 
-            assertThat(old.call("HGETALL", "hash").items()).extracting(RespReply::text).containsExactly("f", "5");
+            assertThat(old.call("HGETALL", "hash").items())
+                    .extracting(RespReply::text)
+                    .containsExactly("f", "5");
             assertThat(old.call("ZCARD", "scores").text()).isEqualTo("1");
             assertThat(old.call("ZSCORE", "scores", "m").text()).isEqualTo("1.5");
             assertThat(old.call("GET", "fraction").text()).isEqualTo("0.25");
@@ -159,7 +161,8 @@ class ReleasedServersTest {
 
     private static void tell(Program from, Program to, String... keys) throws IOException {
         for (String key : keys) {
-            String event = from.call("REGION", "CHANGED", key).items().getFirst().text();
+            String event =
+                    from.call("REGION", "CHANGED", key).items().getFirst().text();
             assertThat(to.call("REGION", "MERGE", key, event).items().getFirst().text())
                     .as(key)
                     .isEqualTo("1");

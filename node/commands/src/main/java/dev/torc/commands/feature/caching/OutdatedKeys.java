@@ -38,7 +38,9 @@ public final class OutdatedKeys {
         for (int i = 0; i < keys.count(); i++) {
             Partition partition = call.partition(call.key(keys.position(i), key));
             for (PatternWalk walk : waiting) {
-                if (walk.outdates(call.db(), key) && !clearAway(walk, partition, writes)) {
+                // COPY and MOVE write to another database.
+                boolean mayMeet = writes || walk.note.db() == call.db();
+                if (mayMeet && walk.outdates(key) && !clearAway(walk, partition, writes)) {
                     return false;
                 }
             }
@@ -49,7 +51,7 @@ public final class OutdatedKeys {
     private boolean clearAway(PatternWalk walk, Partition partition, boolean writes) {
         if (keyspace.mayDelete()) {
             patterns.delete(walk, partition, key, call.nowMs());
-        } else if (partition.find(call.db(), key, call.nowMs(), Partition.Access.OBSERVE) != 0) {
+        } else if (partition.find(walk.note.db(), key, call.nowMs(), Partition.Access.OBSERVE) != 0) {
             boolean isNested = !call.unlocksAfterHandler();
             if (isNested || !call.server().pause().holds(call.client(), call.spec(), true, call.nowMs())) {
                 call.reply().error(CachingErrors.NOT_DELETED_YET);

@@ -152,6 +152,20 @@ public final class PatternInvalidations {
         return walks;
     }
 
+    /** Returns whether a key waits to be deleted. Its partition is locked. */
+    public boolean outdates(int db, Key key) {
+        return waiting().stream().anyMatch(walk -> walk.note.db() == db && walk.outdates(key));
+    }
+
+    /** Lets the patterns of two databases follow their keys through SWAPDB. All partitions are locked. */
+    public void swap(int db, int other) {
+        List<Notes.Note> moved = keyspace.notes().of(WORD).stream()
+                .filter(note -> note.db() == db || note.db() == other)
+                .toList();
+        moved.forEach(note -> keyspace.note(note.db(), note.text(), 0));
+        moved.forEach(note -> keyspace.note(note.db() == db ? other : db, note.text(), note.number()));
+    }
+
     /** Lets a key's later values stay, if there is room to remember the key. Its partition is locked. */
     void spare(PatternWalk walk, Key key) {
         if (known.walks.stream().mapToInt(PatternWalk::spared).sum() < SPARED_MAX) {
@@ -191,7 +205,7 @@ public final class PatternInvalidations {
                 .map(walk -> new Progress(
                         walk.note.db(),
                         walk.pattern,
-                        (int) (100 * (walk.cursor >>> CURSOR_BITS - 20) >>> 20),
+                        walk.isInStamps ? 99 : (int) (100 * (walk.cursor >>> CURSOR_BITS - 20) >>> 20),
                         walk.deleted))
                 .toList();
     }
@@ -207,19 +221,23 @@ public final class PatternInvalidations {
             return false;
         }
         PatternWalk walk = walks.getFirst();
-        if (walk.cursor == 0) {
+        if (walk.cursor == 0 && !walk.isInStamps) {
             walk.isIncomplete = false;
         }
         slice(walk, nowMs);
         if (walk.cursor == 0) {
-            end(walk, nowMs);
+            walk.isInStamps = !walk.isInStamps && walk.note.db() == 0 && keyspace.size(keyspace.hidden()) > 0;
+            if (!walk.isInStamps) {
+                end(walk, nowMs);
+            }
         }
         return true;
     }
 
     private void slice(PatternWalk walk, long nowMs) {
         List<byte[]> found = new ArrayList<>();
-        long cursor = keyspace.walks().scan(walk.note.db(), walk.cursor, KEYS_AT_ONCE, nowMs, record -> {
+        int db = walk.isInStamps ? keyspace.hidden() : walk.note.db();
+        long cursor = keyspace.walks().scan(db, walk.cursor, KEYS_AT_ONCE, nowMs, record -> {
             long layout = Record.layout(record);
             long key = Record.keyAddress(record, layout);
             if (Glob.matches(walk.pattern, key, Record.keyLength(layout), false)) {
@@ -242,7 +260,7 @@ public final class PatternInvalidations {
             partition.lock();
             try {
                 // If the pattern has come again, its next walk knows which keys were written since.
-                return isWaiting(walk) && walk.outdates(walk.note.db(), key) && delete(walk, partition, key, nowMs);
+                return isWaiting(walk) && walk.outdates(key) && delete(walk, partition, key, nowMs);
             } finally {
                 partition.unlock();
             }

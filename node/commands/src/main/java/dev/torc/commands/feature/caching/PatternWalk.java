@@ -15,8 +15,11 @@ final class PatternWalk {
     final Notes.Note note;
     final byte[] pattern;
 
-    /** Only the thread that walks writes these two. */
+    /** Only the thread that walks writes these three. */
     volatile long cursor;
+
+    /** Whether the walk has passed the keys, and visits the stamps that regions keep of evicted ones. */
+    volatile boolean isInStamps;
 
     volatile long deleted;
 
@@ -38,11 +41,9 @@ final class PatternWalk {
         return note.text().substring(Notes.MATCH.length()).getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Returns whether a key's value is out of date. The key's partition is locked. */
-    boolean outdates(int db, Key key) {
-        return db == note.db()
-                && Glob.matches(pattern, key.address(), key.length(), false)
-                && !spared.contains(key.hash());
+    /** Returns whether a key's value in the pattern's database is out of date. The key's partition is locked. */
+    boolean outdates(Key key) {
+        return Glob.matches(pattern, key.address(), key.length(), false) && !spared.contains(key.hash());
     }
 
     /** Lets all later values of a key stay. Its partition is locked, and its old value is gone. */

@@ -66,7 +66,7 @@ final class MatchCommand {
 
     private void remember(Call call, long asOfMs) {
         int origin = regions.config().numbers().getOrDefault(call.text(6), PastPatterns.OWN);
-        if (matched.past().isNew(origin, call.bytes(2), asOfMs)) {
+        if (matched.past().isNew(origin, call.bytes(2), asOfMs, call.nowMs())) {
             call.keyspace().lockAll();
             try {
                 matched.past().remember(origin, call.bytes(2), asOfMs, call.nowMs());

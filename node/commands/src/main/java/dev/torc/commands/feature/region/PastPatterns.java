@@ -33,17 +33,19 @@ final class PastPatterns {
     }
 
     /** Returns whether {@link #remember} would change something. Needs no lock. */
-    boolean isNew(int origin, byte[] pattern, long asOfMs) {
-        String text = text(origin, pattern);
-        return !regions.config().replicated().isEmpty()
-                && keyspace.notes().all().stream()
-                        .noneMatch(
-                                note -> note.number() >= asOfMs && note.text().equals(text));
+    boolean isNew(int origin, byte[] pattern, long asOfMs, long nowMs) {
+        if (regions.config().replicated().isEmpty()
+                || asOfMs < nowMs - regions.keptMs()
+                || asOfMs <= keyspace.notes().numberOf(RegionCommands.DB, text(origin, pattern))) {
+            return false;
+        }
+        List<Notes.Note> known = keyspace.notes().of(Notes.PAST_MATCH);
+        return known.size() < COUNT_MAX || known.stream().anyMatch(note -> note.number() < asOfMs);
     }
 
     /** All partitions are locked. */
     void remember(int origin, byte[] pattern, long asOfMs, long nowMs) {
-        if (!isNew(origin, pattern, asOfMs)) {
+        if (!isNew(origin, pattern, asOfMs, nowMs)) {
             return;
         }
         if (!keyspace.note(RegionCommands.DB, text(origin, pattern), asOfMs)) {

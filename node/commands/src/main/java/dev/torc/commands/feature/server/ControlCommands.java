@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Errors;
 
@@ -62,6 +63,7 @@ public final class ControlCommands {
         }
         if (a != b) {
             call.keyspace().swap((int) a, (int) b);
+            PatternInvalidations.of(call.server()).swap((int) a, (int) b);
         }
         call.reply().ok();
     }

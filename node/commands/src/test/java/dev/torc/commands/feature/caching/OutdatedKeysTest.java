@@ -89,6 +89,32 @@ class OutdatedKeysTest {
     }
 
     @Test
+    void aKeyCanBeCopiedOrMovedInFromAnotherDatabase() {
+        run("select 1");
+        run("mset x new page:2 moved");
+
+        assertThat(run("copy x page:1 db 0")).isEqualTo(":1");
+        assertThat(run("move page:2 0")).isEqualTo(":1");
+
+        walk();
+        run("select 0");
+        assertThat(run("mget page:1 page:2")).isEqualTo("*2 $3 new $5 moved");
+    }
+
+    @Test
+    void aPatternFollowsItsKeysToAnotherDatabase() {
+        run("select 1");
+        run("set page:3 valid");
+
+        run("swapdb 0 1");
+
+        walk();
+        assertThat(run("keys *")).isEqualTo("*1 $6 user:1");
+        run("select 0");
+        assertThat(run("get page:3")).isEqualTo("$5 valid");
+    }
+
+    @Test
     void aLoadThatBeginsAfterwardsIsStored() {
         String token = run("fetch page:1").replaceAll(".* ", "");
 

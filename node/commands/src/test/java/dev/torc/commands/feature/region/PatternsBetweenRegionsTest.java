@@ -134,6 +134,8 @@ class PatternsBetweenRegionsTest {
             follow("p" + i, 1_000 + i + us.commands.nowMs());
         }
 
+        follow("p0", 1_000 + us.commands.nowMs());
+
         assertThat(us.commands.keyspace().notes().of(Notes.PAST_MATCH))
                 .hasSize(100)
                 .noneMatch(note -> note.text().endsWith(" p2"));
@@ -183,6 +185,31 @@ class PatternsBetweenRegionsTest {
 
         assertThat(us.run("get {a}:r")).contains("new");
         assertThat(eu.run("get {a}:r")).contains("new");
+    }
+
+    @Test
+    void aCountThatOnlyTheCallersStampsHaveIsGoneToo() {
+        eu.run("incrby {a}:r 5");
+        eu.run("flushall");
+
+        invalidate("*");
+        walk();
+
+        assertThat(eu.run("incr {a}:r")).isEqualTo(":1\r\n");
+    }
+
+    @Test
+    void aRestoredRegionTakesOverTheNotesOfItsBackup() {
+        us.run("set {a}:r old");
+        us.run("set {a}:r2 old tags 1 t");
+        long nowMs = eu.commands.nowMs();
+
+        eu.commands.run("region", "past", Notes.PAST_MATCH + "0 *:r", Long.toString(nowMs));
+        eu.commands.run("region", "past", Notes.PAST_TAGS, Long.toString(nowMs << 16));
+
+        assertThat(us.tell(eu, "{a}:r") + us.tell(eu, "{a}:r2")).isEqualTo("11");
+        assertThat(eu.run("exists {a}:r {a}:r2")).isEqualTo(GONE);
+        assertThat(eu.run("region past function 1")).startsWith("-ERR note");
     }
 
     @Test

@@ -8,7 +8,7 @@ final class TagsSection {
 
     static void tags(InfoSource now, InfoText out) {
         TagFigures figures = now.server().keyspace().invalidations().figures();
-        if (figures.invalidated() == 0 && figures.used() == 0) {
+        if (figures.invalidated() == 0 && figures.used() == 0 && figures.refusedValues() == 0) {
             return;
         }
         out.section("Tags");
