@@ -66,6 +66,7 @@ public final class ClusterCommand extends CommandGroup {
         public Integer call() {
             Logging.setLevel("nothing"); // the command's own messages report problems
             try (ClusterObserver observer = access.observe()) {
+                observer.waitAtLeast(patienceSeconds());
                 int code = run(observer, observer.look());
                 terminal.out().flush();
                 return code;
@@ -73,6 +74,11 @@ public final class ClusterCommand extends CommandGroup {
                 terminal.fail(e);
                 return ExitCode.SOFTWARE;
             }
+        }
+
+        /** Returns how long the user wants to wait for managers that do not answer; 0 for the usual time. */
+        int patienceSeconds() {
+            return 0;
         }
 
         abstract int run(ClusterObserver observer, ClusterReport report) throws IOException;

@@ -33,8 +33,13 @@ final class HandOverCommand extends ClusterCommand.Looking {
     @Option(
             names = "--patience",
             paramLabel = "SECONDS",
-            description = "how long to wait for a replica (default: ${DEFAULT-VALUE})")
+            description = "how long to wait for the managers, and for a replica (default: ${DEFAULT-VALUE})")
     private int patience = 60;
+
+    @Override
+    int patienceSeconds() {
+        return patience;
+    }
 
     @Override
     int run(ClusterObserver observer, ClusterReport report) throws IOException {

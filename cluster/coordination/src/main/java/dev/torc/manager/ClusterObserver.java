@@ -56,6 +56,7 @@ public final class ClusterObserver implements AutoCloseable {
     private final PatchingCoordination tree;
     private final NodeConnections nodes;
     private volatile boolean wasAnswered;
+    private volatile long patienceNs = PATIENCE_NS;
 
     /** The places of the last look, by process. */
     private volatile Map<String, Place> places = Map.of();
@@ -276,6 +277,11 @@ public final class ClusterObserver implements AutoCloseable {
         return true;
     }
 
+    /** Lets each question wait at least so long for the managers. */
+    public void waitAtLeast(long seconds) {
+        patienceNs = Math.max(patienceNs, TimeUnit.SECONDS.toNanos(seconds));
+    }
+
     /** Returns the cluster's node timeout in milliseconds. */
     public long nodeTimeout() throws IOException {
         Versioned found = read(Paths.SETTINGS);
@@ -312,11 +318,11 @@ public final class ClusterObserver implements AutoCloseable {
     private Outcome commit(List<Change> changes) throws IOException {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
         tree.commit(changes, reply::complete);
-        return await(reply, System.nanoTime() + PATIENCE_NS);
+        return await(reply, System.nanoTime() + patienceNs);
     }
 
     private @Nullable Versioned read(String path) throws IOException {
-        long deadline = System.nanoTime() + PATIENCE_NS;
+        long deadline = System.nanoTime() + patienceNs;
         record Answer(Outcome outcome, @Nullable Versioned found) {}
         while (true) {
             CompletableFuture<Answer> reply = new CompletableFuture<>();
