@@ -126,13 +126,16 @@ public final class MovingSlots implements AutoCloseable {
         if (OlderServers.of(server).limit().level() >= FormatLevel.ANNOUNCED) {
             return;
         }
-        for (byte[] pattern : PatternInvalidations.of(server).since(server.wallMs() - PATTERNS_MS)) {
+        for (PatternInvalidations.Pattern pattern :
+                PatternInvalidations.of(server).since(server.wallMs() - PATTERNS_MS)) {
             server.replication()
                     .allShards()
-                    .run(List.of(
-                            "INVALIDATE".getBytes(StandardCharsets.US_ASCII),
-                            "MATCH".getBytes(StandardCharsets.US_ASCII),
-                            pattern));
+                    .run(
+                            pattern.db(),
+                            List.of(
+                                    "INVALIDATE".getBytes(StandardCharsets.US_ASCII),
+                                    "MATCH".getBytes(StandardCharsets.US_ASCII),
+                                    pattern.text()));
         }
     }
 

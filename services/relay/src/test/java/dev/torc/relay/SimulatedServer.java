@@ -96,7 +96,7 @@ final class SimulatedServer implements AutoCloseable {
                         ? ownChanges.since((Client) arguments[0], (String) arguments[1], (int) arguments[2], journal)
                         : (Object) !keyspace.isHeld(Keyspace.Hold.REPLICA));
         AllShards shards = standIn(
-                AllShards.class, (_, _, arguments) -> runEverywhere((Client) arguments[0], (List<?>) arguments[1]));
+                AllShards.class, (_, _, arguments) -> runEverywhere((Client) arguments[0], (List<?>) arguments[2]));
         return standIn(Replication.class, (_, method, arguments) -> switch (method.getName()) {
             case "changesSince" -> changes;
             case "allShards" -> shards;

@@ -45,8 +45,10 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     private final Connector connector;
     private final HotCopies copies;
 
-    /** Links by address. Guarded by the map itself. */
-    private final Map<String, ShardLink> links = new HashMap<>();
+    private record Place(String address, int db) {}
+
+    /** Guarded by the map itself. */
+    private final Map<Place, ShardLink> links = new HashMap<>();
 
     public ShardCommands(ServerState server, Connector connector) {
         this.server = server;
@@ -55,18 +57,18 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     }
 
     @Override
-    public @Nullable String run(Client client, List<byte[]> words) {
+    public @Nullable String run(Client client, int db, List<byte[]> words) {
         byte[] command = RespClient.encode(words);
         return LateAnswer.ask(
                 client,
                 ByteBuffer.wrap(command),
-                asked -> Thread.ofVirtual().name("torc-all-shards").start(() -> asked.answer(runOnAll(command))));
+                asked -> Thread.ofVirtual().name("torc-all-shards").start(() -> asked.answer(runOnAll(db, command))));
     }
 
     @Override
-    public void run(List<byte[]> words) {
+    public void run(int db, List<byte[]> words) {
         Thread.ofVirtual().name("torc-all-shards").start(() -> {
-            String answer = runOnAll(RespClient.encode(words));
+            String answer = runOnAll(db, RespClient.encode(words));
             if (!AllShards.isDone(answer)) {
                 server.log().warn("{}: {}", new String(words.getFirst(), StandardCharsets.ISO_8859_1), answer);
             }
@@ -84,7 +86,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     }
 
     /** Returns the shards' reply if all have run the command, and otherwise an error. */
-    private String runOnAll(byte[] command) {
+    private String runOnAll(int db, byte[] command) {
         long endNs = server.nanoTime() + WAIT_NS;
         Cluster cluster = Objects.requireNonNull(server.cluster());
         Map<String, Long> confirmed =
@@ -96,7 +98,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
             Map<ClusterView.Shard, CompletableFuture<ShardLink.Answer>> sent = new LinkedHashMap<>();
             for (ClusterView.Shard shard : view.shards()) {
                 if (confirmed.getOrDefault(shard.id(), -1L) != view.epoch()) {
-                    sent.put(shard, link(view, shard.primary()).send(command));
+                    sent.put(shard, link(view, shard.primary(), db).send(command));
                 }
             }
             Map<ClusterView.Shard, String> problems = new LinkedHashMap<>();
@@ -189,16 +191,21 @@ public final class ShardCommands implements AllShards, AutoCloseable {
 
     /** Returns the link to a shard's primary. */
     ShardLink link(ClusterView view, ClusterView.Node to) {
+        return link(view, to, 0);
+    }
+
+    private ShardLink link(ClusterView view, ClusterView.Node to, int db) {
         synchronized (links) {
             links.entrySet().removeIf(link -> {
                 boolean over = view.shards().stream()
-                        .noneMatch(shard -> address(shard.primary()).equals(link.getKey()));
+                        .noneMatch(shard -> address(shard.primary()).equals(link.getKey().address));
                 if (over) {
                     link.getValue().close();
                 }
                 return over;
             });
-            return links.computeIfAbsent(address(to), _ -> new ShardLink(connector, server, to.host(), port(to)));
+            return links.computeIfAbsent(
+                    new Place(address(to), db), _ -> new ShardLink(connector, server, to.host(), port(to), db));
         }
     }
 

@@ -18,8 +18,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to one shard's primary for commands with replies of one line. It is opened when it is needed. Commands
- * that have gathered meanwhile are sent together.
+ * A connection to one database of a shard's primary, for commands with replies of one line. It is opened when it is
+ * needed. Commands that have gathered meanwhile are sent together.
  */
 final class ShardLink implements AutoCloseable {
     private static final byte[] ALONE = Login.command(List.of("TORC", "ALONE"));
@@ -43,16 +43,18 @@ final class ShardLink implements AutoCloseable {
     private final ServerState server;
     private final String host;
     private final int port;
+    private final int db;
     private final BlockingQueue<Sent> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
     private final Thread thread;
     private @Nullable Socket socket;
     private @Nullable InputStream in;
 
-    ShardLink(Connector connector, ServerState server, String host, int port) {
+    ShardLink(Connector connector, ServerState server, String host, int port, int db) {
         this.connector = connector;
         this.server = server;
         this.host = host;
         this.port = port;
+        this.db = db;
         this.thread = Thread.ofVirtual().name("torc-shard-" + host + ":" + port).start(this::run);
     }
 
@@ -103,6 +105,7 @@ final class ShardLink implements AutoCloseable {
             open.setSoTimeout(REPLY_MS);
             in = new BufferedInputStream(open.getInputStream());
             Login.authenticate(in, open.getOutputStream(), server);
+            select(in, open.getOutputStream());
         }
         InputStream replies = Objects.requireNonNull(in);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -129,6 +132,16 @@ final class ShardLink implements AutoCloseable {
                 together.get(i).answer.completeExceptionally(new IOException("slots or roles have just changed"));
             } else {
                 together.get(i).answer.complete(new Answer(Long.parseLong(before.substring(1)), answer, number));
+            }
+        }
+    }
+
+    private void select(InputStream replies, OutputStream out) throws IOException {
+        if (db != 0) {
+            out.write(Login.command(List.of("SELECT", Integer.toString(db))));
+            String reply = Login.line(replies);
+            if (!reply.startsWith("+")) {
+                throw new IOException(reply.substring(1));
             }
         }
     }

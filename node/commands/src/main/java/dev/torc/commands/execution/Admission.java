@@ -174,7 +174,8 @@ final class Admission {
             reject(Errors.ARGUMENTS_TOO_LONG.text(), spec);
             return Verdict.REFUSED;
         }
-        String answer = server.replication().allShards().run(client, words);
+        String answer =
+                server.replication().allShards().run(client, spec.has(Trait.IN_DATABASE) ? client.db() : 0, words);
         if (answer == null) {
             return Verdict.POSTPONED;
         }

@@ -12,11 +12,12 @@ public interface AllShards {
     /**
      * Runs a command on all shards' primaries.
      *
+     * @param db the database in which it runs
      * @param words the command with its arguments
      * @return a reply for which {@link #isDone} holds when all have run it; otherwise an error that names those that
      *     have not. Null if the client is postponed, and its command comes again
      */
-    @Nullable String run(Client client, List<byte[]> words);
+    @Nullable String run(Client client, int db, List<byte[]> words);
 
     /** Whether an answer is a line of RESP, {@code +OK} or a number, and no error. */
     static boolean isDone(String answer) {
@@ -24,7 +25,7 @@ public interface AllShards {
     }
 
     /** Runs a command on all shards' primaries without a client. A failure is logged. */
-    void run(List<byte[]> words);
+    void run(int db, List<byte[]> words);
 
     /**
      * Keeps read copies of a string on other shards, as {@code {0}hot:KEY} and so on. All partitions are locked.

@@ -61,6 +61,8 @@ public enum Trait {
     DIVISIBLE,
     /** The command's keys may be in several slots of one shard, whatever {@code cluster-multi-slot-commands} says. */
     SEVERAL_SLOTS,
+    /** Although all shards run it, it concerns only the caller's database. */
+    IN_DATABASE,
     /** The command's first argument is a cursor that has a slot like a key. Any node answers the cursor 0. */
     SLOT_CURSOR,
     /** The command is about one connection or one server, so a proxy refuses it. */

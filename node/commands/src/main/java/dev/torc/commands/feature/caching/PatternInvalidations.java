@@ -51,7 +51,9 @@ public final class PatternInvalidations {
     /** How far the walk for a pattern is. */
     public record Progress(int db, byte[] pattern, int percent, long deleted) {}
 
-    private record Ended(byte[] pattern, long atMs) {}
+    public record Pattern(int db, byte[] text) {}
+
+    private record Ended(Pattern pattern, long atMs) {}
 
     /** The walks for one list of notes. */
     private record Waiting(List<Notes.Note> notes, List<PatternWalk> walks) {}
@@ -190,12 +192,12 @@ public final class PatternInvalidations {
     }
 
     /** Returns the patterns that wait, and those that ended after a time. */
-    public List<byte[]> since(long ms) {
-        List<byte[]> patterns = new ArrayList<>();
+    public List<Pattern> since(long ms) {
+        List<Pattern> patterns = new ArrayList<>();
         synchronized (ended) {
             ended.stream().filter(each -> each.atMs >= ms).forEach(each -> patterns.add(each.pattern));
         }
-        keyspace.notes().of(WORD).forEach(note -> patterns.add(PatternWalk.patternOf(note)));
+        keyspace.notes().of(WORD).forEach(note -> patterns.add(new Pattern(note.db(), PatternWalk.patternOf(note))));
         return patterns;
     }
 
@@ -282,7 +284,7 @@ public final class PatternInvalidations {
             keyspace.unlockAll();
         }
         synchronized (ended) {
-            ended.add(new Ended(walk.pattern, nowMs));
+            ended.add(new Ended(new Pattern(walk.note.db(), walk.pattern), nowMs));
             if (ended.size() > PATTERNS_MAX) {
                 ended.remove();
             }
