@@ -57,6 +57,9 @@ public final class Invalidations {
     /** The {@link #last} number when all data was replaced. */
     private volatile long clearedAt;
 
+    /** Whether a restart or a failover may have lost invalidations that other regions have heard. */
+    private volatile boolean mayBeBehind = true;
+
     Invalidations(Keyspace keyspace) {
         this.keyspace = keyspace;
         this.memory = new TagMemory(keyspace.pages(), keyspace.memory());
@@ -106,6 +109,21 @@ public final class Invalidations {
     public void saw(long number) {
         if (number > last.get()) {
             last.accumulateAndGet(number, Math::max);
+        }
+    }
+
+    void mayBeBehind() {
+        mayBeBehind = true;
+    }
+
+    /**
+     * Raises the number above those that a restart or a failover may have lost. Otherwise other regions would take new
+     * values for older than these invalidations. Call it before a replicated key is written.
+     */
+    public void catchUp(long nowMs) {
+        if (mayBeBehind) {
+            saw((nowMs << COUNT_BITS) - 1);
+            mayBeBehind = false;
         }
     }
 

@@ -534,6 +534,9 @@ public final class Keyspace {
     /** Puts a {@link Hold} in force or ends it. Any thread may call this. */
     public synchronized void hold(Hold why, boolean on) {
         int bit = 1 << why.ordinal();
+        if ((why == Hold.REPLICA || why == Hold.LOADING) && isHeld(why)) {
+            invalidations.mayBeBehind();
+        }
         holds = on ? holds | bit : holds & ~bit;
     }
 

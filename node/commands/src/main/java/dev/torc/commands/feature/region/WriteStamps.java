@@ -53,6 +53,7 @@ public final class WriteStamps {
             call.reply().error(refusal);
             return;
         }
+        call.keyspace().invalidations().catchUp(call.nowMs());
         Increments.Found found = increments.prepare(call);
         OwnWrites.OfThread noted = regions.writes.ofThread();
         int swaps = call.keyspace().swaps();

@@ -123,6 +123,19 @@ class TagsBetweenRegionsTest {
     }
 
     @Test
+    void aValueLivesThatARegionWritesAfterItHasLostItsOwnInvalidation() {
+        us.run(invalidate());
+        try (Region restarted = new Region("eu", "region-replicate", "r:*")) {
+            restarted.commands.advance(1_000);
+            restarted.run("set r:k new tags 1 t");
+
+            restarted.tell(us, "r:k");
+
+            assertThat(us.run("exists r:k")).isEqualTo(THERE);
+        }
+    }
+
+    @Test
     void anEventEndsALeaseAndALateValueIsDroppedIfTooManyTagsCameBetween() {
         String token = us.run("fetch r:loaded").split("\r\n", -1)[3];
         us.run(invalidate());
