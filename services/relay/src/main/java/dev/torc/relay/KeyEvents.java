@@ -6,6 +6,7 @@ import dev.torc.store.Slots;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Asks the cluster for the events of keys, and sends them. No key is dropped: if its event is too large for the topic,
@@ -31,7 +32,18 @@ final class KeyEvents {
 
     /** Adds the events of keys to a batch, and waits until the topic has the batch. */
     Refused send(List<byte[]> keys, OwnTopic.Batch batch) throws IOException {
-        Refused refused = add("CHANGED", keys, batch);
+        List<byte[]> replaced = new ArrayList<>();
+        Refused refused = add("CHANGED", keys, batch, replaced);
+        if (!replaced.isEmpty()) {
+            // Another region has replaced these changes. If it loses its write, it must not go back behind them.
+            Refused states = add("STATE", replaced, batch, new ArrayList<>());
+            if (!states.keys.isEmpty() && !ShardLayout.isOfOlderNode(states.error)) {
+                refused = new Refused(
+                        Stream.concat(refused.keys.stream(), states.keys.stream())
+                                .toList(),
+                        states.error);
+            }
+        }
         await(batch);
         return refused;
     }
@@ -44,7 +56,7 @@ final class KeyEvents {
         }
         tooLarge.forEach(_ -> traffic.tooLarge());
         OwnTopic.Batch invalidations = topic.batch();
-        Refused refused = add("OUTDATED", tooLarge, invalidations);
+        Refused refused = add("OUTDATED", tooLarge, invalidations, new ArrayList<>());
         List<byte[]> left = new ArrayList<>(invalidations.await()); // their names alone are too large
         if (!refused.keys.isEmpty() && !ShardLayout.isOfOlderNode(refused.error)) {
             throw new IOException(refused.error);
@@ -58,7 +70,9 @@ final class KeyEvents {
         slots.await();
     }
 
-    private Refused add(String subcommand, List<byte[]> keys, OwnTopic.Batch batch) throws IOException {
+    /** @param silent gets the keys that have no event */
+    private Refused add(String subcommand, List<byte[]> keys, OwnTopic.Batch batch, List<byte[]> silent)
+            throws IOException {
         List<ClusterClient.Request> requests = keys.stream()
                 .map(key -> ClusterClient.Request.on(key, "REGION", subcommand, key))
                 .toList();
@@ -72,7 +86,9 @@ final class KeyEvents {
                 return;
             }
             byte[] state = event.bytes();
-            if (state != null) {
+            if (state == null) {
+                silent.add(keys.get(index));
+            } else {
                 batch.send(requests.get(index).slot(), new Event.Key(keys.get(index), state));
                 traffic.told();
             }

@@ -1,5 +1,6 @@
 package dev.torc.relay;
 
+import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
@@ -56,6 +57,7 @@ record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slo
         record Name(int db, byte[] key) {}
         List<Name> names = new ArrayList<>();
         Keyspace keyspace = source.keyspace;
+        Leases.of(source.commands.server()).forget(keyspace, slots);
         keyspace.lockAll();
         slots.forEachRange((first, last) -> {
             long done = SlotSet.firstHash(first) - 1;

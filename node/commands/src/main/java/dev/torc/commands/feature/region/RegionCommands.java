@@ -12,6 +12,7 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** REGION: events for other regions, and those of others. One object per event loop. */
@@ -37,6 +38,7 @@ public final class RegionCommands {
     public static void register(CommandRegistry.Builder commands) {
         commands.on("region|changed", call -> of(call).tell(call, false))
                 .on("region|outdated", call -> of(call).tell(call, true))
+                .on("region|state", call -> of(call).tellState(call))
                 .on("region|shards", Locking.NONE, ShardsCommand::shards)
                 .on("region|match", Locking.NONE, MatchCommand::match)
                 .on("region|merge", RegionCommands::memoryToMerge, call -> of(call).merge(call))
@@ -73,6 +75,24 @@ public final class RegionCommands {
                 call.reply().bulk(invalidated.event(call.partition(key), key, call.nowMs()));
             }
         }
+    }
+
+    /** REGION STATE key: replies like REGION CHANGED, but also with a state that only other regions have written. */
+    private void tellState(Call call) {
+        Key key = call.key(2);
+        Partition partition = call.partition(key);
+        call.reply().array(1);
+        KeyState head = replicated.stamps().read(partition, key, call.nowMs(), Set.of());
+        if (head == null) {
+            call.reply().nullValue();
+            return;
+        }
+        StateEvent told = replicated.toTell(partition, key, call.nowMs(), ReplicateMode.WHOLE_BYTES);
+        call.reply()
+                .bulk((told == null
+                                ? new StateEvent(replicated.read(partition, key, call.nowMs(), Set.of()), false)
+                                : told)
+                        .toEvent());
     }
 
     /** Returns the event with a key's state, or null if this region has not contributed to it. */

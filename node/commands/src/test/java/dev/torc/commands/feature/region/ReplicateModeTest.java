@@ -71,6 +71,15 @@ class ReplicateModeTest {
     }
 
     @Test
+    void theStateOfAKeyIsToldEvenIfAnotherRegionHasWrittenIt() {
+        eu.run("set k v");
+        eu.tell(us, "k");
+
+        assertThat(us.run("region state k")).isEqualTo(eu.run("region changed k"));
+        assertThat(us.run("region state other")).isEqualTo("*1\r\n" + NULL);
+    }
+
+    @Test
     void aValueFromAnotherRegionEndsALease() {
         String token = eu.run("fetch r:k").lines().toList().getLast();
         us.run("set r:k new");
