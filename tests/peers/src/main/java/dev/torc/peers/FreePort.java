@@ -6,7 +6,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -65,9 +66,11 @@ public final class FreePort {
         }
     }
 
+    /** The probe does not listen. A child process that starts meanwhile inherits it, and would keep the port taken. */
     private static boolean isFree(int port) {
-        try {
-            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
         } catch (IOException e) {
             return false;
