@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.store.Invalidations;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
@@ -13,7 +14,8 @@ import java.util.regex.Pattern;
  * are locked.
  */
 final class PastCommand {
-    private static final Pattern MATCH = Pattern.compile("(?s)" + Notes.PAST_MATCH + "([0-9]{1,3}) (.{0,494})");
+    private static final Pattern MATCH =
+            Pattern.compile("(?s)" + Notes.PAST_MATCH + "([0-9]{1,3}) (.{0," + PatternInvalidations.PATTERN_MAX + "})");
 
     private PastCommand() {}
 

@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Remembers the patterns of INVALIDATE MATCH, because older replicated values may still be on their way. They are
- * {@link Notes}, with their time as the number, and count for as long as deleted keys do.
+ * {@link Notes}, with their time as the number, and are kept at least as long as deleted keys.
  *
  * <p>A note names the region that has told the pattern, or 0 for the own one. It spares that region's values: the older
  * ones have come ahead of it, and the times of that region's shards differ a little.

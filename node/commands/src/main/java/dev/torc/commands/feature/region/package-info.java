@@ -8,6 +8,8 @@
  * <pre>
  * REGION CHANGED key [key …]               for each key its event, or nil if this region has nothing to tell of it
  * REGION OUTDATED key [key …]              for each key a short event that makes others forget their older value
+ * REGION STATE key                         its event, also if only other regions have written it
+ * REGION PAST text number                  takes over a backup's note of earlier invalidations
  * REGION MERGE key event [key event …]     for each key 1 changed, 0 older or equal, or an error
  * REGION FORGET TAG hash [hash …]          another region invalidated these tags; on all shards; OK
  * REGION FORGET SLOTS first last           forgets all keys in invalidate mode; on all shards; OK
