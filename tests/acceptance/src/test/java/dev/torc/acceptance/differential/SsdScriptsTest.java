@@ -8,7 +8,6 @@ import dev.torc.peers.FreePort;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
-import dev.torc.store.SsdTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,6 +54,8 @@ class SsdScriptsTest {
 
     private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 150);
     private static final long SEED = Long.getLong("torc.differential.seed", Long.getLong("torc.seed", 1));
+    private static final int READS_WANTED = 1_000;
+    private static final int MORE_PLAYS_MAX = 20;
 
     @TempDir
     private Path directory;
@@ -100,8 +101,8 @@ class SsdScriptsTest {
             return server.state().keyspace();
         }
 
-        SsdTier tier() {
-            return Objects.requireNonNull(keyspace().ssd());
+        long reads() {
+            return Objects.requireNonNull(keyspace().ssd()).log().stats().reads();
         }
 
         @Override
@@ -149,8 +150,12 @@ class SsdScriptsTest {
                 }
             }
             failures.addAll(new RandomSequences(duel).failures(SEED, SEQUENCES));
+            // The scheduler decides how often the mover runs between two commands, so the play goes on as needed.
+            for (int more = 1; more <= MORE_PLAYS_MAX && server.reads() < READS_WANTED; more++) {
+                failures.addAll(new RandomSequences(duel).failures(SEED + more * 1_000_000L, SEQUENCES));
+            }
             failures.removeIf(failure -> OTHERWISE.matcher(failure).find());
-            assertThat(server.tier().log().stats().reads()).isGreaterThan(1_000);
+            assertThat(server.reads()).isGreaterThanOrEqualTo(READS_WANTED);
             if (!failures.isEmpty()) {
                 fail(String.join("\n", failures));
             }
