@@ -65,7 +65,7 @@ class ConsolePageTest {
     @BeforeAll
     static void start() throws Exception {
         LogProvider.choose();
-        TryPlan plan = TryPlan.of(2, 1, 0, TryClusterTest.freePorts(), directory.resolve("cluster"));
+        TryPlan plan = TryPlan.of(2, 1, 0, FreePort.forTryCluster(4), directory.resolve("cluster"));
         cluster = TryCluster.start(plan, false, news -> {});
         String node = "127.0.0.1:" + plan.port();
         owners = Cluster.at(node);

@@ -13,6 +13,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.SlotMap;
+import dev.torc.peers.FreePort;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -39,7 +40,7 @@ class ConsolePictureTest {
     @Test
     void theOverviewOfABusyCluster(@TempDir Path directory) throws Exception {
         LogProvider.choose();
-        TryPlan plan = TryPlan.of(3, 1, 0, TryClusterTest.freePorts(), directory.resolve("cluster"));
+        TryPlan plan = TryPlan.of(3, 1, 0, FreePort.forTryCluster(6), directory.resolve("cluster"));
         Cluster nodes = Cluster.at("127.0.0.1:" + plan.port());
         try (TryCluster _ = TryCluster.start(plan, false, news -> {});
                 ClusterObserver observer = ManagerAccess.observe(plan);

@@ -6,6 +6,7 @@ import dev.torc.app.logging.LogProvider;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.peers.FakeServer;
+import dev.torc.peers.FreePort;
 import dev.torc.topology.Node;
 import dev.torc.topology.Topology;
 import java.io.IOException;
@@ -48,7 +49,7 @@ class StartAndRestartTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         LogProvider.choose();
-        TryPlan plan = TryPlan.of(1, 0, 0, TryClusterTest.freePorts(), directory);
+        TryPlan plan = TryPlan.of(1, 0, 0, FreePort.forTryCluster(1), directory);
         SPY.set(true);
         try {
             cluster = TryCluster.start(plan, false, news -> {});

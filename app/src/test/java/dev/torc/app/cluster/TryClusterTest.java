@@ -9,6 +9,7 @@ import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.ShardState;
 import dev.torc.nodes.LocalServers;
+import dev.torc.peers.FreePort;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
 import dev.torc.topology.Request.Kind;
@@ -25,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +47,7 @@ class TryClusterTest {
 
     @Test
     void aClusterServesFailsOverAndIsFoundAgainOnOtherPorts() throws IOException {
-        TryPlan plan = TryPlan.of(1, 1, 0, freePorts(), directory);
+        TryPlan plan = TryPlan.of(1, 1, 0, FreePort.forTryCluster(2), directory);
         long startNs = System.nanoTime();
         try (TryCluster cluster = TryCluster.start(plan, false, news -> {});
                 ClusterObserver observer = ManagerAccess.observe(plan)) {
@@ -86,7 +86,7 @@ class TryClusterTest {
             assertThat(ask(second, "GET", "user:43")).isEqualTo("$3");
         }
 
-        TryPlan moved = TryPlan.of(1, 1, 0, freePorts(), directory);
+        TryPlan moved = TryPlan.of(1, 1, 0, FreePort.forTryCluster(2), directory);
         try (TryCluster _ = TryCluster.start(moved, false, news -> {});
                 ClusterObserver observer = ManagerAccess.observe(moved)) {
             Node primary = awaitComplete(observer);
@@ -129,29 +129,11 @@ class TryClusterTest {
 
     @Test
     void aPortThatIsTakenIsNamed() throws IOException {
-        TryPlan plan = TryPlan.of(1, 0, 0, freePorts(), directory);
+        TryPlan plan = TryPlan.of(1, 0, 0, FreePort.forTryCluster(1), directory);
         try (ServerSocket other = new ServerSocket()) {
             other.bind(new InetSocketAddress("127.0.0.1", plan.port()));
             assertThatThrownBy(() -> TryCluster.start(plan, true, news -> {}))
                     .hasMessageContaining("port " + plan.port() + " is taken");
-        }
-    }
-
-    static int freePorts() {
-        while (true) {
-            int port = 11_000 + 40 * ThreadLocalRandom.current().nextInt(200);
-            if (isFree(port) && isFree(port + 1) && isFree(port + TryPlan.MANAGER_DISTANCE)) {
-                return port;
-            }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.bind(new InetSocketAddress("127.0.0.1", port));
-            return true;
-        } catch (IOException e) {
-            return false;
         }
     }
 

@@ -2,8 +2,6 @@ package dev.torc.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,22 +19,25 @@ import java.util.stream.Stream;
 public final class TestCluster implements AutoCloseable {
     private static final int START_SECONDS_MAX = 120;
 
-    /** The highest first port that keeps the managers' ports below those of outgoing connections. */
-    private static final int FIRST_PORT_MIN = 12_000;
+    private static final int FIRST_PORT_MIN = 20_000;
 
-    private static final int FIRST_PORT_MAX = 21_000;
+    /** The highest first port that keeps the managers' ports below those of outgoing connections. */
+    private static final int FIRST_PORT_MAX = 22_000;
 
     /** The distance of the managers' ports from those of the nodes. */
     private static final int MANAGERS_ABOVE = 10_000;
+
+    /** The managers' ports lie among so many that follow each other. */
+    private static final int MANAGERS_SPAN = 23;
 
     private final int firstPort;
     private final int nodes;
     private final Path directory;
     private final Process process;
 
-    private TestCluster(int shards, int replicas) throws IOException, InterruptedException {
+    private TestCluster(int shards, int replicas, int firstPort) throws IOException, InterruptedException {
         nodes = shards * (1 + replicas);
-        firstPort = freePorts(nodes);
+        this.firstPort = firstPort;
         directory = Files.createTempDirectory("torc-test-cluster");
         Path log = directory.resolve("log");
         List<String> line = new ArrayList<>(ServerCommand.find());
@@ -66,8 +67,12 @@ public final class TestCluster implements AutoCloseable {
      * @throws IllegalStateException if no server is found or the cluster does not start; the message says why
      */
     public static TestCluster start(int shards, int replicas) {
+        return Ports.startOnAny(() -> freePorts(shards * (1 + replicas)), port -> startAt(port, shards, replicas));
+    }
+
+    static TestCluster startAt(int firstPort, int shards, int replicas) {
         try {
-            return new TestCluster(shards, replicas);
+            return new TestCluster(shards, replicas, firstPort);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -76,22 +81,14 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    private static int freePorts(int count) throws IOException {
+    static int freePorts(int count) {
         while (true) {
             int first = ThreadLocalRandom.current().nextInt(FIRST_PORT_MIN, FIRST_PORT_MAX);
-            if (IntStream.range(first, first + count).allMatch(TestCluster::isFree)
-                    && IntStream.range(first, first + 3).allMatch(port -> isFree(port + MANAGERS_ABOVE))) {
+            if (IntStream.range(first, first + count).allMatch(Ports::isFree)
+                    && IntStream.range(first, first + MANAGERS_SPAN)
+                            .allMatch(port -> Ports.isFree(port + MANAGERS_ABOVE))) {
                 return first;
             }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try {
-            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
-            return true;
-        } catch (IOException e) {
-            return false;
         }
     }
 

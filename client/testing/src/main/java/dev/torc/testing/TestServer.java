@@ -2,8 +2,6 @@ package dev.torc.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -24,10 +22,8 @@ public final class TestServer implements AutoCloseable {
     private @Nullable Process process;
     private @Nullable Thread atExit;
 
-    private TestServer(String... settings) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+    private TestServer(int port, String... settings) throws IOException {
+        this.port = port;
         directory = Files.createTempDirectory("torc-test");
         line = ServerCommand.line(ServerCommand.find(), port, directory, settings);
     }
@@ -39,9 +35,18 @@ public final class TestServer implements AutoCloseable {
      * @throws IllegalStateException if no server is found or it does not start; the message says why
      */
     public static TestServer start(String... settings) {
+        return Ports.startOnAny(Ports::any, port -> startAt(port, settings));
+    }
+
+    static TestServer startAt(int port, String... settings) {
         try {
-            TestServer server = new TestServer(settings);
-            server.restart();
+            TestServer server = new TestServer(port, settings);
+            try {
+                server.restart();
+            } catch (IllegalStateException e) {
+                server.close();
+                throw e;
+            }
             return server;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -139,7 +139,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private static void checkPorts(Managers.Address address) throws IOException {
         InetAddress host = address.isLocal() ? InetAddress.getByName(address.host()) : null;
         for (int port : new int[] {address.clientPort(), address.quorumPort(), address.electionPort()}) {
-            try (ServerSocket probe = new ServerSocket()) {
+            try (Socket probe = new Socket()) { // does not listen, because a child process could inherit it
+                probe.setReuseAddress(true);
                 probe.bind(host == null ? new InetSocketAddress(port) : new InetSocketAddress(host, port));
             } catch (IOException e) {
                 throw new IOException(

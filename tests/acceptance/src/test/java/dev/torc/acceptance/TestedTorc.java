@@ -40,11 +40,6 @@ public final class TestedTorc {
     private static final Path FOLDER = Project.ROOT.resolve("tests/acceptance/target/start-up");
     private static final Path CACHE = FOLDER.resolve(Runtime.version() + ".aot");
 
-    /** The ports of {@code torc cluster try} with two nodes, by their distance from the first one. */
-    private static final int[] CLUSTER_PORTS = {
-        1, 10_000, 10_001, 10_002, 10_010, 10_011, 10_012, 10_020, 10_021, 10_022
-    };
-
     private static final int PATIENCE_S = 180;
 
     private TestedTorc() {}
@@ -84,7 +79,7 @@ public final class TestedTorc {
         Path log = FOLDER.resolve("training.log");
         List<String> command =
                 command(List.of("-Xmx256m", "-XX:AOTCacheOutput=" + draft), String.join(File.pathSeparator, JARS));
-        command.addAll(List.of("cluster", "try", "--shards=1", "--port=" + FreePort.find(CLUSTER_PORTS)));
+        command.addAll(List.of("cluster", "try", "--shards=1", "--port=" + FreePort.forTryCluster(2)));
         Process cluster = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /** Finds free ports of this machine for servers. */
 public final class FreePort {
@@ -23,7 +24,13 @@ public final class FreePort {
      */
     private static final int FIRST = 10_000;
 
-    private static final int END = 32_000;
+    private static final int END = 30_000;
+
+    /** The product's {@code TestCluster} knows no reservations. It takes these ports, and those 10,000 above them. */
+    private static final int TEST_CLUSTER_FIRST = 20_000;
+
+    private static final int TEST_CLUSTER_END = 22_100;
+
     private static final Set<Integer> TRIED = ConcurrentHashMap.newKeySet();
 
     /**
@@ -58,7 +65,16 @@ public final class FreePort {
         }
     }
 
+    /** Returns a first port for {@code torc cluster try} with so many nodes. Its managers' ports are reserved too. */
+    public static int forTryCluster(int nodes) {
+        IntStream managers = IntStream.of(10_000, 10_010, 10_020).flatMap(first -> IntStream.range(first, first + 3));
+        return find(IntStream.concat(IntStream.range(1, nodes), managers).toArray());
+    }
+
     private static boolean reserve(int port) {
+        if (port >= TEST_CLUSTER_FIRST && port < TEST_CLUSTER_END) {
+            return false;
+        }
         try {
             return TRIED.add(port) && RESERVED.tryLock(port, 1, false) != null && isFree(port);
         } catch (IOException e) {
