@@ -29,6 +29,7 @@
     <module>tools/copy</module>
     <module>services/proxy</module>
     <module>services/relay</module>
+    <module>services/follow</module>
     <module>services/sql</module>
     <module>services/console</module>
     <module>app</module>
@@ -100,6 +101,7 @@
       <!-- 3.2 needs annotations that Spring Boot 3.5 does not have. -->
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.1.8</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version></dependency>
+      <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version></dependency>
       <dependency><groupId>org.objenesis</groupId><artifactId>objenesis</artifactId><version>3.5</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.14.1</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.4.0</version></dependency>

@@ -11,10 +11,11 @@
     <dependency><groupId>dev.torc</groupId><artifactId>torc-measure</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-copy</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-relay</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-follow</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-console</artifactId><version>${project.version}</version></dependency>
     <!-- Calcite lies in lib/, but the manifest does not name it: only the process for SQL opens its jars. -->
     <dependency><groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><scope>provided</scope></dependency>
-    <!-- Kafka's client loads jose4j and Calcite's Jackson for OAUTHBEARER. The launcher adds both for the relay. -->
+    <!-- Kafka's client loads jose4j and Calcite's Jackson for OAUTHBEARER. The launcher adds both for relay and follow. -->
     <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>

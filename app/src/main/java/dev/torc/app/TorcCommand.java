@@ -11,6 +11,7 @@ import dev.torc.app.regions.RegionsCommand;
 import dev.torc.app.script.ScriptCommand;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
+import dev.torc.follow.FollowCommand;
 import dev.torc.load.BenchCommand;
 import dev.torc.plan.PlanCommand;
 import dev.torc.relay.RelayCommand;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Model.OptionSpec;
             RestoreCommand.class,
             WarmCommand.class,
             SyncCommand.class,
+            FollowCommand.class,
             RelayCommand.class,
             RegionsCommand.class,
             PlanCommand.class,

@@ -211,7 +211,12 @@ class ArchitectureTest {
                 .layer("app")
                 .definedBy("dev.torc.app..")
                 .layer("services")
-                .definedBy("dev.torc.console..", "dev.torc.sql..", "dev.torc.relay..", "dev.torc.proxy..")
+                .definedBy(
+                        "dev.torc.console..",
+                        "dev.torc.sql..",
+                        "dev.torc.follow..",
+                        "dev.torc.relay..",
+                        "dev.torc.proxy..")
                 .layer("tools")
                 .definedBy(
                         "dev.torc.replay..",
@@ -407,7 +412,9 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture services() {
-        return packages("console", "sql", "relay", "proxy")
+        return packages("console", "sql", "follow", "relay", "proxy")
+                .whereLayer("follow")
+                .mayOnlyAccessLayers("relay")
                 .whereLayer("console")
                 .mayOnlyAccessLayers("sql")
                 .whereLayer("sql")

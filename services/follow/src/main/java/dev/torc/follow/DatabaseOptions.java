@@ -1,0 +1,64 @@
+package dev.torc.follow;
+
+import dev.torc.follow.postgres.Database;
+import dev.torc.nodes.NodeAccess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that name a database and its follower. A picocli mixin. */
+final class DatabaseOptions {
+    /** A slot's name has 63 characters at most, and begins with {@code torc_}. */
+    private static final int NAME_MAX = 58;
+
+    @Option(
+            names = "--database",
+            paramLabel = "URL",
+            description = "postgresql://USER@HOST:PORT/DATABASE; for TLS add ?sslmode=verify-full&sslrootcert=FILE")
+    private @Nullable String url;
+
+    @Option(
+            names = "--database-password-file",
+            paramLabel = "FILE",
+            description = "its first line is the password (default: PGPASSWORD, or ~/.pgpass)")
+    private @Nullable Path passwordFile;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "of the follower. Its figure is database:NAME, and its slot torc_NAME (default: the name of"
+                    + " the database)")
+    private @Nullable String name;
+
+    boolean isGiven() {
+        return url != null;
+    }
+
+    /** @throws IllegalArgumentException if the address is missing or wrong */
+    Database database() throws IOException {
+        if (url == null) {
+            throw new IllegalArgumentException("--database is missing (expected: postgresql://USER@HOST/DATABASE)");
+        }
+        return Database.at(url, NodeAccess.firstLine(passwordFile));
+    }
+
+    /**
+     * Returns the follower's name.
+     *
+     * @param database what it is made of if no option has it
+     */
+    String name(String database) {
+        String chosen = name != null
+                ? name
+                : database.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9]+", "-")
+                        .replaceAll("^-|-$", "");
+        if (!chosen.matches("[a-z0-9][a-z0-9-]*") || chosen.length() > NAME_MAX) {
+            throw new IllegalArgumentException(
+                    "--name '" + chosen + "' (expected: 1 to " + NAME_MAX + " small letters, digits and hyphens)");
+        }
+        return chosen;
+    }
+}

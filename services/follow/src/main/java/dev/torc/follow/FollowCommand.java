@@ -1,0 +1,162 @@
+package dev.torc.follow;
+
+import dev.torc.follow.apply.ChangeSource;
+import dev.torc.follow.apply.FollowStatus;
+import dev.torc.follow.apply.Follower;
+import dev.torc.follow.postgres.Database;
+import dev.torc.follow.postgres.PostgresSource;
+import dev.torc.follow.rules.Rule;
+import dev.torc.follow.rules.RulesFile;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ServerOptions;
+import dev.torc.server.admin.AdminServer;
+import dev.torc.terminal.Interruption;
+import dev.torc.terminal.ProgressLine;
+import dev.torc.terminal.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code torc follow}: invalidates the keys and tags of the rows that change in a database. */
+@Command(
+        name = "follow",
+        description = "Invalidate the keys and tags of the rows that change in a database, whoever changes them.",
+        subcommands = {DropCommand.class},
+        footer = {
+            "",
+            "It has no state of its own. Run two, and the second stands by. docs/database.md has the rules. An example:",
+            "  torc follow --database postgresql://db/shop --server localhost:7000 rules.yml"
+        })
+public final class FollowCommand implements Callable<Integer> {
+    private static final long LOOK_MS = 100;
+    private static final int REPLAY_SECONDS_MAX = 3_600;
+    private static final int PORT_MAX = 65_535;
+    private static final Pattern ADDRESS = Pattern.compile("(?:\\[?(.+?)]?:)?([1-9][0-9]{0,4})");
+
+    @Parameters(arity = "0..1", paramLabel = "RULES", description = "a YAML file with the keys and tags of each table")
+    private @Nullable Path rulesFile;
+
+    @Mixin
+    private DatabaseOptions database = new DatabaseOptions();
+
+    @Option(names = "--publication", paramLabel = "NAME", description = "in PostgreSQL (default: the slot's name)")
+    private @Nullable String publication;
+
+    @Option(
+            names = "--standby",
+            paramLabel = "URL",
+            description = "a standby from which applications load values; invalidations wait for it. May be repeated")
+    private List<String> standbys = new ArrayList<>();
+
+    @Option(
+            names = "--replay-seconds",
+            paramLabel = "N",
+            description = "how long PostgreSQL keeps applied changes, for a shard that fails over (default:"
+                    + " ${DEFAULT-VALUE})")
+    private int replaySeconds = 10;
+
+    @Option(
+            names = "--metrics",
+            paramLabel = "[HOST:]PORT",
+            description = "serve /metrics for Prometheus, on 127.0.0.1 without a host (default: not)")
+    private @Nullable String metrics;
+
+    @Mixin
+    private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
+
+    @Mixin
+    private Terminal terminal = new Terminal();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (rulesFile == null) {
+            throw terminal.wrongOption("RULES is missing (expected: a file, as `torc follow init` proposes it)");
+        }
+        if (replaySeconds < 0 || replaySeconds > REPLAY_SECONDS_MAX) {
+            throw terminal.wrongOption(
+                    "--replay-seconds " + replaySeconds + " (expected: 0 to " + REPLAY_SECONDS_MAX + ")");
+        }
+        try {
+            Cluster cluster = server.cluster();
+            Database postgres = database.database();
+            List<Rule> rules = RulesFile.read(rulesFile);
+            String name = database.name(postgres.name());
+            FollowStatus status = new FollowStatus(name);
+            return follow(postgres(postgres, name, rules, status), rules, cluster, status);
+        } catch (IllegalArgumentException e) {
+            throw terminal.wrongOption(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            terminal.fail(e);
+            return ExitCode.SOFTWARE;
+        }
+    }
+
+    private ChangeSource postgres(Database postgres, String name, List<Rule> rules, FollowStatus status) {
+        String slot = PostgresSource.slotOf(name);
+        PostgresSource.Options options = new PostgresSource.Options(
+                postgres,
+                standbys.stream().map(postgres::standby).toList(),
+                slot,
+                Objects.requireNonNullElse(publication, slot),
+                Duration.ofSeconds(replaySeconds));
+        return new PostgresSource(options, rules, status);
+    }
+
+    private int follow(ChangeSource source, List<Rule> rules, Cluster cluster, FollowStatus status)
+            throws IOException, InterruptedException {
+        CountDownLatch end = new CountDownLatch(1);
+        ProgressLine line = terminal.progress();
+        try (AdminServer _ = metrics == null ? null : serve(metrics, status);
+                Follower follower = Follower.start(source, rules, cluster, status);
+                Interruption _ = new Interruption(end::countDown)) {
+            terminal.out().println("Following " + status.source() + " into " + cluster + ".");
+            rules.stream()
+                    .filter(rule ->
+                            rule.tags().stream().anyMatch(tag -> !tag.columns().isEmpty()))
+                    .findFirst()
+                    .ifPresent(rule -> terminal.out()
+                            .println("Give values with a row's tag the tag of its table too, such as "
+                                    + rule.tableTags().getFirst()
+                                    + ". Only that one ends them after a TRUNCATE or a gap."));
+            terminal.out().flush();
+            while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
+                if (!follower.isAlive()) {
+                    throw new IOException("the follower has failed. The log says why");
+                }
+                line.showIfDue(() -> status.line(System.currentTimeMillis()));
+            }
+            line.end();
+            terminal.out().println("Stopped. " + status.line(System.currentTimeMillis()));
+            terminal.out().flush();
+            return ExitCode.OK;
+        }
+    }
+
+    private static AdminServer serve(String address, FollowStatus status) throws IOException {
+        Matcher parts = ADDRESS.matcher(address);
+        if (!parts.matches() || Integer.parseInt(parts.group(2)) > PORT_MAX) {
+            throw new IllegalArgumentException("--metrics " + address + " (expected: PORT or HOST:PORT)");
+        }
+        return new AdminServer(
+                Objects.requireNonNullElse(parts.group(1), "127.0.0.1"),
+                Integer.parseInt(parts.group(2)),
+                status::metrics,
+                () -> status.problem() == null,
+                LoggerFactory.getLogger(FollowCommand.class));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.torc.follow.apply;
+
+import dev.torc.follow.rules.Row;
+import dev.torc.follow.rules.Rule;
+import dev.torc.follow.rules.Template;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What some changes invalidate, each name once. A source fills it, and the follower empties it. */
+public final class ChangeBatch {
+    private static final int NAMES_MAX = 10_000;
+    private static final long CHARACTERS_MAX = 4 << 20;
+
+    private final Set<String> keys = new LinkedHashSet<>();
+    private final Set<String> tags = new LinkedHashSet<>();
+    private final Map<String, Rule> tables = new LinkedHashMap<>();
+    private long characters;
+    private long rows;
+
+    /** Counts a changed row. */
+    public void countRow() {
+        rows++;
+    }
+
+    /** Adds the keys of a row's old or new values. */
+    public void addKeys(Rule rule, Row row) {
+        add(rule.keys(), row, keys);
+    }
+
+    /** Adds the tags of a row's old or new values. */
+    public void addTags(Rule rule, Row row) {
+        add(rule.tags(), row, tags);
+    }
+
+    private void add(List<Template> templates, Row row, Set<String> names) {
+        for (Template template : templates) {
+            String name = template.of(row);
+            if (name != null && names.add(name)) {
+                characters += name.length();
+            }
+        }
+    }
+
+    /** Adds all values of a table. This is the safe answer to a change whose row is not known. */
+    public void addTable(Rule rule) {
+        tables.putIfAbsent(rule.table(), rule);
+    }
+
+    /** Whether the source should stop adding. */
+    public boolean isFull() {
+        return keys.size() + tags.size() >= NAMES_MAX || characters >= CHARACTERS_MAX;
+    }
+
+    public Set<String> keys() {
+        return keys;
+    }
+
+    public Set<String> tags() {
+        return tags;
+    }
+
+    public List<Rule> tables() {
+        return List.copyOf(tables.values());
+    }
+
+    public long rows() {
+        return rows;
+    }
+
+    /** Forgets rows, keys and tags. Tables stay. */
+    void clearRows() {
+        keys.clear();
+        tags.clear();
+        characters = 0;
+        rows = 0;
+    }
+
+    void clearTables() {
+        tables.clear();
+    }
+}

@@ -1,0 +1,203 @@
+package dev.torc.follow.apply;
+
+import dev.torc.follow.rules.Rule;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
+import dev.torc.store.Marks;
+import dev.torc.terminal.Problem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Invalidates what a source's changes name, and tells the shards how far that is done. It keeps no state: how far each
+ * shard is lies in the shard, as its {@link Marks}.
+ *
+ * <p><b>Why no old value stays.</b> A source hands a change over only when readers of the database see it. The
+ * invalidation then removes stored values and voids the leases of running loads. Any later load reads the new row. The
+ * marks rise after the invalidations, in the same journal, and only if the shard has lost nothing in between.
+ *
+ * <p>Each failure has the same cure: read the marks again, and read the log from the lowest on. Where the log cannot
+ * tell what has changed since then, whole tables are invalidated.
+ */
+public final class Follower implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final int ANSWER_MS = 15_000;
+
+    /** How often a position is stored while its time stands still. */
+    private static final long STORE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long PAUSE_MIN_MS = 50;
+    private static final long PAUSE_MAX_MS = 1_000;
+
+    private final ChangeSource source;
+    private final List<Rule> rules;
+    private final ClusterClient client;
+    private final FollowStatus status;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final Thread thread = Thread.ofPlatform().name("follower").daemon().unstarted(this::run);
+    private long pauseMs = PAUSE_MIN_MS;
+    private boolean standsBy;
+
+    private Follower(ChangeSource source, List<Rule> rules, Cluster cluster, FollowStatus status) {
+        this.source = source;
+        this.rules = rules;
+        this.client =
+                new ClusterClient(cluster, PATIENCE, node -> cluster.access().connect(node, ANSWER_MS));
+        this.status = status;
+    }
+
+    /**
+     * Checks the source and the cluster, and follows on a thread of its own. The follower closes the source.
+     *
+     * @throws IOException if one of them cannot be reached, or is not set up
+     */
+    public static Follower start(ChangeSource source, List<Rule> rules, Cluster cluster, FollowStatus status)
+            throws IOException {
+        Follower follower = new Follower(source, rules, cluster, status);
+        try {
+            source.check();
+            cluster.retry(PATIENCE, _ -> ShardMarks.ask(follower.client, status.source()));
+        } catch (IOException e) {
+            follower.client.close();
+            source.close();
+            throw e;
+        }
+        follower.thread.start();
+        return follower;
+    }
+
+    /** Whether the thread still works. It ends by itself only through a fault of this program. */
+    public boolean isAlive() {
+        return thread.isAlive();
+    }
+
+    private void run() {
+        try (source;
+                client) {
+            do {
+                attempt();
+                pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS);
+            } while (!closing.await(pauseMs, TimeUnit.MILLISECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void attempt() {
+        try {
+            if (source.isFree()) {
+                standsBy = false;
+                follow();
+            } else if (!standsBy) {
+                LOG.info("Another follower reads {}. This one stands by", status.source());
+                standsBy = true;
+            } else {
+                status.standsBy();
+            }
+        } catch (ChangedException e) {
+            LOG.info("Reading again from the shards' marks: {}", e.getMessage());
+        } catch (IOException e) {
+            if (!isClosing()) {
+                status.stoppedBy(Problem.of(e));
+            }
+        } finally {
+            status.active(false);
+            client.close(); // replies may be unread
+        }
+    }
+
+    private void follow() throws IOException {
+        ShardMarks shards = ShardMarks.ask(client, status.source());
+        CacheInvalidator invalidator = new CacheInvalidator(client, rules, status);
+        long vouchedMs = shards.lowest().heardMs();
+        try (ChangeSource.Reading reading = source.open(shards.lowest())) {
+            status.active(true);
+            if (reading.hasGap() || !reading.log().text().equals(shards.lowest().log())) {
+                invalidator.tables(outdated(reading, shards.lowest()));
+                shards.jump(withTime(reading.position(), vouchedMs));
+            }
+            ChangeBatch batch = new ChangeBatch();
+            while (!isClosing()) {
+                Marks position = applyRows(reading, batch, invalidator);
+                invalidator.tables(batch.tables());
+                batch.clearTables();
+                boolean rises = !invalidator.isWalking() && position.heardMs() > vouchedMs;
+                vouchedMs = rises ? position.heardMs() : vouchedMs;
+                shards.raise(withTime(position, vouchedMs));
+                reading.stored(position);
+                if (rises) {
+                    status.heard(vouchedMs);
+                    pauseMs = PAUSE_MIN_MS;
+                }
+            }
+        }
+    }
+
+    /** Invalidates rows until a position is worth storing. Whole tables wait for that, since each costs a walk. */
+    private Marks applyRows(ChangeSource.Reading reading, ChangeBatch batch, CacheInvalidator invalidator)
+            throws IOException {
+        long beginNs = System.nanoTime();
+        long heardMs = reading.position().heardMs();
+        while (true) {
+            reading.read(batch);
+            invalidator.rows(batch);
+            batch.clearRows();
+            Marks position = reading.position();
+            if (position.heardMs() > heardMs || System.nanoTime() - beginNs >= STORE_NS || isClosing()) {
+                return position;
+            }
+        }
+    }
+
+    /** Returns the tables of which the log cannot tell what has changed since some marks, and says why. */
+    private List<Rule> outdated(ChangeSource.Reading reading, Marks heard) {
+        if (heard.equals(Marks.NONE)) {
+            LOG.info("The cache has no marks of {} yet. All its tables are invalidated once", status.source());
+            return rules;
+        }
+        if (reading.hasGap()) {
+            LOG.warn("The log of {} lacks changes that the cache needs. All tables are invalidated", status.source());
+            status.gaps.incrementAndGet();
+            return rules;
+        }
+        List<Rule> changed = rules.stream()
+                .filter(rule -> !reading.log().agreesOn(rule, heard.log()))
+                .toList();
+        LOG.info(
+                "A rule or a table has changed. These tables are invalidated: {}",
+                changed.stream().map(Rule::table).toList());
+        return changed;
+    }
+
+    private static Marks withTime(Marks position, long timeMs) {
+        SortedMap<Integer, Marks.Mark> marks = new TreeMap<>(position.byPartition());
+        marks.replaceAll((_, mark) -> new Marks.Mark(mark.offset(), timeMs, false));
+        return new Marks(position.log(), position.partitions(), marks);
+    }
+
+    private boolean isClosing() {
+        return closing.getCount() == 0;
+    }
+
+    /** Stops following. It waits only some seconds for a server that does not answer, since nothing can be lost. */
+    @Override
+    public void close() {
+        closing.countDown();
+        try {
+            if (!thread.join(Duration.ofSeconds(2))) {
+                thread.interrupt();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

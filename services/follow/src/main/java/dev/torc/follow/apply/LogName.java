@@ -1,0 +1,64 @@
+package dev.torc.follow.apply;
+
+import dev.torc.follow.rules.Rule;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The name of a source's log in the shards' marks. It is a digest of all that the marks rely on. So a follower needs no
+ * state to find out what has changed since the marks were written, also while no follower ran.
+ *
+ * <p>The name has a digest of the log's origin, and one for each of {@value #GROUPS} groups of tables. A table's group
+ * follows from its name. Marks have no room for a digest of each table.
+ */
+public record LogName(String text) {
+    private static final int ORIGIN_LENGTH = 10;
+    private static final int GROUPS = 18;
+    private static final int GROUP_LENGTH = 5;
+
+    /**
+     * @param origin changes whenever offsets would mean something else
+     * @param facts changes whenever a table's rows may have changed without an event
+     */
+    public static LogName of(String origin, List<Rule> rules, Function<Rule, String> facts) {
+        StringBuilder text = new StringBuilder(digest(origin, ORIGIN_LENGTH));
+        for (int i = 0; i < GROUPS; i++) {
+            int group = i;
+            List<String> tables = rules.stream()
+                    .filter(rule -> groupOf(rule) == group)
+                    .map(rule -> rule.meaning() + facts.apply(rule))
+                    .sorted()
+                    .toList();
+            text.append(digest(tables.toString(), GROUP_LENGTH));
+        }
+        return new LogName(text.toString());
+    }
+
+    private static int groupOf(Rule rule) {
+        return Math.floorMod(rule.table().hashCode(), GROUPS);
+    }
+
+    private static String digest(String text, int length) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return Base64.getUrlEncoder().encodeToString(digest).substring(0, length);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Whether the offsets of another log count in this one. */
+    public boolean hasOriginOf(String other) {
+        return text.regionMatches(0, other, 0, ORIGIN_LENGTH);
+    }
+
+    /** Whether another log had the same rule and the same facts for a table. */
+    boolean agreesOn(Rule rule, String other) {
+        int at = ORIGIN_LENGTH + groupOf(rule) * GROUP_LENGTH;
+        return hasOriginOf(other) && text.regionMatches(at, other, at, GROUP_LENGTH);
+    }
+}

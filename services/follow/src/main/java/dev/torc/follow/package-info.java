@@ -1,0 +1,5 @@
+/** The command {@code torc follow}: a database's changes invalidate the cache. docs/database.md is its manual. */
+@NullMarked
+package dev.torc.follow;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,166 @@
+package dev.torc.follow.postgres;
+
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
+
+/** The address of a PostgreSQL database, with its login. Its text has neither password nor parameters. */
+public final class Database {
+    /** The name under which PostgreSQL shows the follower's connections. */
+    static final String APPLICATION = "torc follow";
+
+    private static final Pattern URL = Pattern.compile("(?:jdbc:)?postgres(?:ql)?://"
+            + "(?:(?<user>[^:/?]*)(?::(?<password>[^?]*))?@)?(?<hosts>[^/?@]+)/(?<name>[^/?]+)(?<parameters>\\?.*)?");
+
+    private final String hosts;
+    private final String name;
+    private final String parameters;
+    private final Properties login = new Properties();
+
+    private Database(Matcher url, @Nullable String password) {
+        hosts = url.group("hosts");
+        name = url.group("name");
+        parameters = Objects.requireNonNullElse(url.group("parameters"), "");
+        logIn("user", decoded(url.group("user")));
+        logIn("password", password == null ? decoded(url.group("password")) : password);
+    }
+
+    /**
+     * @param password wins over one in the address
+     * @throws IllegalArgumentException if the address has another form. The message does not repeat it
+     */
+    public static Database at(String url, @Nullable String password) {
+        Matcher parts = URL.matcher(url);
+        if (!parts.matches() || Driver.parseURL(new Database(parts, password).jdbcUrl(), null) == null) {
+            throw new IllegalArgumentException("a database's address (expected: postgresql://USER@HOST:PORT/DATABASE)");
+        }
+        return new Database(parts, password);
+    }
+
+    private void logIn(String property, @Nullable String value) {
+        if (value != null && !value.isEmpty()) {
+            login.setProperty(property, value);
+        }
+    }
+
+    private static @Nullable String decoded(@Nullable String text) {
+        try {
+            return text == null ? null : URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException _) {
+            throw new IllegalArgumentException("the login in a database's address (expected: %25 for a %)");
+        }
+    }
+
+    /** Returns a standby of this database. What its address lacks of a login is taken from this one. */
+    public Database standby(String url) {
+        Database standby = at(url, null);
+        login.forEach(standby.login::putIfAbsent);
+        return standby;
+    }
+
+    public String name() {
+        return Objects.requireNonNull(decoded(name));
+    }
+
+    private String jdbcUrl() {
+        return "jdbc:postgresql://" + hosts + "/" + name + parameters;
+    }
+
+    /** Opens a connection for short queries. Its commits wait for no standby. */
+    public Connection connect() throws SQLException {
+        return connect(
+                Map.of("socketTimeout", "30"), "SET statement_timeout = '20s'", "SET synchronous_commit = local");
+    }
+
+    /** Opens a connection whose queries may wait for other transactions. */
+    Connection connectPatiently() throws SQLException {
+        return connect(Map.of(), "SET statement_timeout = 0", "SET synchronous_commit = local");
+    }
+
+    /** Opens a connection for the log. PostgreSQL frees the slot for another follower when this one falls silent. */
+    Connection connectForLog() throws SQLException {
+        return connect(
+                Map.of(
+                        "replication", "database",
+                        "preferQueryMode", "simple",
+                        "assumeMinServerVersion", "10",
+                        "socketTimeout", "30"),
+                "SET wal_sender_timeout = '20s'");
+    }
+
+    private Connection connect(Map<String, String> more, String... settings) throws SQLException {
+        Properties all = new Properties();
+        all.putAll(Map.of("ApplicationName", APPLICATION, "tcpKeepAlive", "true", "connectTimeout", "10"));
+        Optional.ofNullable(System.getenv("PGUSER")).ifPresent(user -> all.put("user", user));
+        Optional.ofNullable(System.getenv("PGPASSWORD")).ifPresent(password -> all.put("password", password));
+        all.putAll(login);
+        all.putAll(more);
+        Connection connection = Objects.requireNonNull(new Driver().connect(jdbcUrl(), all));
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET TimeZone = 'UTC'"); // keys must not depend on the follower's machine
+            for (String setting : settings) {
+                statement.execute(setting);
+            }
+        } catch (SQLException e) {
+            close(connection);
+            throw e;
+        }
+        return connection;
+    }
+
+    /** Runs a query, and returns the first column of its first row. */
+    static @Nullable String ask(Connection connection, String sql, String... parameters) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                query.setString(i + 1, parameters[i]);
+            }
+            try (ResultSet rows = query.executeQuery()) {
+                return rows.next() ? rows.getString(1) : null;
+            }
+        }
+    }
+
+    /** Runs a query that returns a boolean. */
+    static boolean is(Connection connection, String sql, String... parameters) throws SQLException {
+        return ask(connection, "SELECT 1 WHERE " + sql, parameters) != null;
+    }
+
+    /** Closes a connection that may be broken. */
+    static void close(@Nullable Connection connection) {
+        try {
+            if (connection != null) {
+                connection.close();
+            }
+        } catch (SQLException _) {
+            // The server ends its side when the socket closes.
+        }
+    }
+
+    /** Returns a name as SQL needs it. */
+    static String quoted(String identifier) {
+        return '"' + identifier.replace("\"", "\"\"") + '"';
+    }
+
+    /** Turns the driver's exception into one that names this database. */
+    public IOException failure(SQLException e) {
+        return new IOException(this + ": " + e.getMessage(), e);
+    }
+
+    @Override
+    public String toString() {
+        return "postgresql://" + hosts + "/" + name;
+    }
+}

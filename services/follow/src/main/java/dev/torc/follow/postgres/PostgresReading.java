@@ -1,0 +1,193 @@
+package dev.torc.follow.postgres;
+
+import dev.torc.follow.apply.ChangeBatch;
+import dev.torc.follow.apply.ChangeSource;
+import dev.torc.follow.apply.LogName;
+import dev.torc.follow.rules.Rule;
+import dev.torc.store.Marks;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.replication.LogSequenceNumber;
+import org.postgresql.replication.PGReplicationStream;
+
+/** One stream of changes from the slot. Offsets are positions in PostgreSQL's log. */
+final class PostgresReading implements ChangeSource.Reading {
+    /** How long a batch takes more rows after its first one. */
+    private static final long BATCH_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private static final int STATUS_SECONDS = 5;
+
+    private final PostgresSource source;
+    private final Connection connection;
+    private final LogName log;
+    private final Visibility visibility;
+    private final Heartbeat heartbeat = new Heartbeat();
+    private final PgOutput output;
+    private @Nullable PGReplicationStream stream;
+    private long beginning;
+    private boolean hasGap;
+    private volatile @Nullable IOException heartbeatsFailure;
+
+    /** This object closes the connection and the visibility. */
+    PostgresReading(
+            PostgresSource source,
+            Connection connection,
+            LogName log,
+            Visibility visibility,
+            Catalog catalog,
+            List<Rule> rules) {
+        this.source = source;
+        this.connection = connection;
+        this.log = log;
+        this.visibility = visibility;
+        Map<Integer, List<Rule>> byRelation = new HashMap<>();
+        for (Rule rule : rules) {
+            for (Catalog.Relation relation : catalog.of(rule)) {
+                byRelation
+                        .computeIfAbsent((int) relation.oid(), _ -> new ArrayList<>())
+                        .add(rule);
+            }
+        }
+        this.output = new PgOutput(byRelation, heartbeat::timeOf);
+    }
+
+    /** Takes the slot. The driver must not confirm positions by itself: the cache may not have them. */
+    void stream(String slot, String publication, long from) throws IOException {
+        try {
+            stream = connection
+                    .unwrap(PGConnection.class)
+                    .getReplicationAPI()
+                    .replicationStream()
+                    .logical()
+                    .withSlotName(slot)
+                    .withStartPosition(LogSequenceNumber.valueOf(from))
+                    .withSlotOption("proto_version", 1)
+                    .withSlotOption(
+                            "publication_names", Database.quoted(publication).replace("'", "''"))
+                    .withSlotOption("messages", true)
+                    .withStatusInterval(STATUS_SECONDS, TimeUnit.SECONDS)
+                    .withAutomaticFlush(false)
+                    .start();
+        } catch (SQLException e) {
+            throw source.streamFailure(e);
+        }
+    }
+
+    /** Notes where the stream begins. PostgreSQL skips what was confirmed, without an error. */
+    void begin(long wanted, long confirmed) {
+        beginning = Math.max(wanted, confirmed);
+        hasGap = wanted < confirmed;
+    }
+
+    void awaitStandbys(long position) throws IOException, SQLException {
+        visibility.awaitStandbys(position, this::keepAlive);
+    }
+
+    /**
+     * Starts the heartbeat. If it fails, the stream is closed at once. That ends a waiting read, and lets PostgreSQL
+     * shut down, which waits for all streams.
+     */
+    void beat(Database database, Heartbeat.Look look) {
+        heartbeat.start(database, look, why -> {
+            heartbeatsFailure = why;
+            abort();
+        });
+    }
+
+    private PGReplicationStream stream() {
+        return Objects.requireNonNull(stream);
+    }
+
+    private void keepAlive() throws SQLException {
+        stream().forceUpdateStatus();
+    }
+
+    @Override
+    public LogName log() {
+        return log;
+    }
+
+    @Override
+    public boolean hasGap() {
+        return hasGap;
+    }
+
+    @Override
+    public void read(ChangeBatch batch) throws IOException {
+        try {
+            ByteBuffer message = stream().read();
+            if (message == null) {
+                throw new SQLException("the stream of changes has ended");
+            }
+            long beginNs = System.nanoTime();
+            while (message != null) {
+                output.read(message, batch);
+                message = batch.isFull() || System.nanoTime() - beginNs > BATCH_NS
+                        ? null
+                        : stream().readPending();
+            }
+        } catch (SQLException e) {
+            throw reason(source.streamFailure(e));
+        }
+        if (!output.transactions().isEmpty()) {
+            try {
+                visibility.awaitPrimary(output.transactions(), this::keepAlive);
+                awaitStandbys(output.lastNeededCommit() + 1);
+            } catch (SQLException e) {
+                throw reason(source.failure(e));
+            }
+            output.transactions().clear();
+        }
+    }
+
+    private IOException reason(IOException own) {
+        return Objects.requireNonNullElse(heartbeatsFailure, own);
+    }
+
+    @Override
+    public Marks position() {
+        Marks.Mark mark = new Marks.Mark(Math.max(beginning, output.position()), output.timeMs(), false);
+        return new Marks(log.text(), 1, new TreeMap<>(Map.of(0, mark)));
+    }
+
+    @Override
+    public void stored(Marks position) throws IOException {
+        long due = source.confirmations().stored(position.of(0).offset(), System.nanoTime());
+        if (due != 0) {
+            stream().setFlushedLSN(LogSequenceNumber.valueOf(due));
+            stream().setAppliedLSN(LogSequenceNumber.valueOf(due));
+            try {
+                keepAlive();
+            } catch (SQLException e) {
+                throw reason(source.failure(e));
+            }
+        }
+    }
+
+    /** Closes the socket. An orderly end of the stream would first read a running transaction to its end. */
+    private void abort() {
+        try {
+            connection.abort(Runnable::run);
+        } catch (SQLException _) {
+            // It is closed already.
+        }
+    }
+
+    @Override
+    public void close() {
+        heartbeat.close();
+        abort();
+        visibility.close();
+    }
+}

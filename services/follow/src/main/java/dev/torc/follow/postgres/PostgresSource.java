@@ -1,0 +1,231 @@
+package dev.torc.follow.postgres;
+
+import dev.torc.follow.apply.ChangeSource;
+import dev.torc.follow.apply.ChangedException;
+import dev.torc.follow.apply.FollowStatus;
+import dev.torc.follow.apply.LogName;
+import dev.torc.follow.rules.Rule;
+import dev.torc.store.Marks;
+import dev.torc.terminal.Quantity;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A PostgreSQL database as a source: its checks, its slot, and the beginning of each reading. */
+public final class PostgresSource implements ChangeSource {
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresSource.class);
+
+    /** PostgreSQL's codes for a slot that it has given up, a removed part of the log, and a missing publication. */
+    private static final Set<String> SLOT_IS_USELESS = Set.of("55000", "58P01", "42704");
+
+    /**
+     * @param standbys those from which applications load values
+     * @param replay how far a shard may go back without a gap
+     */
+    public record Options(
+            Database database, List<Database> standbys, String slot, String publication, Duration replay) {}
+
+    private final Options options;
+    private final List<Rule> rules;
+    private final FollowStatus status;
+    private final ReplicationSlot slot;
+    private final TableCheck tables;
+    private final SlotConfirmations confirmations;
+    private @Nullable Connection control;
+    private boolean isSlotUseless;
+    private volatile boolean isBacklogHigh;
+
+    public PostgresSource(Options options, List<Rule> rules, FollowStatus status) {
+        this.options = options;
+        this.rules = rules;
+        this.status = status;
+        this.slot = new ReplicationSlot(options.slot);
+        this.tables = new TableCheck(options.publication);
+        this.confirmations = new SlotConfirmations(options.replay);
+    }
+
+    /** Returns the name of a follower's slot, and of its publication unless it is given another. */
+    public static String slotOf(String follower) {
+        return "torc_" + follower.replace('-', '_');
+    }
+
+    /** Removes a follower's slot, and returns whether there was one. */
+    public static boolean dropSlot(Database database, String name) throws IOException {
+        try (Connection connection = database.connect()) {
+            ReplicationSlot slot = new ReplicationSlot(name);
+            ReplicationSlot.State state = slot.state(connection);
+            if (state != null && state.isInUse()) {
+                throw new IOException("a follower still reads slot " + name + " (expected: all are stopped)");
+            }
+            if (state != null) {
+                slot.drop(connection);
+            }
+            return state != null;
+        } catch (SQLException e) {
+            throw database.failure(e);
+        }
+    }
+
+    private Connection control() throws SQLException {
+        if (control == null) {
+            control = options.database.connect();
+        }
+        return control;
+    }
+
+    @Override
+    public void check() throws IOException {
+        try {
+            MissingSetup needs = ServerCheck.of(control());
+            Catalog catalog = Catalog.read(control(), options.publication, rules);
+            needs.addAll(tables.ofPublication(catalog));
+            needs.addAll(tables.ofTables(catalog, rules));
+            require(needs);
+            slot.state(control());
+            try (Visibility visibility = new Visibility(control(), options.standbys, status)) {
+                visibility.awaitStandbys(0, () -> {});
+            }
+            options.database.connectForLog().close();
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    private void require(MissingSetup needs) throws IOException {
+        if (!needs.isEmpty()) {
+            throw new IOException(options.database + " is not ready to be followed:\n" + needs);
+        }
+    }
+
+    @Override
+    public boolean isFree() throws IOException {
+        try {
+            ReplicationSlot.State state = watch(control());
+            return state == null || !state.isInUse();
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Notes the slot's backlog, and warns once when it passes half of its limit. */
+    private ReplicationSlot.@Nullable State watch(Connection connection) throws SQLException {
+        ReplicationSlot.State state = slot.state(connection);
+        if (state != null) {
+            status.backlog(state.backlogBytes(), state.limitBytes());
+            boolean isHigh = state.limitBytes() > 0 && state.backlogBytes() > state.limitBytes() / 2;
+            if (isHigh && !isBacklogHigh) {
+                LOG.warn(
+                        "Slot {} keeps {} of log. At {} PostgreSQL gives it up, and all tables are invalidated",
+                        slot.name(),
+                        Quantity.written(state.backlogBytes()),
+                        Quantity.written(state.limitBytes()));
+            }
+            isBacklogHigh = isHigh;
+        }
+        return state;
+    }
+
+    @Override
+    public Reading open(Marks heard) throws IOException {
+        Connection forLog = null;
+        PostgresReading reading = null;
+        try {
+            MissingSetup needs = ServerCheck.of(control());
+            Catalog catalog = Catalog.read(control(), options.publication, rules);
+            needs.addAll(tables.ofPublication(catalog));
+            require(needs);
+            MissingSetup ofTables = tables.ofTables(catalog, rules);
+            if (!ofTables.isEmpty()) {
+                status.stoppedBy("a table has changed:\n" + ofTables);
+            }
+            prepareSlot();
+            forLog = options.database.connectForLog();
+            LogName log = LogName.of(
+                    origin(forLog) + catalog.publication(),
+                    rules,
+                    rule -> catalog.of(rule).toString());
+            long end = Long.parseLong(
+                    String.valueOf(Database.ask(control(), "SELECT pg_current_wal_flush_lsn() - '0/0'")));
+            long wanted = log.hasOriginOf(heard.log()) && heard.of(0).offset() <= end
+                    ? heard.of(0).offset()
+                    : 0;
+            reading = new PostgresReading(
+                    this, forLog, log, new Visibility(control(), options.standbys, status), catalog, rules);
+            reading.stream(options.slot, options.publication, wanted);
+            ReplicationSlot.State state = watch(control()); // nobody else can confirm a position now
+            reading.begin(wanted, state == null ? end : state.confirmed());
+            if (reading.hasGap() || !log.text().equals(heard.log())) {
+                reading.awaitStandbys(end);
+            }
+            reading.beat(options.database, connection -> isUnchanged(catalog, connection) && ofTables.isEmpty());
+            return reading;
+        } catch (SQLException | IOException e) {
+            if (reading != null) {
+                reading.close();
+            }
+            Database.close(forLog);
+            throw e instanceof SQLException sql ? failure(sql) : (IOException) e;
+        }
+    }
+
+    private void prepareSlot() throws SQLException, IOException {
+        ReplicationSlot.State state = slot.state(control());
+        if (state != null && (state.isLost() || isSlotUseless)) {
+            LOG.warn("Slot {} is lost: PostgreSQL cannot send its changes any more", slot.name());
+            slot.drop(control());
+            state = null;
+        }
+        isSlotUseless = false;
+        if (state == null) {
+            slot.create(options.database);
+        }
+    }
+
+    /** A failover or a recovery of the database begins a new timeline, and may have lost commits. */
+    private static String origin(Connection forLog) throws SQLException {
+        try (Statement statement = forLog.createStatement();
+                ResultSet row = statement.executeQuery("IDENTIFY_SYSTEM")) {
+            row.next();
+            return row.getString("systemid") + "/" + row.getString("timeline");
+        }
+    }
+
+    /** Runs on the heartbeat's thread. */
+    private boolean isUnchanged(Catalog catalog, Connection connection) throws SQLException, IOException {
+        watch(connection);
+        if (!catalog.equals(Catalog.read(connection, options.publication, rules))) {
+            throw new ChangedException("a table or the publication has changed");
+        }
+        return true;
+    }
+
+    SlotConfirmations confirmations() {
+        return confirmations;
+    }
+
+    /** Notes an error of the stream. After some errors the slot must be made anew. */
+    IOException streamFailure(SQLException e) {
+        isSlotUseless |= e.getSQLState() != null && SLOT_IS_USELESS.contains(e.getSQLState());
+        return failure(e);
+    }
+
+    /** Gives the connection up, since it may be broken. */
+    IOException failure(SQLException e) {
+        close();
+        return options.database.failure(e);
+    }
+
+    @Override
+    public void close() {
+        Database.close(control);
+        control = null;
+    }
+}

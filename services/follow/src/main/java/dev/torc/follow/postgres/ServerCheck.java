@@ -1,0 +1,53 @@
+package dev.torc.follow.postgres;
+
+import static dev.torc.follow.postgres.Database.ask;
+import static dev.torc.follow.postgres.Database.is;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Checks the settings of PostgreSQL and the rights of the follower's user. */
+final class ServerCheck {
+    /** The first version whose pgoutput passes messages on, which the heartbeat needs. */
+    private static final int VERSION_MIN = 14;
+
+    private static final String MAY_REPLICATE = """
+            EXISTS (SELECT FROM pg_roles WHERE rolname = current_user AND (rolreplication OR rolsuper)
+                OR rolname = 'rds_replication' AND pg_has_role(oid, 'member'))""";
+
+    private ServerCheck() {}
+
+    /** @throws SQLException also if this server cannot be followed at all */
+    static MissingSetup of(Connection connection) throws SQLException {
+        int version = connection.getMetaData().getDatabaseMajorVersion();
+        if (version < VERSION_MIN) {
+            throw new SQLException("version " + version + " (expected: " + VERSION_MIN + " or later; or use Debezium)");
+        }
+        if (is(connection, "pg_is_in_recovery()")) {
+            throw new SQLException("this is a standby (expected: the primary; --standby names those that are read)");
+        }
+        MissingSetup needs = new MissingSetup();
+        String level = ask(connection, "SHOW wal_level");
+        if (!"logical".equals(level)) {
+            needs.add(
+                    "wal_level is " + level + " (expected: logical)",
+                    "ALTER SYSTEM SET wal_level = logical; -- takes effect when PostgreSQL has been restarted");
+        }
+        if (is(connection, "current_setting('max_slot_wal_keep_size') = '-1'")) {
+            needs.add(
+                    "max_slot_wal_keep_size has no limit, so the slot of a stopped follower would fill the disk",
+                    "ALTER SYSTEM SET max_slot_wal_keep_size = '10GB'; -- for all slots; less than the free disk",
+                    "SELECT pg_reload_conf();");
+        }
+        String waitedFor = String.valueOf(ask(connection, "SHOW synchronous_standby_names"));
+        if (waitedFor.contains("*") || waitedFor.contains(Database.APPLICATION)) {
+            needs.add("synchronous_standby_names is '" + waitedFor + "', so commits would wait for the follower"
+                    + " (expected: the names of the standbys)");
+        }
+        if (!is(connection, MAY_REPLICATE)) {
+            String user = ask(connection, "SELECT quote_ident(current_user)");
+            needs.add("user " + user + " may not read the log", "ALTER ROLE " + user + " REPLICATION;");
+        }
+        return needs;
+    }
+}

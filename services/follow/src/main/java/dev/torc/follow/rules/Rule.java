@@ -1,0 +1,37 @@
+package dev.torc.follow.rules;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the changes of one table invalidate.
+ *
+ * @param table a table's name, or a schema's and a table's with a dot between them
+ * @param keys the keys of a row, also those in caches of the Java client and Spring
+ * @param tags the tags of a row
+ * @param tableTags end the values of all rows, together with {@code tablePatterns}
+ * @param query reads what a key's value should be, for the inspector
+ */
+public record Rule(
+        String table,
+        List<Template> keys,
+        List<Template> tags,
+        List<String> tableTags,
+        List<String> tablePatterns,
+        @Nullable Template query) {
+
+    /** Returns the columns that keys and tags are made of. */
+    public SortedSet<String> columns() {
+        SortedSet<String> columns = new TreeSet<>();
+        keys.forEach(key -> columns.addAll(key.columns()));
+        tags.forEach(tag -> columns.addAll(tag.columns()));
+        return columns;
+    }
+
+    /** Returns a text that changes whenever the rule invalidates something else. */
+    public String meaning() {
+        return List.of(table, keys, tags, tableTags, tablePatterns).toString();
+    }
+}
