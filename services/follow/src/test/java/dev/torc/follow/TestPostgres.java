@@ -28,12 +28,19 @@ public final class TestPostgres {
                         .toArray(String[]::new));
     }
 
-    /** Returns the server that all tests of this process share, without the tables and publications of earlier ones. */
+    /**
+     * Returns the server that all tests of this process share, without the tables, slots and publications of earlier
+     * ones.
+     */
     public static synchronized LocalPostgres empty() throws IOException {
         if (shared == null) {
             shared = start();
         }
-        shared.run("DROP SCHEMA public CASCADE", "CREATE SCHEMA public", """
+        shared.run(
+                "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE NOT active",
+                "DROP SCHEMA public CASCADE",
+                "CREATE SCHEMA public",
+                """
                 DO $$ DECLARE name text; BEGIN
                     FOR name IN SELECT pubname FROM pg_publication LOOP EXECUTE format('DROP PUBLICATION %I', name); END LOOP;
                 END $$""");

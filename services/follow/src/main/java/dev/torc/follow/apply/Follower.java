@@ -30,6 +30,7 @@ public final class Follower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration START_PATIENCE = Duration.ofMinutes(1);
     private static final int ANSWER_MS = 15_000;
 
     /** How often a position is stored while its time stands still. */
@@ -65,7 +66,7 @@ public final class Follower implements AutoCloseable {
         Follower follower = new Follower(source, rules, cluster, status);
         try {
             source.check();
-            cluster.retry(PATIENCE, _ -> ShardMarks.ask(follower.client, status.source()));
+            cluster.retry(START_PATIENCE, _ -> ShardMarks.ask(follower.client, status.source()));
         } catch (IOException e) {
             follower.client.close();
             source.close();
@@ -105,6 +106,7 @@ public final class Follower implements AutoCloseable {
             }
         } catch (ChangedException e) {
             LOG.info("Reading again from the shards' marks: {}", e.getMessage());
+            pauseMs = PAUSE_MIN_MS;
         } catch (IOException e) {
             if (!isClosing()) {
                 status.stoppedBy(Problem.of(e));

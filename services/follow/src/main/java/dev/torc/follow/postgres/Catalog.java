@@ -6,12 +6,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +37,11 @@ record Catalog(@Nullable Publication publication, Map<String, List<Relation>> re
                 SELECT prrelid, r.oid, coalesce(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL
                 FROM pg_publication_rel r JOIN publication ON prpubid = publication.oid :schemas),
             tree (rule, oid, path) AS (
-                SELECT n, to_regclass(name)::oid, ARRAY[to_regclass(name)::oid]
-                FROM unnest(?::text[]) WITH ORDINALITY AS named (name, n)
+                SELECT n, c.oid, ARRAY[c.oid] FROM unnest(?::text[]) WITH ORDINALITY AS named (name, n)
+                JOIN pg_class c ON relname = substr(name, strpos(name, '.') + 1)::name
+                JOIN pg_namespace s ON s.oid = relnamespace
+                WHERE CASE strpos(name, '.')
+                    WHEN 0 THEN pg_table_is_visible(c.oid) ELSE nspname = split_part(name, '.', 1) END
                 UNION ALL
                 SELECT rule, c.oid, CASE WHEN relispartition THEN path || c.oid ELSE ARRAY[c.oid] END
                 FROM tree JOIN pg_inherits ON inhparent = tree.oid JOIN pg_class c ON c.oid = inhrelid)
@@ -90,7 +91,7 @@ record Catalog(@Nullable Publication publication, Map<String, List<Relation>> re
         try (PreparedStatement query =
                 connection.prepareStatement(RELATIONS.replace(":schemas", hasSchemas ? SCHEMAS : ""))) {
             query.setString(1, publication);
-            query.setObject(2, rules.stream().map(Catalog::sqlName).toArray(String[]::new));
+            query.setObject(2, rules.stream().map(Rule::table).toArray(String[]::new));
             query.setObject(
                     3,
                     rules.stream()
@@ -105,10 +106,6 @@ record Catalog(@Nullable Publication publication, Map<String, List<Relation>> re
             }
         }
         return new Catalog(publication(connection, publication), relations);
-    }
-
-    private static String sqlName(Rule rule) {
-        return Arrays.stream(rule.table().split("\\.", 2)).map(Database::quoted).collect(Collectors.joining("."));
     }
 
     /** The query has a row for each column of a relation. */

@@ -52,7 +52,9 @@ public final class LocalPostgres implements AutoCloseable {
             throw new IOException("PostgreSQL is not installed (expected: initdb and postgres on the PATH, as"
                     + " `apt install postgresql` or `brew install postgresql` leave them)");
         }
-        this.programs = found;
+        // The PATH may have links to only some of the programs.
+        this.programs =
+                Objects.requireNonNull(found.resolve("initdb").toRealPath().getParent());
         this.port = port;
         this.folder = Files.createTempDirectory("torc-postgres-");
         if (IS_ROOT) {

@@ -26,6 +26,7 @@ final class Following implements AutoCloseable {
     final List<Database> standbys = new ArrayList<>();
     Duration replay = Duration.ofHours(1);
     FollowStatus status = new FollowStatus(name);
+    Database database;
     String rules;
 
     private final LocalPostgres postgres;
@@ -33,6 +34,7 @@ final class Following implements AutoCloseable {
 
     Following(LocalPostgres postgres, String rules) throws IOException {
         this.postgres = postgres;
+        this.database = postgres.database();
         this.rules = rules;
     }
 
@@ -46,8 +48,7 @@ final class Following implements AutoCloseable {
 
     Follower another(FollowStatus itsStatus) throws IOException {
         List<Rule> parsed = RulesFile.parse("rules.yml", rules);
-        PostgresSource.Options options =
-                new PostgresSource.Options(postgres.database(), standbys, slot, "cached", replay);
+        PostgresSource.Options options = new PostgresSource.Options(database, standbys, slot, "cached", replay);
         return Follower.start(new PostgresSource(options, parsed, itsStatus), parsed, cache.cluster(), itsStatus);
     }
 
@@ -72,12 +73,17 @@ final class Following implements AutoCloseable {
 
     /** Stops the follower, and waits until its slot is free. */
     void stop() {
+        leave();
+        await().atMost(TestCache.PATIENCE).until(() -> !ofSlot("active").contains("t"));
+    }
+
+    /** Stops the follower. Another one may take its slot. */
+    void leave() {
         Follower stopped = follower;
         if (stopped != null) {
             stopped.close();
             follower = null;
-            await().atMost(TestCache.PATIENCE)
-                    .until(() -> !stopped.isAlive() && !ofSlot("active").contains("t"));
+            await().atMost(TestCache.PATIENCE).until(() -> !stopped.isAlive());
         }
     }
 
@@ -88,9 +94,7 @@ final class Following implements AutoCloseable {
 
     @Override
     public void close() {
-        if (follower != null) {
-            follower.close();
-        }
+        leave();
         cache.close();
     }
 }

@@ -1,0 +1,117 @@
+package dev.torc.acceptance.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.acceptance.failover.TestCluster.Shape;
+import dev.torc.follow.postgres.LocalPostgres;
+import dev.torc.peers.FreePort;
+import dev.torc.peers.Programs;
+import dev.torc.peers.RespConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Writers change a real PostgreSQL, and readers load its rows into a cluster by FETCH, while processes are killed and
+ * slots move. When the figure has passed a commit, nobody reads the value from before it.
+ *
+ * <p>Each fault comes once, in a random order; {@code -Dtorc.rounds=N} plays more.
+ */
+class FollowerFaultsTest {
+    private static final long SEED = Long.getLong("torc.seed", 1);
+    private static final int ROUNDS = Integer.getInteger("torc.rounds", 1);
+    private static final int MOVED_SLOTS = 3_000;
+
+    private enum Blow {
+        FOLLOWER_KILLED,
+        PRIMARY_KILLED,
+        POSTGRES_KILLED,
+        SHARD_BACK_FROM_OLD_FILES,
+        SLOTS_MOVED
+    }
+
+    private final Random random = new Random(SEED);
+
+    @Test
+    void nobodyReadsAValueThatTheFigureHasPassed(@TempDir Path home) throws Exception {
+        Programs.require(LocalPostgres.programs() != null, "PostgreSQL is not installed (Debian's package postgresql)");
+        System.out.println("A follower's faults with -Dtorc.seed=" + SEED);
+        Path log = home.resolve("follower.log");
+        Path rules = Files.writeString(home.resolve("rules.yml"), VersionedRows.RULES);
+        try (LocalPostgres postgres = LocalPostgres.start(FreePort.find());
+                TestCluster cluster = new TestCluster(home, new Shape(1, 2, 1, false, false), "--appendonly", "no")) {
+            postgres.run(VersionedRows.TABLE);
+            List<String> nodes = cluster.clientPorts().stream()
+                    .map(port -> TestCluster.HOST + ":" + port)
+                    .toList();
+            List<String> follow = List.of(
+                    "follow", "--database", postgres.url(), "--nodes", String.join(",", nodes), rules.toString());
+            try (TorcJvm follower = new TorcJvm(log, follow);
+                    VersionedRows rows = new VersionedRows(postgres.database(), cluster.clientPorts(), SEED)) {
+                for (Blow blow : blows()) {
+                    rows.awaitWork();
+                    strike(blow, cluster, postgres, follower, follow, rows);
+                    rows.checkAllOnceVouchedFor();
+                    assertThat(rows.oldReads()).as("after " + blow).isEmpty();
+                }
+                assertThat(follower.isRunning()).isTrue();
+            }
+        } finally {
+            System.out.println(Files.exists(log) ? Files.readString(log) : "The follower has not started");
+        }
+    }
+
+    private List<Blow> blows() {
+        List<Blow> blows = new ArrayList<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            blows.addAll(List.of(Blow.values()));
+        }
+        Collections.shuffle(blows, random);
+        return blows;
+    }
+
+    private void strike(
+            Blow blow,
+            TestCluster cluster,
+            LocalPostgres postgres,
+            TorcJvm follower,
+            List<String> follow,
+            VersionedRows rows)
+            throws Exception {
+        int shard = random.nextInt(2);
+        switch (blow) {
+            case FOLLOWER_KILLED -> follower.start(follow);
+            case POSTGRES_KILLED -> postgres.restart();
+            case PRIMARY_KILLED -> {
+                cluster.node(cluster.members(shard).getFirst()).kill();
+                cluster.startMissing();
+                cluster.awaitBalance();
+            }
+            case SHARD_BACK_FROM_OLD_FILES -> goBack(cluster, cluster.members(shard), rows);
+            case SLOTS_MOVED -> {
+                cluster.move(shard, 1 - shard, MOVED_SLOTS / ROUNDS);
+                cluster.awaitBalance();
+            }
+        }
+    }
+
+    /** All nodes of a shard lose what they have done since their snapshots, deletes too. */
+    private static void goBack(TestCluster cluster, List<Integer> nodes, VersionedRows rows) throws IOException {
+        for (int node : nodes) {
+            try (RespConnection connection = cluster.connect(node)) {
+                TestCluster.await("a snapshot")
+                        .until(() -> !connection.call("SAVE").isError());
+            }
+        }
+        rows.awaitWork();
+        nodes.forEach(node -> cluster.node(node).kill());
+        cluster.startMissing();
+        cluster.awaitBalance();
+    }
+}

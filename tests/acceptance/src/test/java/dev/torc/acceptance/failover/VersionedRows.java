@@ -1,0 +1,213 @@
+package dev.torc.acceptance.failover;
+
+import dev.torc.follow.postgres.Database;
+import dev.torc.peers.RespConnection;
+import dev.torc.peers.RespReply;
+import dev.torc.store.Marks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table whose rows count their versions, with a writer at the database and readers at the cache. Each row has a key,
+ * and a page that only its tag invalidates. A reader notes each value that is older than its node's figure allows.
+ */
+final class VersionedRows implements AutoCloseable {
+    private static final int ROWS = 300;
+
+    static final String RULES = "items: {keys: 'item:{id}', tags: 'shows:{id}'}";
+    static final String[] TABLE = {
+        "CREATE TABLE items (id int PRIMARY KEY, version int)",
+        "INSERT INTO items SELECT generate_series(0, " + (ROWS - 1) + "), 0",
+        "CREATE PUBLICATION torc_postgres FOR TABLE items"
+    };
+
+    private static final List<String> MARKS = List.of("REGION", "MARKS", "database:postgres");
+    private static final int READERS = 2;
+    private static final int ANSWER_MS = 30_000;
+    private static final int WORK = 50;
+    private static final long WRITE_PAUSE_NS = 20_000_000;
+    private static final long READ_PAUSE_NS = 2_000_000;
+
+    /** @param endMs when the commit had returned */
+    private record Commit(int version, long endMs) {}
+
+    private final Database database;
+    private final List<Integer> ports;
+    private final Map<Integer, Queue<Commit>> commits = new ConcurrentHashMap<>();
+    private final Queue<String> oldReads = new ConcurrentLinkedQueue<>();
+    private final AtomicLong writes = new AtomicLong();
+
+    /** Hits on a row of which the figure had passed a commit. Only these can show a fault. */
+    private final AtomicLong tellingHits = new AtomicLong();
+
+    private final List<Thread> threads = new ArrayList<>();
+    private volatile boolean isOpen = true;
+
+    VersionedRows(Database database, List<Integer> ports, long seed) {
+        this.database = database;
+        this.ports = ports;
+        for (int i = 0; i <= READERS; i++) {
+            Random random = new Random(seed + i);
+            boolean isWriter = i == READERS;
+            threads.add(Thread.ofPlatform().daemon().start(() -> work(random, isWriter)));
+        }
+    }
+
+    private void work(Random random, boolean isWriter) {
+        try (Client client = new Client()) {
+            while (isOpen) {
+                if (isWriter) {
+                    client.write(random.nextInt(ROWS));
+                } else {
+                    client.read(random.nextInt(ROWS), random.nextBoolean());
+                }
+                LockSupport.parkNanos(isWriter ? WRITE_PAUSE_NS : READ_PAUSE_NS);
+            }
+        }
+    }
+
+    /** Waits until writer and readers have done some more. */
+    void awaitWork() {
+        long writesWanted = writes.get() + WORK;
+        long hitsWanted = tellingHits.get() + WORK;
+        TestCluster.await("commits and hits")
+                .until(() -> writes.get() > writesWanted && tellingHits.get() > hitsWanted);
+    }
+
+    /** Reads each key and each page once, at a node whose figure has passed this moment. */
+    void checkAllOnceVouchedFor() {
+        long nowMs = System.currentTimeMillis();
+        try (Client client = new Client()) {
+            int[] done = {0};
+            TestCluster.await("the figure rises").until(() -> {
+                while (done[0] < 2 * ROWS && client.read(done[0] / 2, done[0] % 2 == 0) > nowMs) {
+                    done[0]++;
+                }
+                return done[0] == 2 * ROWS;
+            });
+        }
+    }
+
+    List<String> oldReads() {
+        return List.copyOf(oldReads);
+    }
+
+    @Override
+    public void close() {
+        isOpen = false;
+        TestCluster.await("the clients end").until(() -> threads.stream().noneMatch(Thread::isAlive));
+    }
+
+    /** Connections of one thread. After a failure it opens new ones. */
+    private final class Client implements AutoCloseable {
+        private final Map<Integer, RespConnection> nodes = new HashMap<>();
+        private @Nullable Connection connection;
+
+        private int ask(String sql) throws SQLException {
+            if (connection == null) {
+                connection = database.connect();
+            }
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery(sql)) {
+                row.next();
+                return row.getInt(1);
+            }
+        }
+
+        void write(int id) {
+            try {
+                int version = ask("UPDATE items SET version = version + 1 WHERE id = " + id + " RETURNING version");
+                commits.computeIfAbsent(id, _ -> new ConcurrentLinkedQueue<>())
+                        .add(new Commit(version, System.currentTimeMillis()));
+                writes.incrementAndGet();
+            } catch (SQLException e) {
+                close();
+            }
+        }
+
+        /** Returns the figure of the node that has answered, or 0 if none has. */
+        long read(int id, boolean isPage) {
+            for (int port : ports) {
+                try {
+                    if (!nodes.containsKey(port)) {
+                        nodes.put(port, new RespConnection(TestCluster.HOST, port, ANSWER_MS));
+                    }
+                    long heardMs = read(nodes.get(port), id, (isPage ? "page:" : "item:") + id);
+                    if (heardMs > 0) {
+                        return heardMs;
+                    }
+                } catch (IOException | UncheckedIOException | SQLException e) {
+                    close();
+                }
+            }
+            return 0;
+        }
+
+        /** The marks are read before and after the value, since a slot may arrive with lower ones. */
+        private long read(RespConnection node, int id, String key) throws IOException, SQLException {
+            List<RespReply> replies = node.callAll(List.of(MARKS, List.of("FETCH", key, "WAIT", "0"), MARKS));
+            if (replies.stream().anyMatch(reply -> !reply.isAggregate() && !reply.isError())) {
+                throw new IOException("the node has ended");
+            }
+            if (replies.stream().anyMatch(RespReply::isError)) {
+                return 0;
+            }
+            long heardMs = Math.min(heardMs(replies.getFirst()), heardMs(replies.getLast()));
+            RespReply value = replies.get(1).items().getFirst();
+            RespReply lease = replies.get(1).items().getLast();
+            if (value.kind() != RespReply.NULL_BULK) {
+                check(id, key, Integer.parseInt(value.text()), heardMs);
+            } else if (lease.kind() != RespReply.NULL_BULK) {
+                String version = String.valueOf(ask("SELECT version FROM items WHERE id = " + id));
+                String tag = key.startsWith("page:") ? "shows:" + id : "unrelated";
+                String table = key.startsWith("page:") ? "table:items" : "other";
+                node.call("SET", key, version, "LEASE", lease.text(), "TAGS", "2", tag, table);
+            }
+            return heardMs;
+        }
+
+        private static long heardMs(RespReply marks) {
+            return Marks.parse(marks.items().get(2).text()).heardMs();
+        }
+
+        private void check(int id, String key, int version, long heardMs) {
+            for (Commit commit : commits.getOrDefault(id, new ConcurrentLinkedQueue<>())) {
+                if (commit.endMs < heardMs && commit.version > version) {
+                    oldReads.add(key + " has version " + version + " at the figure " + heardMs + ", after " + commit);
+                    return;
+                } else if (commit.endMs < heardMs && commit.version == version) {
+                    tellingHits.incrementAndGet();
+                }
+            }
+        }
+
+        @Override
+        public void close() {
+            nodes.values().forEach(RespConnection::close);
+            nodes.clear();
+            try {
+                if (connection != null) {
+                    connection.close();
+                }
+            } catch (SQLException _) {
+                // PostgreSQL was killed.
+            }
+            connection = null;
+        }
+    }
+}
