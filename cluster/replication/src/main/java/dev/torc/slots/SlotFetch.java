@@ -330,7 +330,7 @@ final class SlotFetch implements Runnable {
             Objects.requireNonNull(writer).note(what.slots(), () -> haveRoom[0] = patterns.takeOver(server));
         }
         if (!haveRoom[0]) {
-            throw new IOException("too many patterns of INVALIDATE MATCH wait on this server");
+            throw new IOException("this server has no room for the slots' patterns of INVALIDATE MATCH");
         }
     }
 

@@ -51,12 +51,13 @@ final class SourcePatterns {
         return unfinished.isEmpty() && past.isEmpty();
     }
 
-    /** Lets this server walk for the unfinished patterns. Returns false if too many wait. All partitions are locked. */
+    /**
+     * Lets this server walk for the unfinished patterns. Returns false if notes have no room. All partitions are
+     * locked.
+     */
     boolean takeOver(ServerState server) {
-        if (SourceMarks.of(server).slots().isEmpty()) {
-            Keyspace keyspace = server.keyspace();
-            past.forEach((text, number) ->
-                    keyspace.note(0, text, Math.max(number, keyspace.notes().numberOf(0, text))));
+        if (SourceMarks.of(server).slots().isEmpty() && !takeOverPast(server.keyspace())) {
+            return false;
         }
         PatternInvalidations own = PatternInvalidations.of(server);
         return unfinished.entrySet().stream()
@@ -65,5 +66,14 @@ final class SourcePatterns {
                         each.getKey().text.getBytes(StandardCharsets.ISO_8859_1),
                         each.getValue(),
                         server.wallMs()));
+    }
+
+    /** Notes the source's earlier invalidations. Returns false if one has no room. All partitions are locked. */
+    boolean takeOverPast(Keyspace keyspace) {
+        return past.entrySet().stream()
+                .allMatch(note -> keyspace.note(
+                        0,
+                        note.getKey(),
+                        Math.max(note.getValue(), keyspace.notes().numberOf(0, note.getKey()))));
     }
 }
