@@ -8,7 +8,9 @@ import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Random;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -19,11 +21,15 @@ final class Load {
     /**
      * What a crash took.
      *
-     * @param lostMs age of the oldest acknowledged write that is lost
+     * @param lostMs for how long writes were answered since the oldest acknowledged one that is lost
      * @param survived keys that are there
      */
     record Loss(long lostMs, long survived) {}
 
+    /** A longer time without any reply counts only this much. The machine stood still, and so did the journal. */
+    private static final long GAP_MAX_NS = 100_000_000;
+
+    private final NavigableSet<Long> repliesNs = new ConcurrentSkipListSet<>();
     private final List<Ledger> ledgers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final Random random;
@@ -48,6 +54,7 @@ final class Load {
 
     void start(int port) {
         stopped = false;
+        repliesNs.clear();
         for (Ledger ledger : ledgers) {
             long seed = random.nextLong();
             threads.add(Thread.ofPlatform().name("crash-load").start(() -> write(ledger, port, new Random(seed))));
@@ -68,6 +75,7 @@ final class Load {
                 List<RespReply> replies = connection.callAll(
                         batch.stream().map(write -> write.words).toList());
                 long nowNs = System.nanoTime();
+                repliesNs.add(nowNs);
                 for (int i = 0; i < batch.size() && open; i++) {
                     open = note(batch.get(i), replies.get(i), nowNs);
                 }
@@ -148,6 +156,16 @@ final class Load {
         assertThat(lostNs)
                 .as("acknowledged, and lost though what was sent later is there")
                 .isGreaterThan(lastSentNs);
-        return new Loss(Math.max(0, (crashNs - lostNs) / 1_000_000), survived);
+        return new Loss(answeredMs(lostNs, crashNs), survived);
+    }
+
+    private long answeredMs(long fromNs, long toNs) {
+        long sumNs = 0;
+        long lastNs = fromNs;
+        for (long ns : repliesNs.subSet(fromNs, false, Math.max(fromNs, toNs), true)) {
+            sumNs += Math.min(ns - lastNs, GAP_MAX_NS);
+            lastNs = ns;
+        }
+        return sumNs / 1_000_000;
     }
 }
