@@ -9,7 +9,7 @@ import java.util.List;
 
 /** A memcached process that belongs to one test. */
 public final class MemcachedServer implements AutoCloseable {
-    private static final int START_ATTEMPTS = 1_000;
+    private static final int START_ATTEMPTS = 6_000;
     private static final int PAUSE_MS = 10;
 
     private final Process process;

@@ -22,9 +22,8 @@ public final class RedisServer implements AutoCloseable {
     public record Failure(String text) {}
 
     private static final String PROGRAM = "redis-server";
-    private static final int START_ATTEMPTS = 2_000;
+    private static final int START_ATTEMPTS = 6_000;
     private static final int PAUSE_MS = 10;
-    private static final int REPLY_TIMEOUT_MS = 60_000;
     private static final String LOG = "redis-server.log";
 
     private final String program;
@@ -109,7 +108,7 @@ public final class RedisServer implements AutoCloseable {
         requireInstalled();
         try {
             Process process = launch(PROGRAM, directory, arguments);
-            if (!process.waitFor(10, TimeUnit.SECONDS)) {
+            if (!process.waitFor(60, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new IllegalStateException("redis-server starts with " + arguments);
             }
@@ -141,7 +140,7 @@ public final class RedisServer implements AutoCloseable {
     private static RespConnection connect(Path directory, Process process, int port) throws IOException {
         for (int attempt = 0; process.isAlive() && attempt < START_ATTEMPTS; attempt++) {
             try {
-                return new RespConnection("127.0.0.1", port, REPLY_TIMEOUT_MS);
+                return new RespConnection("127.0.0.1", port);
             } catch (IOException notYet) {
                 pause();
             }

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** A plain connection that sends bytes and reads replies. The end of the connection is returned as a reply, too. */
 public final class RespConnection implements AutoCloseable {
-    private static final int REPLY_TIMEOUT_MS = 10_000;
+    private static final int REPLY_TIMEOUT_MS = 60_000;
 
     private final Socket socket = new Socket();
     private final int timeoutMs;

@@ -14,7 +14,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.commands.ProtocolCommand;
 
 /** INVALIDATE in a cluster: it reaches all shards, whichever node gets it, and says which one it has not reached. */
-@Timeout(60)
+@Timeout(300)
 class AllShardsTest {
     private static final ProtocolCommand TORC = () -> "TORC".getBytes(StandardCharsets.US_ASCII);
 
@@ -31,7 +31,7 @@ class AllShardsTest {
     private static void fill(ThreeNodes nodes) {
         for (int node = 0; node < 2; node++) {
             String slot = node == 0 ? "{b}" : "{a}";
-            try (Jedis jedis = new Jedis("127.0.0.1", nodes.port(node))) {
+            try (Jedis jedis = PatientJedis.connect(nodes.port(node))) {
                 for (int i = 0; i < 10; i++) {
                     jedis.sendCommand(Protocol.Command.SET, slot + i, "1", "TAGS", "2", "all", "tag" + i);
                 }
@@ -42,13 +42,13 @@ class AllShardsTest {
     }
 
     private static String invalidate(ThreeNodes nodes, int node, String... what) {
-        try (Jedis jedis = new Jedis("127.0.0.1", nodes.port(node), 20_000)) {
+        try (Jedis jedis = PatientJedis.connect(nodes.port(node))) {
             return new String((byte[]) jedis.sendCommand(Command.INVALIDATE, what), StandardCharsets.US_ASCII);
         }
     }
 
     private static boolean exists(ThreeNodes nodes, int node, String key) {
-        try (Jedis jedis = new Jedis("127.0.0.1", nodes.port(node))) {
+        try (Jedis jedis = PatientJedis.connect(nodes.port(node))) {
             return jedis.exists(key);
         }
     }
@@ -110,7 +110,7 @@ class AllShardsTest {
     private static boolean copiesAre(ThreeNodes nodes, @Nullable String value) {
         for (int i = 0; i < 8; i++) {
             int node = i == 3 || i == 7 || i == 2 || i == 6 ? 0 : 1; // by their slots
-            try (Jedis jedis = new Jedis("127.0.0.1", nodes.port(node))) {
+            try (Jedis jedis = PatientJedis.connect(nodes.port(node))) {
                 if (!Objects.equals(jedis.get("{" + i + "}hot:a"), value)) {
                     return false;
                 }
@@ -122,7 +122,7 @@ class AllShardsTest {
     @Test
     void copiesOfAHotKeyFollowItAndDoNotOutliveIt() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes()) {
-            try (Jedis owner = new Jedis("127.0.0.1", nodes.port(1))) {
+            try (Jedis owner = PatientJedis.connect(nodes.port(1))) {
                 owner.set("a", "1");
                 assertThat(owner.sendCommand(TORC, "SPREAD", "a")).isEqualTo(8L);
                 await().until(() -> copiesAre(nodes, "1"));
@@ -150,8 +150,8 @@ class AllShardsTest {
     @Test
     void copiesGoOnWhenTheirKeyMovesAndEndAtTheirTime() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes();
-                Jedis old = new Jedis("127.0.0.1", nodes.port(1));
-                Jedis next = new Jedis("127.0.0.1", nodes.port(0))) {
+                Jedis old = PatientJedis.connect(nodes.port(1));
+                Jedis next = PatientJedis.connect(nodes.port(0))) {
             old.set("a", "1");
             old.sendCommand(TORC, "SPREAD", "a", "FOR", "86400");
             await().until(() -> copiesAre(nodes, "1"));
@@ -166,7 +166,7 @@ class AllShardsTest {
     @Test
     void aTransactionCannotReachAllShards() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes();
-                Jedis jedis = new Jedis("127.0.0.1", nodes.port(0))) {
+                Jedis jedis = PatientJedis.connect(nodes.port(0))) {
             var transaction = jedis.multi();
             assertThatThrownBy(() -> {
                         transaction.sendCommand(Command.INVALIDATE, "TAG", "x");

@@ -23,11 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.ClusterPipeline;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Response;
 
 /** Cluster clients find their way, also after nodes have changed their places. */
-@Timeout(180)
+@Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class ClusterClientsTest {
     private static final int KEYS = 200;
@@ -52,7 +51,7 @@ class ClusterClientsTest {
 
     @Test
     void jedisFollowsMovedSlots() {
-        try (var jedis = redis.clients.jedis.RedisClusterClient.create(new HostAndPort("127.0.0.1", nodes.port(2)))) {
+        try (var jedis = PatientJedis.cluster(nodes.port(2))) {
             for (int i = 0; i < KEYS; i++) {
                 jedis.set("k" + i, "v" + i);
             }
@@ -145,7 +144,7 @@ class ClusterClientsTest {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("install.log").toFile())
                 .start();
-        boolean installed = install.waitFor(60, TimeUnit.SECONDS) && install.exitValue() == 0;
+        boolean installed = install.waitFor(200, TimeUnit.SECONDS) && install.exitValue() == 0;
         install.destroyForcibly();
         Programs.require(installed, "node-redis could not be fetched from npm's registry");
         Path script = directory.resolve("test.js");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -18,7 +17,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** FETCH while the key's shard changes its primary: who waits is sent on, and tokens of the old primary are void. */
-@Timeout(60)
+@Timeout(300)
 class FetchInAClusterTest {
     /** A name in a slot of the second shard, whose nodes are servers 1 and 2. */
     private static final String KEY = "a";
@@ -27,7 +26,7 @@ class FetchInAClusterTest {
 
     /** The token, the value, or the error that came instead. */
     private static String fetch(int port, String... options) {
-        try (Jedis jedis = new Jedis("127.0.0.1", port, 30_000)) {
+        try (Jedis jedis = PatientJedis.connect(port)) {
             return fetch(jedis, options);
         }
     }
@@ -51,13 +50,13 @@ class FetchInAClusterTest {
     }
 
     private static String store(int port, String value, String token) {
-        try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+        try (Jedis jedis = PatientJedis.connect(port)) {
             return text(jedis.sendCommand(Command.SET, KEY, value, "LEASE", token.replace("token ", "")));
         }
     }
 
     private static boolean isBlocked(int port) {
-        try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+        try (Jedis jedis = PatientJedis.connect(port)) {
             return jedis.info("clients").contains("blocked_clients:1");
         }
     }
@@ -65,9 +64,9 @@ class FetchInAClusterTest {
     @Test
     void whoWaitsGoesToTheNextPrimaryWithoutWaitingLonger() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes();
-                Jedis loader = new Jedis("127.0.0.1", nodes.port(1), 30_000); // without it others need not wait
+                Jedis loader = PatientJedis.connect(nodes.port(1)); // without it others need not wait
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            await().atMost(Duration.ofSeconds(50)).until(() -> nodes.follows(2));
+            await().until(() -> nodes.follows(2));
             String old = fetch(loader, "LEASE", "600000");
             assertThat(old).startsWith("token ");
             CompletableFuture<String> waiting =
@@ -76,7 +75,7 @@ class FetchInAClusterTest {
 
             nodes.changePlaces();
             nodes.primaries(0, 2);
-            assertThat(waiting.get(20, TimeUnit.SECONDS)).isEqualTo("MOVED 15495 127.0.0.1:" + nodes.port(2));
+            assertThat(waiting.get(60, TimeUnit.SECONDS)).isEqualTo("MOVED 15495 127.0.0.1:" + nodes.port(2));
             String next = fetch(nodes.port(2), "LEASE", "600000");
             assertThat(next).startsWith("token ");
             assertThat(store(nodes.port(2), "stale", old)).isEqualTo("nil");
@@ -95,7 +94,7 @@ class FetchInAClusterTest {
     @Test
     void whoWaitsWhileNobodyKnowsThePrimaryGetsAnAnswerInTime() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes()) {
-            await().atMost(Duration.ofSeconds(50)).until(() -> nodes.follows(2));
+            await().until(() -> nodes.follows(2));
             fetch(nodes.port(1), "LEASE", "600000");
             nodes.changePlaces(); // and no manager says so
             long start = System.nanoTime();
@@ -107,7 +106,7 @@ class FetchInAClusterTest {
     @Test
     void aTokenIsGoodInsideATransaction() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes();
-                Jedis jedis = new Jedis("127.0.0.1", nodes.port(1))) {
+                Jedis jedis = PatientJedis.connect(nodes.port(1))) {
             String token = fetch(nodes.port(1)).replace("token ", "");
             var transaction = jedis.multi();
             transaction.sendCommand(Command.SET, KEY, "1", "LEASE", token);

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.ConnectionPoolConfig;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -37,7 +36,7 @@ import redis.clients.jedis.params.SetParams;
 /** Jedis as applications use it, over each transport. */
 @ParameterizedClass
 @ValueSource(strings = {"epoll", "netty"})
-@Timeout(60)
+@Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class JedisTest {
     private static ProcessServer server;
@@ -63,6 +62,7 @@ class JedisTest {
         pool.setMaxTotal(8);
         redis = RedisClient.builder()
                 .hostAndPort(server.host(), server.port())
+                .clientConfig(PatientJedis.config().build())
                 .poolConfig(pool)
                 .build();
         redis.flushAll();
@@ -114,7 +114,7 @@ class JedisTest {
     void bothProtocols(RedisProtocol protocol) {
         try (Jedis jedis = new Jedis(
                 new HostAndPort(server.host(), server.port()),
-                DefaultJedisClientConfig.builder()
+                PatientJedis.config()
                         .protocol(protocol)
                         .clientName("basket")
                         .database(3)

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Lettuce as applications use it, over each transport. */
 @ParameterizedClass
 @ValueSource(strings = {"epoll", "netty"})
-@Timeout(60)
+@Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class LettuceTest {
     private static final RedisClient CLIENT = RedisClient.create();

@@ -19,7 +19,7 @@ import redis.clients.jedis.exceptions.JedisMovedDataException;
 /**
  * What is published on one server reaches the subscribers of others: in a cluster all nodes', otherwise the replicas'.
  */
-@Timeout(60)
+@Timeout(300)
 class MessagesBetweenServersTest {
     /** A name in a slot of the second shard, whose nodes are servers 1 and 2. */
     private static final String CHANNEL = "a";
@@ -28,7 +28,7 @@ class MessagesBetweenServersTest {
     private static List<String> subscribe(int port, boolean toShard) {
         List<String> heard = new CopyOnWriteArrayList<>();
         Thread.startVirtualThread(() -> {
-            try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+            try (Jedis jedis = PatientJedis.connect(port)) {
                 if (toShard) {
                     JedisShardedPubSub subscriber = new JedisShardedPubSub() {
                         @Override
@@ -60,7 +60,7 @@ class MessagesBetweenServersTest {
     }
 
     private static void awaitMessages(int publisher, List<List<String>> subscribers) {
-        try (Jedis jedis = new Jedis("127.0.0.1", publisher)) {
+        try (Jedis jedis = PatientJedis.connect(publisher)) {
             await().until(() -> {
                 jedis.publish(CHANNEL, "news");
                 return subscribers.stream().noneMatch(List::isEmpty);
@@ -82,8 +82,8 @@ class MessagesBetweenServersTest {
     @Test
     void messagesOnShardChannelsStayInTheirShard() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes();
-                Jedis elsewhere = new Jedis("127.0.0.1", nodes.port(0));
-                Jedis primary = new Jedis("127.0.0.1", nodes.port(1))) {
+                Jedis elsewhere = PatientJedis.connect(nodes.port(0));
+                Jedis primary = PatientJedis.connect(nodes.port(1))) {
             assertThatThrownBy(() -> elsewhere.sendCommand(Command.SPUBLISH, CHANNEL, "x"))
                     .isInstanceOf(JedisMovedDataException.class);
             List<String> onReplica = subscribe(nodes.port(2), true);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.acceptance.differential.ProcessServer;
 import dev.torc.peers.FreePort;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol;
@@ -32,7 +32,7 @@ import redis.clients.jedis.params.SetParams;
 /**
  * What monitoring reads: redis_exporter and RedisInsight from INFO and other commands, Prometheus from the admin port.
  */
-@Timeout(60)
+@Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class MonitoringTest {
     /** The fields that redis_exporter maps to metrics and Redis 7.0 always has, and those it reads for its labels. */
@@ -93,7 +93,7 @@ class MonitoringTest {
 
     @BeforeEach
     void connect() {
-        redis = new Jedis(new HostAndPort(server.host(), server.port()));
+        redis = PatientJedis.connect(server.port());
         redis.flushAll();
     }
 
@@ -169,10 +169,11 @@ class MonitoringTest {
             redis.set("key:" + i, "value");
         }
         redis.set("passing", "value", SetParams.setParams().ex(1000));
-        Map<String, String> metrics = metrics();
+        // The last test's connection is counted until the server has seen its end.
+        Map<String, String> metrics =
+                await().until(MonitoringTest::metrics, all -> "1".equals(all.get("redis_connected_clients")));
         assertThat(metrics)
                 .containsEntry("redis_up", "1")
-                .containsEntry("redis_connected_clients", "1")
                 .containsEntry("redis_db_keys{db=\"db0\"}", "6")
                 .containsEntry("redis_db_keys_expiring{db=\"db0\"}", "1")
                 .containsKeys(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A tool that copies keys through the proxy learns what the servers behind it have lost. */
-@Timeout(120)
+@Timeout(300)
 class ProxyAsTargetTest {
     private static ClusterClient client(ProxyServer proxy) throws IOException {
         return new ClusterClient(Cluster.at("redis://127.0.0.1:" + proxy.port()), Duration.ofMinutes(1));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A cluster may have several databases; clients of the proxy can use them. */
-@Timeout(120)
+@Timeout(300)
 class ProxyDatabasesTest {
     private static final int KEYS = 20;
 

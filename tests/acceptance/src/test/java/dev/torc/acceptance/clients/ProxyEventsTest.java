@@ -21,7 +21,7 @@ import org.redisson.api.map.event.EntryCreatedListener;
 import org.redisson.config.Config;
 
 /** Redisson's listeners work through a proxy in front of two shards. */
-@Timeout(120)
+@Timeout(300)
 class ProxyEventsTest {
     @Test
     void redissonHearsOfEntriesAndOfKeysOnAllShards() throws IOException {

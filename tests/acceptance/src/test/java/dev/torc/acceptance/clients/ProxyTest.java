@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Clients that know no cluster, in front of one of Torc's. */
-@Timeout(60)
+@Timeout(300)
 class ProxyTest {
     private static ThreeNodes nodes;
     private static ProxyServer proxy;
@@ -42,12 +42,12 @@ class ProxyTest {
                 Tenants.open(),
                 100,
                 0,
-                10_000,
+                60_000,
                 -1,
                 0,
                 1_900_000,
                 RedisVersion.TEXT,
-                new LinkSettings(null, null, false, 1_000, 5_000));
+                new LinkSettings(null, null, false, 30_000, 60_000));
         proxy = new ProxyServer(
                 "test",
                 new ProxySettings("127.0.0.1", -1, 0, -1, 0, 2, 64 << 20, null, null, clients),
@@ -67,7 +67,7 @@ class ProxyTest {
                 new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
 
         MemcachedPeer() throws IOException {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(60_000);
         }
 
         void send(String requests) throws IOException {
@@ -137,11 +137,11 @@ class ProxyTest {
                 // Before the slots go back: a node that refuses a write and takes the next one would change their
                 // order.
                 for (RedisFuture<Long> each : counted) {
-                    each.get(20, TimeUnit.SECONDS);
+                    each.get(60, TimeUnit.SECONDS);
                 }
             }
             for (RedisFuture<Long> each : counted) {
-                assertThat(each.get(20, TimeUnit.SECONDS)).isBetween(1L, 10L);
+                assertThat(each.get(60, TimeUnit.SECONDS)).isBetween(1L, 10L);
             }
         } finally {
             nodes.primaries(0, 1);

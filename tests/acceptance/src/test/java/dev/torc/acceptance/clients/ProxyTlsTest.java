@@ -28,7 +28,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.SslOptions;
 
 /** TLS on both sides of a proxy, and another password on each. */
-@Timeout(60)
+@Timeout(300)
 class ProxyTlsTest {
     @Test
     void clientsAndNodesAreReachedByTls(@TempDir Path folder) throws Exception {
@@ -36,7 +36,7 @@ class ProxyTlsTest {
         int tlsPort = FreePort.find();
         TlsConfig tls = TlsConfig.of(certificates.certificate(), certificates.key())
                 .withClients(TlsConfig.ClientCertificates.NO, certificates.certificate());
-        LinkSettings links = new LinkSettings(null, "nodes", true, 5_000, 10_000);
+        LinkSettings links = new LinkSettings(null, "nodes", true, 30_000, 60_000);
         Tenants tenants = new Tenants(List.of(new Tenant.Settings("default", "clients", 0, 0)));
         try (LocalServer _ = new LocalServer(
                         folder,
@@ -57,7 +57,7 @@ class ProxyTlsTest {
                                 64 << 20,
                                 tls,
                                 tls,
-                                new ClientSettings(tenants, 100, 0, 10_000, -1, links)),
+                                new ClientSettings(tenants, 100, 0, 60_000, -1, links)),
                         listener -> new AskedNodes(
                                 List.of(NodeAddress.of("127.0.0.1", tlsPort)),
                                 new NodeLogin(null, "nodes", sockets(tls)),
@@ -66,16 +66,13 @@ class ProxyTlsTest {
                     .truststore(certificates.store().toFile(), Certificates.PASSWORD.toCharArray())
                     .trustStoreType("PKCS12")
                     .build();
-            DefaultJedisClientConfig.Builder config =
-                    DefaultJedisClientConfig.builder().password("clients");
+            DefaultJedisClientConfig.Builder config = PatientJedis.config().password("clients");
             try (Jedis sealed = new Jedis(
                             new HostAndPort("localhost", proxy.tlsPort()),
                             config.sslOptions(trusting).build());
                     Jedis open = new Jedis(
                             new HostAndPort("localhost", proxy.port()),
-                            DefaultJedisClientConfig.builder()
-                                    .password("clients")
-                                    .build())) {
+                            PatientJedis.config().password("clients").build())) {
                 String large = "x".repeat(1 << 20);
                 assertThat(sealed.set("sealed", large)).isEqualTo("OK");
                 assertThat(open.get("sealed")).isEqualTo(large);

@@ -17,10 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Users that ACL SETUSER makes at a node may do the same at each proxy of the cluster. */
-@Timeout(120)
+@Timeout(300)
 class ProxyUsersTest {
-    private static final int TIMEOUT_MS = 20_000;
-
     private static ThreeNodes nodes;
     private static final List<ProxyServer> PROXIES = new ArrayList<>();
     private final List<RespConnection> open = new ArrayList<>();
@@ -52,7 +50,7 @@ class ProxyUsersTest {
     }
 
     private RespConnection connect(int port) throws IOException {
-        RespConnection connection = new RespConnection("127.0.0.1", port, TIMEOUT_MS);
+        RespConnection connection = new RespConnection("127.0.0.1", port);
         open.add(connection);
         return connection;
     }

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
@@ -36,7 +35,7 @@ import redis.clients.jedis.csc.CacheConfig;
 import redis.clients.jedis.csc.CacheFactory;
 
 /** Lettuce and Jedis subscribe, and keep values in caches of their own. */
-@Timeout(60)
+@Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class PubSubClientsTest {
     private LocalServer server;
@@ -45,7 +44,7 @@ class PubSubClientsTest {
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         server = new LocalServer(directory);
-        other = new Jedis("127.0.0.1", server.port());
+        other = PatientJedis.connect(server.port());
     }
 
     @AfterEach
@@ -94,7 +93,7 @@ class PubSubClientsTest {
             }
         };
         Thread thread = Thread.startVirtualThread(() -> {
-            try (Jedis jedis = new Jedis("127.0.0.1", server.port())) {
+            try (Jedis jedis = PatientJedis.connect(server.port())) {
                 jedis.subscribe(subscriber, "news");
             }
         });
@@ -153,9 +152,8 @@ class PubSubClientsTest {
         other.set("key", "old");
         try (redis.clients.jedis.RedisClient client = redis.clients.jedis.RedisClient.builder()
                 .hostAndPort(new HostAndPort("127.0.0.1", server.port()))
-                .clientConfig(DefaultJedisClientConfig.builder()
-                        .protocol(RedisProtocol.RESP3)
-                        .build())
+                .clientConfig(
+                        PatientJedis.config().protocol(RedisProtocol.RESP3).build())
                 .cache(cache)
                 .build()) {
             assertThat(client.get("key")).isEqualTo("old");

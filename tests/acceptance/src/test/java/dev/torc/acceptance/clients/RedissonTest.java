@@ -24,10 +24,13 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
 /** What applications use Redisson for. Nearly each of its calls is a script. */
-@Timeout(120)
+@Timeout(300)
 @SuppressWarnings({"NullAway.Init", "deprecation"}) // applications still use delayed queues
 class RedissonTest {
-    private static final long WATCHDOG_MS = 1_000;
+    /** A lock is renewed after a third of this time. The rest lets a busy machine be late. */
+    private static final long WATCHDOG_MS = 12_000;
+
+    private static final int TIMEOUT_MS = 60_000;
 
     private static ProcessServer server;
     private static RedissonClient first;
@@ -45,6 +48,7 @@ class RedissonTest {
         config.setLockWatchdogTimeout(WATCHDOG_MS);
         config.useSingleServer()
                 .setAddress("redis://127.0.0.1:" + server.port())
+                .setTimeout(TIMEOUT_MS)
                 .setConnectionMinimumIdleSize(1);
         return Redisson.create(config);
     }
@@ -92,8 +96,10 @@ class RedissonTest {
     void aLockIsRenewedWhileItIsHeldAndEndsWithItsLease() throws Exception {
         RLock held = first.getLock("held");
         held.lock();
-        assertThat(second.getLock("held").tryLock(2 * WATCHDOG_MS, TimeUnit.MILLISECONDS))
-                .isFalse();
+        long endMs = System.currentTimeMillis() + WATCHDOG_MS;
+        Awaitility.await("the lock ends later than at first")
+                .until(() -> System.currentTimeMillis() + held.remainTimeToLive() > endMs + WATCHDOG_MS / 4);
+        assertThat(second.getLock("held").tryLock()).isFalse();
         held.unlock();
 
         first.getLock("leased").lock(300, TimeUnit.MILLISECONDS);
@@ -141,6 +147,7 @@ class RedissonTest {
             Config config = new Config();
             config.useClusterServers()
                     .addNodeAddress("redis://127.0.0.1:" + nodes.port(0))
+                    .setTimeout(TIMEOUT_MS)
                     .setMasterConnectionMinimumIdleSize(1)
                     .setSlaveConnectionMinimumIdleSize(1);
             RedissonClient client = Redisson.create(config);

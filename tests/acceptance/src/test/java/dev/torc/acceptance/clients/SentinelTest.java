@@ -22,9 +22,12 @@ import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Debian's Redis Sentinel watches a primary with two replicas. */
-@Timeout(120)
+@Timeout(300)
 class SentinelTest {
     private static final String NAME = "torc";
+
+    /** Sentinel does nothing for 30 s after it stood still, and repeats an election without a winner after 40 s. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static Process sentinel(Path directory, int port, int primary) throws IOException {
         Path home = Files.createDirectories(directory.resolve("sentinel" + port));
@@ -57,20 +60,22 @@ class SentinelTest {
                 sentinels.add(new HostAndPort("127.0.0.1", port));
             }
             for (HostAndPort sentinel : sentinels) {
-                await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(() -> knowsAll(sentinel));
+                await().atMost(PATIENCE).ignoreExceptions().until(() -> knowsAll(sentinel));
             }
             try (RedisSentinelClient client = RedisSentinelClient.builder()
                     .masterName(NAME)
                     .sentinels(sentinels)
+                    .clientConfig(PatientJedis.config().build())
+                    .sentinelClientConfig(PatientJedis.config().build())
                     .build()) {
                 client.set("key", "before");
                 await().until(() -> hasKey(first) && hasKey(second));
 
                 primary.stop();
-                await().atMost(Duration.ofSeconds(60))
+                await().atMost(PATIENCE)
                         .until(() -> info(first).contains("role:master")
                                 || info(second).contains("role:master"));
-                await().atMost(Duration.ofSeconds(60))
+                await().atMost(PATIENCE)
                         .pollInterval(Duration.ofSeconds(1)) // Jedis logs each failure
                         .ignoreExceptionsInstanceOf(JedisException.class)
                         .until(() -> "OK".equals(client.set("other", "after")));
@@ -79,7 +84,7 @@ class SentinelTest {
                 LocalServer next = client.getCurrentMaster().getPort() == first.port() ? first : second;
                 LocalServer follower = next == first ? second : first;
                 assertThat(Files.readString(next.configuration)).doesNotContain("replicaof 127");
-                await().atMost(Duration.ofSeconds(60))
+                await().atMost(PATIENCE)
                         .until(() ->
                                 info(follower).contains("master_port:" + next.port() + "\r\nmaster_link_status:up"));
             }
@@ -96,13 +101,13 @@ class SentinelTest {
     }
 
     private static boolean hasKey(LocalServer server) {
-        try (Jedis jedis = new Jedis("127.0.0.1", server.port())) {
+        try (Jedis jedis = PatientJedis.connect(server.port())) {
             return jedis.exists("key");
         }
     }
 
     private static String info(LocalServer server) {
-        try (Jedis jedis = new Jedis("127.0.0.1", server.port())) {
+        try (Jedis jedis = PatientJedis.connect(server.port())) {
             return jedis.info("replication");
         }
     }

@@ -14,7 +14,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 
 /** Locks and queues beside a cache: eviction takes the cache's keys only. */
-@Timeout(60)
+@Timeout(300)
 class SparedKeysTest {
     private static final int KEPT = 300;
     private static final int CACHED = 60_000;
@@ -40,7 +40,7 @@ class SparedKeysTest {
                         "maxmemory 5mb",
                         "maxmemory-policy " + policy,
                         "maxmemory-spared-keys lock:* queue:*");
-                Jedis jedis = new Jedis("127.0.0.1", server.port())) {
+                Jedis jedis = PatientJedis.connect(server.port())) {
             fill(jedis, "lock:", KEPT);
             fill(jedis, "queue:", KEPT);
             fill(jedis, "cache:", CACHED);

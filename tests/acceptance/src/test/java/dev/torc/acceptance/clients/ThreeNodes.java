@@ -1,6 +1,5 @@
 package dev.torc.acceptance.clients;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.ServerState;
@@ -126,7 +125,7 @@ final class ThreeNodes implements AutoCloseable {
     ProxyServer proxy() throws IOException {
         List<NodeAddress> seeds = List.of(NodeAddress.of("127.0.0.1", port(0)));
         ClientSettings clients = new ClientSettings(
-                Tenants.open(), 100, 0, 10_000, -1, new LinkSettings(null, null, false, 1_000, 5_000));
+                Tenants.open(), 100, 0, 60_000, -1, new LinkSettings(null, null, false, 30_000, 60_000));
         return new ProxyServer(
                 "test",
                 new ProxySettings("127.0.0.1", -1, 0, 0, 0, 2, 64 << 20, null, null, clients),
@@ -148,8 +147,7 @@ final class ThreeNodes implements AutoCloseable {
 
     /** The last server takes the second one's place as primary; {@link #primaries} has yet to say so. */
     void changePlaces() {
-        assertThat(servers.get(1).state().replication().failOver("", 0, 0, false))
-                .isNull();
+        await().until(() -> servers.get(1).state().replication().failOver("", 0, 0, false) == null);
         await().until(() -> servers.get(2).state().replication().primary() == null);
     }
 

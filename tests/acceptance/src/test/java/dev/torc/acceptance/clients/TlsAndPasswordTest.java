@@ -25,7 +25,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** One server with a password and a TLS port beside the plain one. */
-@Timeout(60)
+@Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class TlsAndPasswordTest {
     private static final String PASSWORD = "open sesame";
@@ -83,8 +83,7 @@ class TlsAndPasswordTest {
 
     @Test
     void jedisOverTlsChecksTheCertificate() {
-        DefaultJedisClientConfig.Builder config =
-                DefaultJedisClientConfig.builder().password(PASSWORD);
+        DefaultJedisClientConfig.Builder config = PatientJedis.config().password(PASSWORD);
         HostAndPort address = new HostAndPort("localhost", tlsPort);
         SslOptions trusting = SslOptions.builder()
                 .truststore(certificates.store().toFile(), Certificates.PASSWORD.toCharArray())
@@ -94,7 +93,7 @@ class TlsAndPasswordTest {
             assertThat(jedis.set("sealed by jedis", "x")).isEqualTo("OK");
             assertThat(jedis.get("sealed by jedis")).isEqualTo("x");
         }
-        DefaultJedisClientConfig distrustful = DefaultJedisClientConfig.builder()
+        DefaultJedisClientConfig distrustful = PatientJedis.config()
                 .password(PASSWORD)
                 .sslOptions(SslOptions.builder().build())
                 .build();
@@ -103,8 +102,7 @@ class TlsAndPasswordTest {
 
     @Test
     void withoutOrWithTheWrongPasswordNothingIsServed() {
-        HostAndPort address = new HostAndPort(server.host(), server.port());
-        try (Jedis jedis = new Jedis(address)) {
+        try (Jedis jedis = PatientJedis.connect(server.port())) {
             assertThatThrownBy(jedis::ping)
                     .isInstanceOf(JedisDataException.class)
                     .hasMessage("NOAUTH Authentication required.");

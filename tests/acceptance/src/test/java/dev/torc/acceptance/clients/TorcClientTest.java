@@ -16,7 +16,7 @@ class TorcClientTest {
     void aCacheLiesOnAllShards() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes();
                 Torc torc = Torc.builder("redis://127.0.0.1:" + nodes.port(0))
-                        .timeout(Duration.ofSeconds(20))
+                        .timeout(Duration.ofSeconds(60))
                         .connect()) {
             Cache<String, String> cache =
                     torc.cache("c", String.class).nearCache(1_000).build(key -> "loaded");
@@ -31,8 +31,9 @@ class TorcClientTest {
 
             Cache<String, String> fromReplicas =
                     torc.cache("c", String.class).readFromReplicas().build();
-            await().until(() -> fromReplicas.getAllPresent(values.keySet()).equals(values));
-            assertThat(nodes.hasRun(2, "mfetch")).as("the replica was read").isTrue();
+            await("the replica is read")
+                    .until(() ->
+                            fromReplicas.getAllPresent(values.keySet()).equals(values) && nodes.hasRun(2, "mfetch"));
 
             nodes.primaries(1, 1); // the first server's keys are gone with it
             await().until(() -> cache.get("k1") != null && cache.get("k2") != null && cache.get("k3") != null);
@@ -48,7 +49,7 @@ class TorcClientTest {
     void manyKeysTakeOneCommandAShardAndFollowTheirSlots() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes();
                 Torc torc = Torc.builder("redis://127.0.0.1:" + nodes.port(0))
-                        .timeout(Duration.ofSeconds(20))
+                        .timeout(Duration.ofSeconds(60))
                         .connect()) {
             Cache<String, String> cache = torc.cache("c", String.class).build(key -> "loaded");
             Map<String, String> values = new HashMap<>();

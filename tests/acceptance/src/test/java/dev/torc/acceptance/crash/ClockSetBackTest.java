@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The machine's clock is set back between two runs: keys live longer, none is lost, and what was deleted stays deleted.
  */
-@Timeout(60)
+@Timeout(300)
 class ClockSetBackTest {
     private static final long HOUR_MS = 3_600_000;
 

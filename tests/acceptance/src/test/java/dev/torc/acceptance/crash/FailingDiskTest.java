@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A disk that is full or fails, under load, and then no longer: writes are refused meanwhile, and what was acknowledged
  * before is on the disk as soon as they are accepted again, whatever the policy.
  */
-@Timeout(120)
+@Timeout(300)
 class FailingDiskTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The only manager's disk is full for a while. */
-@Timeout(120)
+@Timeout(300)
 class ManagersDiskTest {
     private static final String FILES = "version-2";
 

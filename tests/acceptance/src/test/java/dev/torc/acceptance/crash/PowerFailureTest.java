@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The power fails while several connections write: what was not synced is lost in part or whole, page by page, at
  * random. Also while the journal is rewritten, and while the start after the failure before is under way.
  */
-@Timeout(120)
+@Timeout(300)
 class PowerFailureTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final long LOSS_MAX_MS = 2_000;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file system of the kernel's that is really full: a tmpfs of a few megabytes, in a mount namespace of its own. */
-@Timeout(60)
+@Timeout(300)
 class SmallDiskTest {
     private static final List<String> SETTINGS = List.of("--save", "", "--appendonly", "yes");
     private static final String VALUE = "x".repeat(20_000);

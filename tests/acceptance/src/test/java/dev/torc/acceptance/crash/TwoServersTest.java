@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(300)
 class TwoServersTest {
     private static final List<String> JOURNAL = List.of("--save", "", "--appendonly", "yes", "--appendfsync", "always");
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(300)
 class LauncherTest {
     private static final Path ROOT = Project.ROOT;
     private static final int EXIT_UNAVAILABLE = 69;

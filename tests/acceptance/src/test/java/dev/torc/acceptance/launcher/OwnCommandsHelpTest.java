@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher runs some commands itself, so it has to explain them itself. */
-@Timeout(60)
+@Timeout(300)
 class OwnCommandsHelpTest {
     @ParameterizedTest
     @ValueSource(strings = {"test", "package", "train"})

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The jars that the relay needs to log in at Kafka. */
-@Timeout(120)
+@Timeout(300)
 class RelayJarsTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

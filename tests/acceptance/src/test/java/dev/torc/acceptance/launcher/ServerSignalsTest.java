@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a server does with its data when the system, a terminal or an operator wants something of it. */
-@Timeout(60)
+@Timeout(300)
 class ServerSignalsTest {
     private static final String HOST = "127.0.0.1";
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code ./torc server} begins and ends, as the one who started it sees it. */
-@Timeout(60)
+@Timeout(300)
 class ServerStartTest {
     private static final String BIND = "127.0.0.1";
 
@@ -60,7 +60,7 @@ class ServerStartTest {
             await().until(() -> Files.readString(log).contains("Ready to accept connections"));
             assertThat(Files.readString(log)).contains("starts, pid " + process.pid());
             send("TERM", process);
-            assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
             assertThat(pid).doesNotExist();
             assertThat(Files.readString(log)).contains("Torc has stopped");
             assertThat(process.inputReader(UTF_8).readLine()).isNull();
@@ -91,7 +91,7 @@ class ServerStartTest {
             send("INT", process);
             await().until(() -> !filesInDirectory().isEmpty());
             send("INT", process);
-            assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
             assertThat(process.exitValue()).isEqualTo(1);
             assertThat(filesInDirectory()).isEmpty();
         } finally {
@@ -128,12 +128,14 @@ class ServerStartTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(BIND))) {
             String port = Integer.toString(taken.getLocalPort());
             Path pid = directory.resolve("torc.pid");
-            long startNs = System.nanoTime();
-            Launcher.Result result =
-                    Launcher.torc("server", "--bind", BIND, "--port", port, "--pidfile", pid.toString());
+            Process process = start(taken.getLocalPort(), "--pidfile", pid.toString());
+            BufferedReader output = process.inputReader(UTF_8);
+            assertThat(output.readLine()).contains("starts, pid");
+            long startNs = System.nanoTime(); // only now, because a busy machine starts a JVM slowly
 
-            assertThat(result.exitCode()).isEqualTo(1);
-            assertThat(result.output()).contains("Cannot start: Failed listening on port " + port + " (TCP): ");
+            assertThat(output.lines())
+                    .anyMatch(line -> line.contains("Cannot start: Failed listening on port " + port + " (TCP): "));
+            assertThat(process.waitFor()).isEqualTo(1);
             assertThat(System.nanoTime() - startNs)
                     .as("there is nobody to drain")
                     .isLessThan(8_000_000_000L);

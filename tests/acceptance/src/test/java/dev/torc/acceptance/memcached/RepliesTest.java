@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks memcached and Torc the same; their replies must be the same but for the numbers that values have for "cas". */
-@Timeout(120)
+@Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class RepliesTest {
     /** Conversations of random requests; {@code -Dtorc.memcached.runs=10000} looks for longer. */

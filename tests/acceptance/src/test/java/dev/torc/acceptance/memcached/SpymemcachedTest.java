@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Spymemcached as applications use it. */
-@Timeout(60)
+@Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class SpymemcachedTest {
     private LocalServer server;
@@ -36,7 +36,7 @@ class SpymemcachedTest {
         client = new MemcachedClient(
                 new ConnectionFactoryBuilder()
                         .setDaemon(true)
-                        .setOpTimeout(20_000)
+                        .setOpTimeout(60_000)
                         .build(),
                 List.of(new InetSocketAddress("127.0.0.1", port)));
     }
