@@ -72,9 +72,10 @@ class ChartResizeTest {
         AtomicBoolean isOver = new AtomicBoolean();
         Queue<Integer> acknowledged = new ConcurrentLinkedQueue<>();
         FutureTask<Integer> writer = new FutureTask<>(() -> write(proxy, isOver, acknowledged));
-        int timeout = CoordinationSettings.DEFAULT_TIMEOUT_MILLIS;
+        int timeout = 10_000; // the longest session that the managers grant
         try (ClusterObserver cluster =
                 new ClusterObserver(new CoordinationSettings(managers, "torc", "among-us", null, timeout), PASSWORD)) {
+            cluster.waitAtLeast(PATIENCE.toSeconds() / 2);
             assertApart(awaitSize(cluster, 2, 1));
             await().atMost(PATIENCE).until(() -> proxy.passes("readinessProbe"));
             Thread.ofPlatform().daemon().start(writer);
@@ -90,6 +91,7 @@ class ChartResizeTest {
             assertThat(resizeOutsideKubernetes("--shards", "2")).endsWith("Done.\n");
             assertThat(cluster.look().topology().shards()).hasSize(2);
             assertApart(awaitSize(cluster, 2, 1));
+            await().atMost(PATIENCE).until(() -> acknowledged.size() > 300);
         } finally {
             isOver.set(true);
         }

@@ -3,7 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.RespConnection;
-import dev.torc.peers.RespReply;
+import dev.torc.topology.SharedSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +45,7 @@ class ClusterFaultsTest {
 
     @Test
     void writesGoOnWhenThePrimaryIsKilled() throws Exception {
+        cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);
         int killed = cluster.primary();
         try (UniqueWrites writes = new UniqueWrites(cluster)) {
             writes.awaitSuccessAfter(System.nanoTime());
@@ -57,15 +58,23 @@ class ClusterFaultsTest {
         }
     }
 
+    /** The stop lasts until the manager suspects the primary. The simulation's FailoverTest has exact times. */
     @Test
     void aShortStopReplacesNobody() throws Exception {
+        cluster.useNodeTimeout(TestCluster.CALM_MS);
         int primary = cluster.primary();
         long epoch = cluster.epoch();
         try (UniqueWrites writes = new UniqueWrites(cluster)) {
             writes.awaitSuccessAfter(System.nanoTime());
+            Path log = home.resolve(TestCluster.managerName(0) + ".log");
+            int before = Files.readString(log).length();
             cluster.node(primary).pause();
-            TimeUnit.MILLISECONDS.sleep(2_500);
-            cluster.node(primary).resume();
+            try {
+                TestCluster.await("the primary is suspected")
+                        .until(() -> Files.readString(log).indexOf(" is SUSPECTED", before) >= 0);
+            } finally {
+                cluster.node(primary).resume();
+            }
             writes.awaitSuccessAfter(System.nanoTime());
             assertThat(cluster.epoch()).isEqualTo(epoch);
             assertNothingLost(writes);
@@ -74,8 +83,9 @@ class ClusterFaultsTest {
 
     @Test
     void aReplacedPrimaryAcknowledgesNothingWhenItWakesUp() throws Exception {
+        cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);
         int stopped = cluster.primary();
-        try (UniqueWrites writes = new UniqueWrites(cluster);
+        try (UniqueWrites writes = new UniqueWrites(cluster, UniqueWrites.SHORT_TIMEOUT_MS);
                 RespConnection waiting = cluster.connect(stopped)) {
             writes.awaitSuccessAfter(System.nanoTime());
             cluster.node(stopped).pause();
@@ -92,6 +102,7 @@ class ClusterFaultsTest {
 
     @Test
     void serversOnCopiedDirectoriesHarmNobody() throws Exception {
+        cluster.useNodeTimeout(TestCluster.CALM_MS);
         int primary = cluster.primary();
         long epoch = cluster.epoch();
         try (UniqueWrites writes = new UniqueWrites(cluster)) {
@@ -119,6 +130,7 @@ class ClusterFaultsTest {
 
     @Test
     void aPlannedFailoverLosesNothingAndLeavesNoOutcomeOpen() throws Exception {
+        cluster.useNodeTimeout(TestCluster.CALM_MS);
         int before = cluster.primary();
         try (UniqueWrites writes = new UniqueWrites(cluster)) {
             writes.awaitSuccessAfter(System.nanoTime());
@@ -134,21 +146,21 @@ class ClusterFaultsTest {
 
     @Test
     void withoutManagersReadsGoOnAndWritesWaitForThem() throws Exception {
+        cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);
         int primary = cluster.primary();
         long epoch = cluster.epoch();
         try (UniqueWrites writes = new UniqueWrites(cluster);
                 RespConnection reader = cluster.connect(primary)) {
             writes.awaitSuccessAfter(System.nanoTime());
-            reader.expect("SET", "read", "me");
+            TestCluster.await("a write")
+                    .until(() -> !reader.call("SET", "read", "me").isError());
             cluster.manager().kill();
             TestCluster.await("writes are refused").until(() -> isRefused(primary));
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
             while (System.nanoTime() - end < 0) {
-                assertThat(reader.call("GET", "read"))
-                        .extracting(RespReply::text)
-                        .isEqualTo("me");
+                TestCluster.await("a read, which needs a replica that has answered in the last second")
+                        .until(() -> reader.call("GET", "read").text().equals("me"));
                 assertThat(isRefused(primary)).isTrue();
-                TimeUnit.MILLISECONDS.sleep(20);
             }
             cluster.startManager();
             writes.awaitSuccessAfter(System.nanoTime());
@@ -166,6 +178,7 @@ class ClusterFaultsTest {
 
     @Test
     void everythingComesBackAfterAllProcessesWereKilled() throws Exception {
+        cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);
         try (UniqueWrites writes = new UniqueWrites(cluster)) {
             writes.awaitSuccessAfter(System.nanoTime());
             cluster.manager().kill();

@@ -28,9 +28,9 @@ class ClusterStartTest {
         List<String> nodes = List.of("--min-replicas-to-ack", "1");
         try (TestCluster cluster = new TestCluster(home, new Shape(1, 1, 1, false, false), managers, nodes)) {
             int primary = cluster.primary();
-            try (RespConnection client = cluster.connect(primary)) {
+            try (PatientClient client = new PatientClient(cluster.clientPorts(), 1)) {
                 for (int key = 0; key < KEYS; key++) {
-                    assertThat(client.call("SET", "key-" + key, "1").text()).isEqualTo("OK");
+                    client.set("key-" + key, "1");
                 }
             }
             cluster.node(0).kill();
@@ -74,8 +74,8 @@ class ClusterStartTest {
                 TestCluster.await("the second server ends").until(() -> !second.isRunning());
                 assertThat(Files.readString(log)).contains("is in use by a running node of a cluster");
             }
-            try (RespConnection client = cluster.connect(0)) {
-                assertThat(client.call("SET", "key", "1").text()).isEqualTo("OK");
+            try (PatientClient client = new PatientClient(cluster.clientPorts(), 1)) {
+                client.set("key", "1");
             }
             cluster.node(0).kill();
             List<String> arguments = new ArrayList<>(server(folder));

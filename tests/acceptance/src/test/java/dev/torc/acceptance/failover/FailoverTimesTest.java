@@ -99,7 +99,7 @@ class FailoverTimesTest {
                 && (rounds.isEmpty() || System.nanoTime() - sinceNs < TimeUnit.SECONDS.toNanos(MAX_SECONDS))) {
             cluster.awaitComplete();
             int primary = cluster.primary();
-            try (UniqueWrites writes = new UniqueWrites(cluster)) {
+            try (UniqueWrites writes = new UniqueWrites(cluster, UniqueWrites.SHORT_TIMEOUT_MS)) {
                 writes.awaitSuccessAfter(System.nanoTime());
                 long faultNs = System.nanoTime();
                 fault.happen(cluster, primary);

@@ -1,7 +1,6 @@
 package dev.torc.acceptance.failover;
 
 import dev.torc.app.logging.Logging;
-import dev.torc.coordination.CoordinationSettings;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
@@ -59,9 +58,11 @@ final class GrowingCluster implements AutoCloseable {
                         "--shards",
                         Integer.toString(shards),
                         "--replicas",
-                        "0"));
+                        "0",
+                        "--node-timeout",
+                        Long.toString(TestCluster.CALM_MS)));
         startNodes(shards);
-        observer = new ClusterObserver(CoordinationSettings.open(HOST + ":" + managerPort, "torc"), null);
+        observer = TestCluster.observe(HOST + ":" + managerPort, null);
         TestCluster.await("the cluster is formed, see " + home)
                 .ignoreExceptions()
                 .until(() -> observer.look().isComplete());
@@ -115,8 +116,19 @@ final class GrowingCluster implements AutoCloseable {
 
     void addShard() throws IOException {
         Timing timing = Timing.of(observer.nodeTimeout());
-        observer.change(report ->
-                Resizing.add(report.topology(), 1, 0, spares(report), report.places(), newestEpoch(report), timing, 0));
+        TestCluster.await("a spare node answers")
+                .ignoreException(IllegalArgumentException.class)
+                .until(
+                        () -> observer.change(report -> Resizing.add(
+                                report.topology(),
+                                1,
+                                0,
+                                spares(report),
+                                report.places(),
+                                newestEpoch(report),
+                                timing,
+                                0)),
+                        _ -> true);
     }
 
     private static List<Node> spares(ClusterReport report) {
@@ -138,8 +150,10 @@ final class GrowingCluster implements AutoCloseable {
                 new Growth(Resizing.remove(report.topology(), shard, 0).withDrained(List.of()), List.of()));
     }
 
+    /** Waits until slots move, or have all moved while this thread stood still. */
     void awaitMove() {
-        TestCluster.await("slots move").until(() -> !topology().moves().isEmpty());
+        TestCluster.await("slots move")
+                .until(this::topology, now -> !now.moves().isEmpty() || now.isBalanced());
     }
 
     /** Waits until every slot is where it is to be, and served. */

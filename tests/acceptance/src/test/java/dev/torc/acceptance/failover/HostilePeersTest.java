@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.RespConnection;
+import dev.torc.topology.SharedSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -43,6 +44,7 @@ class HostilePeersTest {
     }
 
     private static void assertHarmless(Attack attack) throws Exception {
+        cluster.useNodeTimeout(TestCluster.CALM_MS);
         long epoch = cluster.epoch();
         try (UniqueWrites writes = new UniqueWrites(cluster)) {
             writes.awaitSuccessAfter(System.nanoTime());
@@ -137,6 +139,7 @@ class HostilePeersTest {
      */
     @Test
     void anOldCopyOfTheManagersDirectoryBringsEverythingBack() throws Exception {
+        cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);
         Path copy = home.resolve("copy");
         cluster.manager().kill();
         copy(cluster.managerDirectory(), copy);

@@ -36,7 +36,7 @@ class MaintenanceNoticesTest {
     void aRollingRestartIsAnnouncedAndFailsNoCommand(@TempDir Path home, @TempDir Path npm) throws Exception {
         NpmFolder.install(npm);
         Path output = npm.resolve("restart.log");
-        try (TestCluster cluster = new TestCluster(home, 1, false);
+        try (TestCluster cluster = TestCluster.calm(home, 1, 1);
                 RedisClusterClient lettuce = lettuce(cluster);
                 StatefulRedisClusterConnection<String, String> connection = lettuce.connect()) {
             connection.addListener((node, message) -> heardByLettuce.add(message.getType()));

@@ -59,7 +59,7 @@ class MigrationPageTest {
 
     /** Counts until it is told to stop. While writers are paused it waits for an answer. */
     private static void count(int port, AtomicBoolean isOver) {
-        try (RespConnection connection = new RespConnection("127.0.0.1", port)) {
+        try (RespConnection connection = new RespConnection("127.0.0.1", port, 120_000)) {
             while (!isOver.get()) {
                 connection.expect("INCR", "counter");
             }

@@ -89,7 +89,8 @@ class MonitoringFilesTest {
                     .untilAsserted(() -> assertThat(TestCluster.metricsAt(managerPort))
                             .contains("\ntorc_manager_active 1", "\ntorc_manager_cut_off 0"));
             try (RespConnection client = cluster.connect(cluster.primary())) {
-                client.expect("SET", "a", "1");
+                TestCluster.await("a write")
+                        .until(() -> !client.call("SET", "a", "1").isError());
                 client.call("GET"); // an error
             }
             for (String page : List.of(cluster.metrics(0), cluster.metrics(1), TestCluster.metricsAt(managerPort))) {

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.clients.PatientJedis;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -35,8 +36,11 @@ class MovingSlotsTest {
         System.out.println("Moving slots with seed " + seed);
         int rounds = Integer.getInteger("torc.moves", 1);
         try (GrowingCluster cluster = new GrowingCluster(home, 2, 1);
-                redis.clients.jedis.RedisClusterClient jedis = redis.clients.jedis.RedisClusterClient.create(
-                        Set.of(new HostAndPort(TestCluster.HOST, cluster.port(0))));
+                redis.clients.jedis.RedisClusterClient jedis = redis.clients.jedis.RedisClusterClient.builder()
+                        .nodes(Set.of(new HostAndPort(TestCluster.HOST, cluster.port(0))))
+                        .clientConfig(PatientJedis.config().build())
+                        .maxTotalRetriesDuration(Duration.ofSeconds(10)) // its pauses after a kill are shares of this
+                        .build();
                 RedisClusterClient lettuce = RedisClusterClient.create(RedisURI.builder()
                         .withHost(TestCluster.HOST)
                         .withPort(cluster.port(0))

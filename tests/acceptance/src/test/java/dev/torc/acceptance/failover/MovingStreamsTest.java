@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.clients.PatientJedis;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadGroupParams;
@@ -28,12 +28,12 @@ class MovingStreamsTest {
     private final Map<String, AtomicInteger> delivered = new ConcurrentHashMap<>();
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     private volatile boolean adding = true;
+    private volatile boolean allAreAdded;
 
     @Test
     void aGroupGetsEveryEntryOnceWhileItsStreamsMove(@TempDir Path home) throws Exception {
         try (GrowingCluster cluster = new GrowingCluster(home, 2, 1);
-                RedisClusterClient redis =
-                        RedisClusterClient.create(Set.of(new HostAndPort(TestCluster.HOST, cluster.port(0))))) {
+                RedisClusterClient redis = PatientJedis.cluster(cluster.port(0))) {
             for (int i = 0; i < STREAMS; i++) {
                 redis.xgroupCreate("stream" + i, GROUP, new StreamEntryID(0, 0), true);
             }
@@ -51,6 +51,7 @@ class MovingStreamsTest {
             cluster.awaitBalance();
             adding = false;
             producer.join();
+            allAreAdded = true;
             for (Thread consumer : consumers) {
                 consumer.join();
             }
@@ -83,14 +84,15 @@ class MovingStreamsTest {
     /** Waits for entries, and goes on until nothing is left. */
     private void consume(RedisClusterClient redis, String name) {
         int empty = 0;
-        for (int i = 0; adding || empty < STREAMS; i++) {
+        for (int i = 0; empty < STREAMS; i++) {
+            boolean isLastLook = allAreAdded;
             String key = "stream" + i % STREAMS;
             List<Map.Entry<String, List<StreamEntry>>> found = redis.xreadGroup(
                     GROUP,
                     name,
                     XReadGroupParams.xReadGroupParams().count(10).block(20),
                     Map.of(key, StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY));
-            empty = found == null ? empty + 1 : 0;
+            empty = found == null && isLastLook ? empty + 1 : 0;
             if (found != null) {
                 for (StreamEntry entry : found.getFirst().getValue()) {
                     delivered

@@ -37,7 +37,7 @@ class PlannedFailoverTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "1"})
     void clientsAreRedirectedOnceAndSeeNoError(String acks, @TempDir Path home) throws Exception {
-        try (TestCluster cluster = new TestCluster(home, 1, false, "--min-replicas-to-ack", acks)) {
+        try (TestCluster cluster = TestCluster.calm(home, 1, 1, "--min-replicas-to-ack", acks)) {
             whileClientsCount(cluster, () -> {
                 cluster.failOver();
                 cluster.awaitComplete();
@@ -49,7 +49,7 @@ class PlannedFailoverTest {
     /** As torc cluster restart does. */
     @Test
     void aPrimaryThatHandsOverAndEndsAnswersWhoWaits(@TempDir Path home) throws Exception {
-        try (TestCluster cluster = new TestCluster(home, 1, false)) {
+        try (TestCluster cluster = TestCluster.calm(home, 1, 1)) {
             whileClientsCount(cluster, () -> {
                 int primary = cluster.primary();
                 cluster.failOver();
@@ -149,6 +149,7 @@ class PlannedFailoverTest {
                 if (redirects == REDIRECTS_MAX) {
                     noticed.merge("too many redirects", 1, Integer::sum);
                 }
+                open.remove(port).close(); // the node may end before it is asked again
                 port = Integer.parseInt(reply.text().substring(reply.text().lastIndexOf(':') + 1));
             }
         }

@@ -39,7 +39,7 @@ class ProxyFailoverTest {
     @Test
     void aKilledPrimaryIsLatencyAndNoError(@TempDir Path home) throws Exception {
         int kills = Integer.getInteger("torc.proxy.kills", 1);
-        LinkSettings links = new LinkSettings(null, null, false, 1_000, 5_000);
+        LinkSettings links = new LinkSettings(null, null, false, 30_000, 60_000);
         ClientSettings clients = new ClientSettings(Tenants.open(), 100, 0, 60_000, -1, links);
         try (TestCluster cluster = new TestCluster(home, 1, false);
                 ProxyServer proxy = new ProxyServer(

@@ -137,7 +137,7 @@ class RegionFaultsTest {
         TestCluster us = regions.cluster("us");
         long epoch = us.epoch();
         rule.note("us hands a shard over");
-        us.requestFailover(0);
+        us.beginFailover(0);
         stepsUntil("the shard has another primary", () -> us.epoch() > epoch);
     }
 

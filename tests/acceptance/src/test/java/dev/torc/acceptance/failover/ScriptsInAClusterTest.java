@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.clients.PatientJedis;
 import dev.torc.peers.RespConnection;
 import dev.torc.store.Slots;
 import java.io.IOException;
@@ -10,17 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Scripts, functions and users in a cluster whose slots move and whose primaries die. */
 class ScriptsInAClusterTest {
-    private static final int PATIENCE_MS = 60_000;
     private static final int ACCOUNTS = 40;
     private static final String TRANSFER =
             "redis.call('decrby', KEYS[1], ARGV[1]) redis.call('incrby', KEYS[2], ARGV[1]) return redis.call('incr', KEYS[3])";
@@ -53,22 +50,11 @@ class ScriptsInAClusterTest {
         return List.of("{" + i + "}from", "{" + i + "}to", "{" + i + "}count");
     }
 
-    /** A client that does not take a slow answer for a lost one: it would run the script again. */
-    private static RedisClusterClient client(int port) {
-        return RedisClusterClient.builder()
-                .nodes(Set.of(new HostAndPort(TestCluster.HOST, port)))
-                .clientConfig(DefaultJedisClientConfig.builder()
-                        .connectionTimeoutMillis(PATIENCE_MS)
-                        .socketTimeoutMillis(PATIENCE_MS)
-                        .build())
-                .build();
-    }
-
     /** Each script runs once and whole, on one of the two shards. */
     @Test
     void scriptsRunWholeWhileTheirSlotsMove(@TempDir Path home) throws Exception {
         try (GrowingCluster cluster = new GrowingCluster(home, 2, 1);
-                RedisClusterClient redis = client(cluster.port(0))) {
+                RedisClusterClient redis = PatientJedis.cluster(cluster.port(0))) {
             for (int node = 0; node < 2; node++) {
                 awaitAnswer("lib", cluster.port(node), "FUNCTION", "LOAD", "REPLACE", LIBRARY);
             }
@@ -127,7 +113,7 @@ class ScriptsInAClusterTest {
 
     @Test
     void usersAndFunctionsOutliveAPrimary(@TempDir Path home) throws Exception {
-        try (TestCluster cluster = new TestCluster(home, 1, false)) {
+        try (TestCluster cluster = TestCluster.calm(home, 1, 1)) {
             List<Integer> ports = cluster.clientPorts();
             int primary = ask(ports.get(0), "ROLE").contains("master") ? 0 : 1;
             int replica = 1 - primary;

@@ -44,6 +44,18 @@ final class TestCluster implements AutoCloseable {
     /** A machine with two cores that builds something else needs this long for nine seconds' work. */
     private static final int PATIENCE_S = Integer.getInteger("torc.patience", 120);
 
+    /**
+     * The node timeout for tests that expect no error and no unplanned failover. With the default, a process that
+     * stands still for two seconds loses its lease.
+     */
+    static final long CALM_MS = 10_000;
+
+    /** Options of a manager that forms its cluster with {@link #CALM_MS}. */
+    static final List<String> CALM = List.of("--node-timeout", Long.toString(CALM_MS));
+
+    /** The longest session that the managers grant. A request has an unknown outcome if its session ends. */
+    private static final int SESSION_MS = 10_000;
+
     private static final int DISK_MB = 256;
 
     /** How many lines of each log are shown when a cluster does not heal. */
@@ -145,10 +157,29 @@ final class TestCluster implements AutoCloseable {
             adminPorts.add(FreePort.find());
             nodes.add(new TorcJvm(home.resolve(nodeName(i) + ".log"), flags(nodeName(i)), nodeArguments(i)));
         }
-        CoordinationSettings service = new CoordinationSettings(
-                managerServers(), "torc", password, null, CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
-        observer = new ClusterObserver(service, null);
+        observer = observe(managerServers(), password);
         awaitComplete();
+    }
+
+    /** Starts a cluster with the node timeout {@link #CALM_MS}. */
+    static TestCluster calm(Path home, int shards, int replicas, String... settings) throws IOException {
+        return new TestCluster(home, new Shape(1, shards, replicas, false, false), CALM, List.of(settings));
+    }
+
+    /** Returns an observer that waits for managers that stand still. */
+    static ClusterObserver observe(String managers, @Nullable String password) throws IOException {
+        ClusterObserver observer =
+                new ClusterObserver(new CoordinationSettings(managers, "torc", password, null, SESSION_MS), null);
+        observer.waitAtLeast(PATIENCE_S / 2);
+        return observer;
+    }
+
+    /** Returns when all leases have this node timeout. */
+    void useNodeTimeout(long ms) throws IOException {
+        observer.changeNodeTimeout(ms);
+        await("leases run for " + ms + " ms")
+                .until(() -> report().leases().values().stream()
+                        .allMatch(lease -> lease.timing().nodeTimeoutMillis() == ms));
     }
 
     static String nodeName(int node) {
@@ -320,10 +351,15 @@ final class TestCluster implements AutoCloseable {
     }
 
     void failOver(int index) throws IOException {
-        String shard = await("a replica is in sync").ignoreExceptions().until(() -> requestFailover(index), _ -> true);
+        String shard = beginFailover(index);
         assertThat(observer.awaitRequest(shard, TimeUnit.SECONDS.toNanos(PATIENCE_S)))
                 .as("the managers dealt with the request")
                 .isTrue();
+    }
+
+    /** Requests a failover as soon as a replica is in sync. Returns the shard's id. */
+    String beginFailover(int index) {
+        return await("a replica is in sync").ignoreExceptions().until(() -> requestFailover(index), _ -> true);
     }
 
     /** Returns the shard's id. */

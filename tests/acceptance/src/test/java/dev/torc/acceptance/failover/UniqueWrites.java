@@ -18,9 +18,12 @@ import java.util.stream.IntStream;
  * it tries at the next one with the next key, so that no write is ever repeated.
  */
 final class UniqueWrites implements AutoCloseable {
-    /** Longer than a stop that replaces nobody, so that such a one looks like a slow reply. */
-    private static final int TIMEOUT_MS = 3_500;
+    /**
+     * For tests that stop a node for good. Longer than a stop that replaces nobody, so that such a one is a slow reply.
+     */
+    static final int SHORT_TIMEOUT_MS = 3_500;
 
+    private static final int TIMEOUT_MS = 60_000;
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int CONNECTIONS = 4;
     private static final long PAUSE_NS = 2_000_000;
@@ -33,6 +36,7 @@ final class UniqueWrites implements AutoCloseable {
 
     private final String prefix = "w" + RUNS.incrementAndGet() + ":";
     private final List<Integer> ports;
+    private final int timeoutMs;
     private final List<Write> acknowledged = new ArrayList<>();
     private final Map<String, Integer> errors = new TreeMap<>();
     private final List<Thread> threads;
@@ -41,6 +45,12 @@ final class UniqueWrites implements AutoCloseable {
 
     /** Begins to write. */
     UniqueWrites(TestCluster cluster) {
+        this(cluster, TIMEOUT_MS);
+    }
+
+    /** @param timeoutMs a node that is silent for so long is left for the next one */
+    UniqueWrites(TestCluster cluster, int timeoutMs) {
+        this.timeoutMs = timeoutMs;
         ports = cluster.clientPorts();
         threads = IntStream.range(0, CONNECTIONS)
                 .mapToObj(i -> Thread.ofPlatform().name("writes-" + i).start(() -> write(prefix + i + ":")))
@@ -59,7 +69,7 @@ final class UniqueWrites implements AutoCloseable {
                 continue;
             }
             silent[node] = false;
-            try (RespConnection connection = new RespConnection(TestCluster.HOST, ports.get(node), TIMEOUT_MS)) {
+            try (RespConnection connection = new RespConnection(TestCluster.HOST, ports.get(node), timeoutMs)) {
                 RespReply reply;
                 do {
                     LockSupport.parkNanos(PAUSE_NS);

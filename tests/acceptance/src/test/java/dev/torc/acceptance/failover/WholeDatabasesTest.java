@@ -47,7 +47,7 @@ class WholeDatabasesTest {
     @BeforeAll
     static void start() throws IOException {
         String[] settings = {"--cluster-whole-databases", "6", "--notify-keyspace-events", "Egx"};
-        cluster = new TestCluster(home, new TestCluster.Shape(1, 2, 1, false, false), settings);
+        cluster = TestCluster.calm(home, 2, 1, settings);
         proxy = proxy();
     }
 
