@@ -48,10 +48,10 @@ class Program:
         os.unlink(self.log.name)
 
 
-def tool(name, *arguments):
-    """Starts `torc NAME` of the build that is measured."""
+def tool(name, *arguments, before=()):
+    """Starts `torc NAME` of the build that is measured, behind words such as `taskset -c 0`."""
     words = shlex.split(os.environ.get("TORC", "./torc server"))
-    return Program([*words[: words.index("server")], name, *arguments], name)
+    return Program([*before, *words[: words.index("server")], name, *arguments], name)
 
 
 class Writer:
