@@ -17,17 +17,15 @@ final class Duel implements AutoCloseable {
     /** How long a connection must be silent before raw bytes count as answered. */
     private static final int QUIET_MS = 30;
 
-    /** How often the side that has sent less is waited for. */
-    private static final int QUIET_ROUNDS = 30;
-
     private final Side redis;
     private final Side tested;
     private final ReplyRules rules;
+    private long startedMs;
 
     Duel(ServerUnderTest redis, ServerUnderTest tested, Differences differences) {
         this.redis = new Side(redis);
         this.tested = new Side(tested);
-        this.rules = new ReplyRules(differences);
+        this.rules = new ReplyRules(differences, this::lagMs);
     }
 
     /** Step by step; all mismatches, and those of the key space afterwards. */
@@ -42,7 +40,7 @@ final class Duel implements AutoCloseable {
                 case Step.Scan scan -> scan(scan, session, mismatches);
                 case Step.Raw raw -> raw(raw, session, mismatches);
                 case Step.Read read -> read(read, session, mismatches);
-                case Step.Close close -> closeClient(close.client());
+                case Step.Close close -> hangUp(close.client());
                 case Step.Sleep sleep -> sleep(sleep.ms());
             }
         }
@@ -169,6 +167,12 @@ final class Duel implements AutoCloseable {
     private void start() {
         redis.reset();
         tested.reset();
+        startedMs = System.currentTimeMillis();
+    }
+
+    /** Returns the most by which one server may have run a command later than the other: the time of this run. */
+    private long lagMs() {
+        return System.currentTimeMillis() - startedMs;
     }
 
     private void call(Step.Call call, Script.Session session, long nowMs, List<Mismatch> mismatches) {
@@ -185,6 +189,11 @@ final class Duel implements AutoCloseable {
         if (expected.kind() == RespReply.CLOSED || actual.kind() == RespReply.CLOSED) {
             closeClient(step.client());
         }
+    }
+
+    private void hangUp(String name) {
+        redis.hangUp(name);
+        tested.hangUp(name);
     }
 
     private void closeClient(String name) {
@@ -230,7 +239,10 @@ final class Duel implements AutoCloseable {
         tested.awaitTurns();
         String expected = left.readUntilQuiet(QUIET_MS);
         String actual = right.readUntilQuiet(QUIET_MS);
-        for (int i = 0; i < QUIET_ROUNDS && expected.length() != actual.length(); i++) {
+        long end = System.nanoTime() + Side.PATIENCE.toNanos();
+        while (expected.length() != actual.length()
+                && !rules.agreeOnBytes(raw.bytes(), expected, actual)
+                && System.nanoTime() - end < 0) {
             boolean less = actual.length() < expected.length();
             if ((less ? actual : expected).endsWith(RespReply.END.wire())) {
                 break;
@@ -274,7 +286,7 @@ final class Duel implements AutoCloseable {
     }
 
     private void compareKeys(List<Mismatch> mismatches) {
-        mismatches.addAll(KeyspaceDump.of(redis.control()).compare(KeyspaceDump.of(tested.control())));
+        mismatches.addAll(KeyspaceDump.of(redis.control()).compare(KeyspaceDump.of(tested.control()), lagMs()));
     }
 
     @SuppressWarnings("ThreadSleep")

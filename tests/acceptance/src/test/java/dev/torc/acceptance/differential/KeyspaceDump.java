@@ -27,10 +27,10 @@ final class KeyspaceDump {
      * @param expiresAtMs -1 without expiry
      */
     private record Entry(String type, String encoding, String value, long expiresAtMs) {
-        boolean agrees(Entry other) {
+        boolean agrees(Entry other, long lagMs) {
             boolean bothExpire = expiresAtMs >= 0 && other.expiresAtMs >= 0;
             boolean sameExpiry = bothExpire
-                    ? Math.abs(expiresAtMs - other.expiresAtMs) <= EXPIRY_APART_MS
+                    ? Math.abs(expiresAtMs - other.expiresAtMs) <= EXPIRY_APART_MS + lagMs
                     : expiresAtMs == other.expiresAtMs;
             return sameExpiry
                     && type.equals(other.type)
@@ -90,15 +90,19 @@ final class KeyspaceDump {
         }
     }
 
-    /** The keys that differ, {@code this} being Redis's. */
-    List<Mismatch> compare(KeyspaceDump actual) {
+    /**
+     * Returns the keys that differ, {@code this} being Redis's.
+     *
+     * @param lagMs the most by which one server may have run a command later than the other
+     */
+    List<Mismatch> compare(KeyspaceDump actual, long lagMs) {
         List<Mismatch> mismatches = new ArrayList<>();
         TreeSet<String> keys = new TreeSet<>(entries.keySet());
         keys.addAll(actual.entries.keySet());
         for (String key : keys) {
             Entry left = entries.get(key);
             Entry right = actual.entries.get(key);
-            if (left == null || right == null || !left.agrees(right)) {
+            if (left == null || right == null || !left.agrees(right, lagMs)) {
                 mismatches.add(new Mismatch("afterwards, " + key, String.valueOf(left), String.valueOf(right)));
             }
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -46,7 +47,8 @@ final class ReplyRules {
     private final Differences differences;
     private final Map<String, Rule> rules = new HashMap<>();
 
-    ReplyRules(Differences differences) {
+    /** @param lagMs returns the most by which one server may have run a command later than the other */
+    ReplyRules(Differences differences, LongSupplier lagMs) {
         this.differences = differences;
         Rule shape = (_, expected, actual) -> sameShape(expected, actual);
         Rule unordered = (_, expected, actual) -> sameItems(expected, actual);
@@ -71,11 +73,11 @@ final class ReplyRules {
             rules.put(command, shape);
         }
         for (String command : List.of("ttl", "expiretime", "httl", "hexpiretime", "object|idletime")) {
-            rules.put(command, numbersApart(SECONDS_APART));
+            rules.put(command, numbersApart(() -> SECONDS_APART + lagMs.getAsLong() / 1000));
         }
-        rules.put("object|freq", numbersApart(COUNTS_APART));
+        rules.put("object|freq", numbersApart(() -> COUNTS_APART));
         for (String command : List.of("pttl", "pexpiretime", "hpttl", "hpexpiretime")) {
-            rules.put(command, numbersApart(MS_APART));
+            rules.put(command, numbersApart(() -> MS_APART + lagMs.getAsLong()));
         }
         for (String command : List.of(
                 "keys",
@@ -229,13 +231,13 @@ final class ReplyRules {
     }
 
     /** Negative numbers are answers of another kind, and must be equal. */
-    private static Rule numbersApart(long most) {
+    private static Rule numbersApart(LongSupplier most) {
         return (_, expected, actual) -> expected.isAggregate()
                 ? sameNumber(expected, actual)
                         && IntStream.range(0, expected.items().size())
                                 .allMatch(i -> areNear(
-                                        expected.items().get(i), actual.items().get(i), most))
-                : areNear(expected, actual, most);
+                                        expected.items().get(i), actual.items().get(i), most.getAsLong()))
+                : areNear(expected, actual, most.getAsLong());
     }
 
     private static boolean areNear(RespReply expected, RespReply actual, long most) {

@@ -4,6 +4,7 @@ import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * One of the two servers: its clients, and a connection of the harness by which it is put back into its first state.
  */
 final class Side implements AutoCloseable {
+    /** How long a server may take for anything that it is expected to do. */
+    static final Duration PATIENCE = Duration.ofMinutes(1);
+
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{(?:(id|addr|laddr):([a-z])|(now|nowms)([+-]\\d+)?)}");
 
@@ -62,6 +67,16 @@ final class Side implements AutoCloseable {
         }
     }
 
+    /** Closes a client, and waits until the server has noticed it. */
+    void hangUp(String name) {
+        RespConnection connection = clients.get(name);
+        if (connection != null) {
+            String address = " addr=" + connection.localAddress() + " ";
+            closeClient(name);
+            awaitClients(list -> !list.contains(address));
+        }
+    }
+
     RespConnection control() {
         if (control == null) {
             control = connect();
@@ -71,7 +86,7 @@ final class Side implements AutoCloseable {
 
     private RespConnection connect() {
         try {
-            return new RespConnection(server.host(), server.port());
+            return new RespConnection(server.host(), server.port(), (int) PATIENCE.toMillis());
         } catch (IOException e) {
             throw new UncheckedIOException(server.name(), e);
         }
@@ -100,18 +115,19 @@ final class Side implements AutoCloseable {
         requests.add(List.of("CONFIG", "RESETSTAT"));
         requests.add(List.of("SLOWLOG", "RESET"));
         requests.add(List.of("LATENCY", "RESET"));
-        awaitNoClients(connection); // before the statistics are reset: it is counted as often as it has to ask
+        awaitClients(list ->
+                list.lines().count() <= 1); // before the statistics are reset: it is counted as often as it has to ask
         connection.callAll(requests);
     }
 
-    /** The server notices closed connections at its own pace. */
-    private static void awaitNoClients(RespConnection connection) {
-        long end = System.nanoTime() + 5_000_000_000L;
-        while (System.nanoTime() - end < 0) {
-            if (connection.call("CLIENT", "LIST").text().lines().count() <= 1) {
-                return;
+    /** Waits for a reply to CLIENT LIST, because the server notices closed connections at its own pace. */
+    private void awaitClients(Predicate<String> isExpected) {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        String list;
+        while (!isExpected.test(list = control().call("CLIENT", "LIST").text())) {
+            if (System.nanoTime() - end > 0) {
+                throw new AssertionError(server.name() + " keeps a closed client:\n" + list);
             }
-            Thread.onSpinWait();
         }
     }
 
@@ -136,7 +152,7 @@ final class Side implements AutoCloseable {
     /** Waits until the client's command has replied or waits for a key; returns whether it waits. */
     boolean awaitReplyOrBlock(String name, Script.Session session) {
         RespConnection connection = client(name, session);
-        long end = System.nanoTime() + 10_000_000_000L;
+        long end = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() - end < 0) {
             if (connection.hasInput()) {
                 return false;
