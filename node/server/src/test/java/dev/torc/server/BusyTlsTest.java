@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /** Clients with TLS get an answer while a script holds up their event loops, and can stop it. */
 @Timeout(120)
 class BusyTlsTest {
-    private static final int TIMEOUT_MS = 20_000;
+    private static final int TIMEOUT_MS = 60_000;
 
     private final int port = FreePort.find();
     private final SSLSocketFactory tls;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -109,11 +108,7 @@ class ClientEvictionTest {
     void aRequestThatGrowsBeyondTheLimitEndsItsConnection() throws IOException {
         limit("1mb");
         TestClient client = connect("greedy");
-        try {
-            client.send("*2\r\n$3000000\r\n" + "v".repeat(3_000_000));
-        } catch (IOException e) {
-            // closed while sending
-        }
+        client.sendUnlessClosed("*2\r\n$3000000\r\n" + "v".repeat(3_000_000));
         assertThat(client.bytesToTheEnd()).isZero();
         await().until(() -> !isConnected("greedy"));
     }
@@ -122,9 +117,9 @@ class ClientEvictionTest {
     @Test
     void whatGrewJustAfterALookIsFoundByTheNext() throws IOException {
         TestClient client = connect("greedy");
-        byte[] half = ("*2\r\n$1200000\r\n" + "v".repeat(1_200_000)).getBytes(StandardCharsets.ISO_8859_1);
+        String half = "*2\r\n$1200000\r\n" + "v".repeat(1_200_000);
         limit("1mb");
-        client.send(half);
+        client.sendUnlessClosed(half);
         assertThat(client.bytesToTheEnd()).isZero();
     }
 
@@ -185,11 +180,7 @@ class ClientEvictionTest {
             halfway("modest" + i, MB);
         }
         TestClient greedy = connect("greedy");
-        try {
-            greedy.send("*2\r\n$100000000\r\n" + "v".repeat(40 * MB));
-        } catch (IOException e) {
-            // closed while sending
-        }
+        greedy.sendUnlessClosed("*2\r\n$100000000\r\n" + "v".repeat(40 * MB));
         assertThat(greedy.bytesToTheEnd()).isZero();
         assertThat(control.ask("CLIENT LIST")).contains("name=modest0").contains("name=modest3");
     }

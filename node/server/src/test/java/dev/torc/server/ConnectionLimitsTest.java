@@ -21,11 +21,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What ends a connection, or does not: limits of replies, pauses, kills. On both transports where it may differ. */
 @SuppressWarnings("NullAway.Init")
 class ConnectionLimitsTest {
+    private final StandingClock clock = new StandingClock();
     private RunningServer running;
     private TestClient control;
 
     private void start(String... lines) throws IOException {
-        running = new RunningServer(lines);
+        running = new RunningServer(clock, lines);
         control = running.connect();
     }
 
@@ -53,14 +54,13 @@ class ConnectionLimitsTest {
         control.ask("SETRANGE big 99999 x");
         try (TestClient slow = running.connect()) {
             assertThat(slow.ask("CLIENT SETNAME slow")).isEqualTo("+OK");
-            long idle = info("mem_clients_normal");
             slow.send("GET big\r\n".repeat(300));
             await().until(() -> field("slow", "tot-mem") > field("slow", "omem") + 50_000);
             await().until(() -> info("mem_clients_normal") > field("slow", "omem") + 50_000);
             for (int i = 0; i < 300; i++) {
                 assertThat(slow.reply()).hasSize(100_000);
             }
-            await().until(() -> info("mem_clients_normal") == idle);
+            await().until(() -> info("mem_clients_normal") == 2 * Client.OBJECT_BYTES);
             slow.send("GET big\r\n".repeat(300));
             await().until(() -> field("slow", "omem") > 1_000_000);
         }
@@ -69,8 +69,8 @@ class ConnectionLimitsTest {
     }
 
     private long field(String name, String field) throws IOException {
-        Matcher value =
-                Pattern.compile("name=" + name + " [^\n]* " + field + "=(\\d+)").matcher(control.ask("CLIENT LIST"));
+        Matcher value = Pattern.compile("name=" + name + "(?: [^\n]*)? " + field + "=(\\d+)")
+                .matcher(control.ask("CLIENT LIST"));
         assertThat(value.find()).isTrue();
         return Long.parseLong(value.group(1));
     }
@@ -101,7 +101,10 @@ class ConnectionLimitsTest {
             lazy.send("GET big\r\n".repeat(20));
             await().until(() -> info("mem_clients_normal") > 1_000_000);
             assertThat(isConnected("lazy")).isTrue();
-            await().until(() -> !isConnected("lazy"));
+            await().until(() -> {
+                clock.advance(1_001);
+                return !isConnected("lazy");
+            });
         }
     }
 
@@ -209,7 +212,7 @@ class ConnectionLimitsTest {
             half.send(request.substring(1_048_000));
             assertThat(half.reply()).isEqualTo("+OK");
             assertThat(control.ask("CONFIG SET client-query-buffer-limit 1mb")).isEqualTo("+OK");
-            tooLarge.send("*3\r\n$3\r\nSET\r\n$1\r\nd\r\n" + bulk(most + 1));
+            tooLarge.sendUnlessClosed("*3\r\n$3\r\nSET\r\n$1\r\nd\r\n" + bulk(most + 1));
             assertThat(tooLarge.bytesToTheEnd()).isZero();
         }
     }
@@ -227,11 +230,15 @@ class ConnectionLimitsTest {
             assertThat(idle.ask("CLIENT SETNAME idle")).isEqualTo("+OK");
             slow.send("*2\r\n$4\r\nECHO\r\n$10000\r\n");
             int[] sent = {0};
-            await().until(() -> {
-                slow.send("x");
-                sent[0]++;
-                return !isConnected("idle");
-            });
+            for (int second = 0; second < 3; second++) {
+                clock.advance(1_000);
+                await().until(() -> {
+                    slow.send("x");
+                    sent[0]++;
+                    return field("slow", "idle") == 0;
+                });
+            }
+            await().until(() -> !isConnected("idle"));
             slow.send("x".repeat(10_000 - sent[0]) + "\r\n");
             assertThat(slow.reply()).hasSize(10_000);
         }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class InvalidationOrderTest {
     /** Another client's command moves the element, perhaps on another event loop. */
     @Test

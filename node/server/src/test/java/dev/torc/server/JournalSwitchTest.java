@@ -48,7 +48,7 @@ class JournalSwitchTest extends PersistenceFixture {
             client.ask("debug populate 2000 old 100");
             client.ask("config set appendonly no");
             client.ask("debug populate 20000 unlogged 100");
-            client.ask("config set snapshot-max-rate 100kb");
+            client.ask("config set snapshot-max-rate 10kb");
             assertThat(client.ask("config set appendonly yes")).isEqualTo("+OK");
             client.ask("set new 1");
             awaitInfo(client, "aof_pending_bio_fsync", "0");
@@ -83,7 +83,7 @@ class JournalSwitchTest extends PersistenceFixture {
         try (RunningServer server = start(JOURNAL);
                 TestClient client = server.connect()) {
             client.ask("debug populate 20000 key 100");
-            client.ask("config set snapshot-max-rate 100kb");
+            client.ask("config set snapshot-max-rate 10kb");
             client.ask("bgrewriteaof");
             awaitWalk(client);
             assertThat(client.ask("config set appendonly no")).isEqualTo("+OK");
@@ -109,8 +109,7 @@ class JournalSwitchTest extends PersistenceFixture {
             client.ask("set key value");
             assertThat(client.ask("config set appendonly yes")).isEqualTo("+OK");
             awaitInfo(client, "aof_last_bgrewrite_status", "err");
-            Files.delete(obstacle);
-            Files.delete(obstacle.getParent());
+            Files.move(obstacle.getParent(), directory.resolve("removed"));
             awaitInfo(client, "aof_last_bgrewrite_status", "ok");
         }
         try (RunningServer server = start(JOURNAL);

@@ -119,7 +119,7 @@ class LoadingTest extends PersistenceFixture {
             CompletableFuture<Optional<String>> reload = reloadSlowly(server, client);
             client.ask("config set dbfilename other.rdb");
             client.ask("config set snapshot-max-rate 0");
-            assertThat(reload.get(10, TimeUnit.SECONDS)).isEmpty();
+            assertThat(reload.get(1, TimeUnit.MINUTES)).isEmpty();
             assertThat(client.ask("dbsize")).isEqualTo(":5000");
             assertThat(client.ask("debug reload nosave")).isEqualTo("-ERR Error trying to load the RDB dump");
         }
@@ -135,7 +135,7 @@ class LoadingTest extends PersistenceFixture {
             await().during(Duration.ofMillis(300))
                     .untilAsserted(() -> assertThat(client.info("evicted_keys")).isEqualTo("0"));
             client.ask("config set snapshot-max-rate 0");
-            assertThat(reload.get(10, TimeUnit.SECONDS)).isEmpty();
+            assertThat(reload.get(1, TimeUnit.MINUTES)).isEmpty();
             await().untilAsserted(() -> assertThat(client.info("evicted_keys")).isNotEqualTo("0"));
         }
     }

@@ -58,20 +58,22 @@ class RestartTest extends PersistenceFixture {
 
     @Test
     void aSnapshotIsLoadedWithoutAJournal() throws IOException {
+        StandingClock clock = new StandingClock();
         String digest;
-        try (RunningServer server = start(SNAPSHOT);
+        try (RunningServer server = new RunningServer(directory, clock, SNAPSHOT);
                 TestClient client = server.connect()) {
             client.ask("debug populate 5000 key 40");
             client.ask("setex volatile 1000 1");
-            client.ask("set past 1 px 3000"); // long enough for SAVE and the digest on a busy machine
+            client.ask("set past 1 px 3000");
             assertThat(client.ask("save")).isEqualTo("+OK");
             assertThat(client.info("rdb_changes_since_last_save")).isEqualTo("0");
             digest = client.ask("debug digest");
             client.ask("set unsaved 1");
             assertThat(client.info("rdb_changes_since_last_save")).isEqualTo("1");
+            clock.advance(4_000);
             await().untilAsserted(() -> assertThat(client.ask("exists past")).isEqualTo(":0"));
         }
-        try (RunningServer server = start(SNAPSHOT);
+        try (RunningServer server = new RunningServer(directory, clock, SNAPSHOT);
                 TestClient client = server.connect()) {
             assertThat(client.ask("exists unsaved past")).isEqualTo(":0");
             assertThat(client.ask("dbsize")).isEqualTo(":5001");
@@ -144,16 +146,17 @@ class RestartTest extends PersistenceFixture {
     }
 
     @Test
-    void aPersistedKeyOutlivesTheExpiryThatTheBaseHas() throws Exception {
-        try (RunningServer server = start(JOURNAL);
+    void aPersistedKeyOutlivesTheExpiryThatTheBaseHas() throws IOException {
+        StandingClock clock = new StandingClock();
+        try (RunningServer server = new RunningServer(directory, clock, JOURNAL);
                 TestClient client = server.connect()) {
             client.ask("set key value px 1500");
             client.ask("bgrewriteaof");
             awaitInfo(client, "aof_rewrite_in_progress", "0");
             client.ask("persist key");
         }
-        Thread.sleep(1600);
-        try (RunningServer server = start(JOURNAL);
+        clock.advance(3_000);
+        try (RunningServer server = new RunningServer(directory, clock, JOURNAL);
                 TestClient client = server.connect()) {
             assertThat(client.ask("get key")).isEqualTo("value");
         }

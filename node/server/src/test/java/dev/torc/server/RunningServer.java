@@ -17,7 +17,11 @@ public final class RunningServer implements AutoCloseable {
      * @param lines of redis.conf
      */
     public RunningServer(String... lines) throws IOException {
-        this(Path.of(System.getProperty("java.io.tmpdir")), TorcServer.Surroundings.none(), lines);
+        this(TorcServer.Surroundings.none(), lines);
+    }
+
+    public RunningServer(TorcServer.Surroundings surroundings, String... lines) throws IOException {
+        this(Path.of(System.getProperty("java.io.tmpdir")), surroundings, lines);
     }
 
     /** Starts a server with a directory. It writes files only if the lines have {@code save} or {@code appendonly}. */

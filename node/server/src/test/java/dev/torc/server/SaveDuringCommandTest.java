@@ -3,9 +3,11 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.torc.commands.call.ServerState;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -14,23 +16,27 @@ import org.junit.jupiter.api.Timeout;
 class SaveDuringCommandTest extends PersistenceFixture {
     @Test
     void aSaveGetsOnWhileTheOnlyLoopIsInALongCommand() throws Exception {
-        String slow = "snapshot-max-rate 5mb"; // so that most of 11 MB is still to be copied when the loop is busy
-        try (RunningServer server = start(SNAPSHOT, "event-loops 1", slow);
+        try (RunningServer server = start(SNAPSHOT, "event-loops 1", "snapshot-max-rate 10kb");
                 TestClient client = server.connect()) {
             client.ask("debug populate 100000 key 100");
             assertThat(client.ask("bgsave")).startsWith("+");
-            Thread busy = Thread.ofPlatform().start(() -> ask(client, "debug sleep 4"));
-            await().until(() -> Files.exists(directory.resolve("dump.rdb")));
-            assertThat(busy.isAlive()).isTrue();
-            busy.join();
-        }
-    }
-
-    private static void ask(TestClient client, String command) {
-        try {
-            client.ask(command);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            ServerState state = server.server().state();
+            CompletableFuture<Boolean> busy = new CompletableFuture<>();
+            CompletableFuture<Boolean> over = new CompletableFuture<>();
+            state.clients().all().iterator().next().connection().onLoop(() -> {
+                busy.complete(true);
+                over.join();
+            });
+            try {
+                busy.get();
+                Path dump = directory.resolve("dump.rdb");
+                assertThat(dump).doesNotExist();
+                assertThat(state.settings().set(List.of("snapshot-max-rate", "0"), true))
+                        .isNull();
+                await().until(() -> Files.exists(dump));
+            } finally {
+                over.complete(true);
+            }
         }
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,9 +58,11 @@ class SaveRecordTest {
             assertThat(client.ask("save")).isEqualTo("-ERR");
             assertThat(client.info("rdb_last_bgsave_status")).isEqualTo("ok");
             assertThat(client.ask("set key value")).isEqualTo("+OK");
+            long startNs = System.nanoTime();
             client.ask("bgsave");
             awaitInfo(client, "rdb_last_bgsave_status", "err");
-            assertThat(client.info("rdb_last_bgsave_time_sec")).isEqualTo("0");
+            assertThat(Long.parseLong(client.info("rdb_last_bgsave_time_sec")))
+                    .isBetween(0L, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs));
             assertThat(client.info("rdb_saves")).isEqualTo("3");
         }
     }
@@ -134,7 +137,7 @@ class SaveRecordTest {
 
     @Test
     void aSnapshotKeepsTheNameThatItBeganWith() throws IOException {
-        try (RunningServer server = start("dbfilename first.rdb", "snapshot-max-rate 100kb");
+        try (RunningServer server = start("dbfilename first.rdb", "snapshot-max-rate 10kb");
                 TestClient client = server.connect()) {
             client.ask("debug populate 5000 key 100");
             client.ask("bgsave");

@@ -29,7 +29,7 @@ class SavesTest extends PersistenceFixture {
 
     @Test
     void backgroundSavesAnswerAsRedisDoes() throws IOException {
-        try (RunningServer server = start(SNAPSHOT, "snapshot-max-rate 1mb");
+        try (RunningServer server = start(SNAPSHOT, "snapshot-max-rate 10kb");
                 TestClient client = server.connect()) {
             client.ask("debug populate 20000 key 100");
             long before = Long.parseLong(client.ask("lastsave").substring(1));
@@ -74,7 +74,7 @@ class SavesTest extends PersistenceFixture {
     void aSnapshotKeepsToItsRateUntilThatChanges() throws IOException {
         try (RunningServer server = start(SNAPSHOT, "snapshot-max-rate 10kb");
                 TestClient client = server.connect()) {
-            client.ask("debug populate 5000 key 10"); // some 100 KB
+            client.ask("debug populate 20000 key 10"); // some 400 KB
             client.ask("bgsave");
             await().during(Duration.ofSeconds(1))
                     .untilAsserted(() ->
@@ -188,7 +188,7 @@ class SavesTest extends PersistenceFixture {
 
     @Test
     void flushallEndsASnapshotInTheBackground() throws IOException {
-        try (RunningServer server = start(SNAPSHOT, "snapshot-max-rate 100kb");
+        try (RunningServer server = start(SNAPSHOT, "snapshot-max-rate 10kb");
                 TestClient client = server.connect()) {
             client.ask("debug populate 20000 key 100");
             client.ask("bgsave");

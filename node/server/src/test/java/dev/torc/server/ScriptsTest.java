@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.peers.RedisServer;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -151,8 +153,10 @@ class ScriptsTest extends PersistenceFixture {
         try (RunningServer server = new RunningServer("busy-reply-threshold 50");
                 TestClient runner = server.connect();
                 TestClient other = server.connect()) {
-            runner.send("eval \"redis.call('set','a',1) local t=os.clock()"
-                    + " while os.clock()-t<4 do end return 'done'\" 0\r\n");
+            // The script goes on for a while after the server has refused to kill it.
+            runner.send("eval \"redis.call('set','a',1)"
+                    + " repeat until redis.call('info','errorstats'):find('UNKILLABLE')"
+                    + " for i=1,1e6 do end return 'done'\" 0\r\n");
             awaitBusy(other);
             assertThat(other.ask("script kill")).startsWith("-UNKILLABLE");
             assertThat(runner.reply()).isEqualTo("done");
@@ -218,13 +222,9 @@ class ScriptsTest extends PersistenceFixture {
         }
     }
 
-    private static void awaitBusy(TestClient client) throws IOException {
-        for (int i = 0; i < 100_000; i++) {
-            if (client.ask("ping").startsWith("-BUSY")) {
-                return;
-            }
-        }
-        throw new AssertionError("the server never says BUSY");
+    private static void awaitBusy(TestClient client) {
+        await().pollInterval(Duration.ofMillis(1))
+                .until(() -> client.ask("ping").startsWith("-BUSY"));
     }
 
     @Test

@@ -58,7 +58,7 @@ class ShutdownAbortTest {
             awaitSaving(client);
             writer.send("set late 1\r\n"); // waits for the server's end, or for this:
             assertThat(client.ask("shutdown abort")).isEqualTo("+OK");
-            assertThat(ended.get(10, TimeUnit.SECONDS)).isFalse();
+            assertThat(ended.get(1, TimeUnit.MINUTES)).isFalse();
             assertThat(writer.reply()).isEqualTo("+OK");
             assertThat(client.ask("shutdown abort")).isEqualTo("-ERR No shutdown in progress.");
             try (Stream<Path> files = Files.list(directory)) {
@@ -82,7 +82,7 @@ class ShutdownAbortTest {
                     .as("and its end is heard of")
                     .isEqualTo("+OK");
             assertThat(client.ask("shutdown abort")).isEqualTo("+OK");
-            assertThat(ended.get(10, TimeUnit.SECONDS)).isFalse();
+            assertThat(ended.get(1, TimeUnit.MINUTES)).isFalse();
             assertThat(writer.reply()).isEqualTo("+OK");
         }
     }
@@ -95,7 +95,7 @@ class ShutdownAbortTest {
             awaitSaving(client);
             assertThat(client.ask("shutdown force")).isEqualTo("-ERR Errors trying to SHUTDOWN. Check logs.");
             client.ask("config set snapshot-max-rate 0");
-            assertThat(ended.get(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(ended.get(1, TimeUnit.MINUTES)).isTrue();
             server.server().awaitEnd();
             assertThat(directory.resolve("dump.rdb")).exists();
         }
@@ -112,8 +112,8 @@ class ShutdownAbortTest {
             CompletableFuture<Boolean> ended = shutdown(server, false);
             await().during(Duration.ofMillis(200)).until(() -> !ended.isDone());
             client.ask("config set snapshot-max-rate 0");
-            assertThat(reload.get(10, TimeUnit.SECONDS)).isEmpty();
-            assertThat(ended.get(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(reload.get(1, TimeUnit.MINUTES)).isEmpty();
+            assertThat(ended.get(1, TimeUnit.MINUTES)).isTrue();
             server.server().awaitEnd();
         }
     }

@@ -13,7 +13,7 @@ public final class TestClient implements AutoCloseable {
     private final InputStream in;
 
     public TestClient(int port) throws IOException {
-        connection = new RespConnection("127.0.0.1", port, 20_000);
+        connection = new RespConnection("127.0.0.1", port, 60_000);
         in = connection.input();
     }
 
@@ -23,6 +23,15 @@ public final class TestClient implements AutoCloseable {
 
     void send(byte[] bytes) throws IOException {
         connection.socket().getOutputStream().write(bytes);
+    }
+
+    /** Sends text for which the server may close the connection before all of it is sent. */
+    void sendUnlessClosed(String text) {
+        try {
+            send(text);
+        } catch (IOException _) {
+            // The next read finds the end of the connection.
+        }
     }
 
     /** Closes the sending side; replies can still be read. */

@@ -24,7 +24,7 @@ class UsesOfKeysTest {
 
     @Test
     void theDefaultPolicyAnswersWhoAsksForIdleTimes() throws IOException {
-        try (RunningServer server = new RunningServer("maxmemory-policy allkeys-tinylfu");
+        try (RunningServer server = new RunningServer(new StandingClock(), "maxmemory-policy allkeys-tinylfu");
                 TestClient client = server.connect()) {
             client.ask("SET key value");
             assertThat(client.ask("OBJECT IDLETIME key")).isEqualTo(":0");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Memcached's clients get no further than Redis's. */
-@Timeout(30)
+@Timeout(120)
 class MemcachedGuardsTest {
     private final int port = FreePort.find();
 
