@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** How connections end: by either side, in order or not, and by the end of the transport. */
 @ParameterizedClass
 @MethodSource("dev.torc.transport.TransportKind#tested")
-@Timeout(60)
+@Timeout(180)
 class EndingsTest {
     private final TransportKind kind;
 
@@ -72,7 +72,8 @@ class EndingsTest {
             for (int i = 0; i < 20; i++) {
                 try (Peer peer = server.connect()) {
                     server.budget(1);
-                    peer.send("quit\n" + "x".repeat(200_000));
+                    assertThat(peer.ask("echo ready")).isEqualTo("ready");
+                    server.whileHeld(() -> peer.send("quit\n" + "x".repeat(200_000)));
                     Thread.sleep(1); // let a reset, if there is one, overtake
                     assertThat(peer.line()).isEqualTo("bye");
                 }

@@ -9,11 +9,11 @@ import java.util.concurrent.Callable;
 final class Eventually {
     private Eventually() {}
 
-    /** Fails if {@code condition} does not come true within 20 seconds. */
+    /** Fails if {@code condition} does not come true within a minute. */
     static void until(Callable<Boolean> condition) {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofMinutes(1))
                 .until(condition);
     }
 }

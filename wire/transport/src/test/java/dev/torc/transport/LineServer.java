@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -108,6 +109,27 @@ final class LineServer implements AutoCloseable {
 
     Peer connect(Listener listener) throws IOException {
         return Peer.connect(listener);
+    }
+
+    /** What clients do. */
+    interface Sending {
+        void run() throws IOException;
+    }
+
+    /** Holds the first loop up while clients send, so that it finds all their bytes at once. */
+    void whileHeld(Sending sending) throws IOException {
+        CompletableFuture<Boolean> held = new CompletableFuture<>();
+        CompletableFuture<Boolean> sent = new CompletableFuture<>();
+        transport.loops().getFirst().execute(() -> {
+            held.complete(true);
+            sent.join();
+        });
+        held.join();
+        try {
+            sending.run();
+        } finally {
+            sent.complete(true);
+        }
     }
 
     /** Fails if the transport has broken the contract up to now. */

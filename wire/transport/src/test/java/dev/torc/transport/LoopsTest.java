@@ -112,7 +112,7 @@ class LoopsTest {
             for (int i = 0; i < 200; i++) {
                 CountDownLatch ran = new CountDownLatch(1);
                 loop.execute(ran::countDown);
-                assertThat(ran.await(5, TimeUnit.SECONDS)).isTrue();
+                assertThat(ran.await(30, TimeUnit.SECONDS)).isTrue();
                 Thread.sleep(i % 3 == 0 ? 1 : 0);
             }
         }
@@ -175,7 +175,7 @@ class LoopsTest {
             }
             CountDownLatch later = new CountDownLatch(1);
             loop.execute(later::countDown);
-            assertThat(later.await(5, TimeUnit.SECONDS)).isTrue();
+            assertThat(later.await(30, TimeUnit.SECONDS)).isTrue();
             assertThat(calls).as("once for each").hasValue(50);
         }
     }

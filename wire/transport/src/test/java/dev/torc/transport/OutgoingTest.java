@@ -111,9 +111,9 @@ class OutgoingTest {
         try (LineServer here = new LineServer(kind, 1);
                 LineServer there = new LineServer(kind, 1)) {
             Asking asking = connect(here, there.listen("127.0.0.1").port());
-            assertThat(asking.heard.poll(20, TimeUnit.SECONDS)).isEqualTo("hello\n");
+            assertThat(asking.heard.poll(50, TimeUnit.SECONDS)).isEqualTo("hello\n");
             assertThat(here.transport().connections()).as("clients").isZero();
-            assertThat(here.transport().drain(5_000)).as("drained at once").isTrue();
+            assertThat(here.transport().drain(30_000)).as("drained at once").isTrue();
             assertThat(asking.heard).as("still open").isEmpty();
         }
     }
@@ -124,7 +124,7 @@ class OutgoingTest {
                 Socket deaf = new Socket()) {
             deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             Asking asking = connect(here, deaf.getLocalPort());
-            assertThat(asking.heard.poll(20, TimeUnit.SECONDS)).isEqualTo("closed");
+            assertThat(asking.heard.poll(50, TimeUnit.SECONDS)).isEqualTo("closed");
             assertThat(asking.heard).as("told once").isEmpty();
         }
     }

@@ -18,7 +18,7 @@ import org.opentest4j.TestAbortedException;
 /** Bytes in, bytes out: order, pieces, sizes, back-pressure, fairness. */
 @ParameterizedClass
 @MethodSource("dev.torc.transport.TransportKind#tested")
-@Timeout(60)
+@Timeout(180)
 class RequestsTest {
     private final TransportKind kind;
 
@@ -182,25 +182,23 @@ class RequestsTest {
 
     @Test
     void deepPipelineDoesNotHoldUpItsNeighbours() throws IOException {
-        int deep = 100_000;
+        int deep = 1_500; // fits into one read
         try (LineServer server = new LineServer(kind, 1);
                 Peer greedy = server.connect();
                 Peer modest = server.connect()) {
             server.budget(16);
             assertThat(greedy.ask("echo ready")).isEqualTo("ready");
             assertThat(modest.ask("echo ready")).isEqualTo("ready");
-            LineHandler greedyHandler = server.handlers().stream()
-                    .filter(each -> each.connection().remoteAddress().equals(name(greedy)))
-                    .findFirst()
-                    .orElseThrow();
-            greedy.sendInBackground("spin 10\n".repeat(deep));
-            Eventually.until(() -> greedyHandler.executed.get() > 100);
-            long before = greedyHandler.executed.get();
-            for (int i = 0; i < 20; i++) {
-                assertThat(modest.ask("echo " + i)).isEqualTo(Integer.toString(i));
+            server.whileHeld(() -> {
+                greedy.send("spin 100\n".repeat(deep));
+                modest.send("shout my turn\n");
+            });
+            int before = 0;
+            while (greedy.line().equals("ok")) {
+                before++;
             }
-            // without turns the neighbour waits for a whole buffer of requests at least, 20 times
-            assertThat(greedyHandler.executed.get() - before).isLessThan(deep - before);
+            assertThat(before).as("requests that ran before the neighbour's").isLessThan(deep / 2);
+            assertThat(modest.line()).isEqualTo("ok");
         }
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,9 +23,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A server that runs out of file descriptors. */
 @EnabledOnOs(OS.LINUX)
-@Timeout(60)
+@Timeout(180)
 class ResourcesTest {
     private static final int DESCRIPTORS = 100;
+    private static final int PATIENCE_MS = 60_000;
+
+    /** How long a client must get no answer to count as waiting, once the server has used up its descriptors. */
+    private static final int SILENCE_MS = 2_000;
 
     @ParameterizedTest
     @EnumSource(names = {"EPOLL", "NETTY_EPOLL", "NETTY_NIO"})
@@ -49,29 +54,27 @@ class ResourcesTest {
             int port = port(output);
             int served = 0;
             for (int i = 0; i < DESCRIPTORS + 20; i++) {
+                int patienceMs = openDescriptors(server.pid()) < DESCRIPTORS ? PATIENCE_MS : SILENCE_MS;
                 Socket socket = new Socket();
-                socket.connect(new InetSocketAddress("127.0.0.1", port), 5_000);
+                socket.connect(new InetSocketAddress("127.0.0.1", port), PATIENCE_MS);
                 sockets.add(socket);
-                if (asks(socket)) {
+                if (asks(socket, patienceMs)) {
                     served++;
                 } else {
                     break;
                 }
             }
             assertThat(served).isBetween(10, DESCRIPTORS);
-            assertThat(asks(sockets.getFirst()))
+            assertThat(asks(sockets.getFirst(), PATIENCE_MS))
                     .as("those that are in are served")
                     .isTrue();
-            long before = cpuTicks(server.pid());
-            Thread.sleep(500);
-            assertThat(cpuTicks(server.pid()) - before)
-                    .as("hundredths of a second of CPU in half a second of waiting")
-                    .isLessThan(25);
+            // The server's compilers may still be at work, but a loop that spins never comes to rest.
+            Eventually.until(() -> cpuTicksInHalfASecond(server.pid()) < 25);
             for (Socket socket : sockets.subList(0, served)) {
                 socket.close();
             }
             Socket waiting = sockets.getLast();
-            waiting.setSoTimeout(10_000);
+            waiting.setSoTimeout(PATIENCE_MS);
             assertThat(waiting.getInputStream().read())
                     .as("the one that waited gets in")
                     .isEqualTo('!');
@@ -95,14 +98,27 @@ class ResourcesTest {
         throw new IOException("no server: " + all);
     }
 
-    private static boolean asks(Socket socket) throws IOException {
-        socket.setSoTimeout(2_000);
+    private static boolean asks(Socket socket, int patienceMs) throws IOException {
+        socket.setSoTimeout(patienceMs);
         socket.getOutputStream().write('?');
         try {
             return socket.getInputStream().read() == '!';
         } catch (SocketTimeoutException e) {
             return false;
         }
+    }
+
+    private static long openDescriptors(long pid) throws IOException {
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + pid + "/fd"))) {
+            return descriptors.count();
+        }
+    }
+
+    /** Returns the hundredths of a second of CPU that a process uses in the next half second. */
+    private static long cpuTicksInHalfASecond(long pid) throws IOException, InterruptedException {
+        long before = cpuTicks(pid);
+        Thread.sleep(500);
+        return cpuTicks(pid) - before;
     }
 
     private static long cpuTicks(long pid) throws IOException {

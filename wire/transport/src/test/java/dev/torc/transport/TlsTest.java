@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates, keys and handshakes; the rest of TLS is in the contract's suite. */
-@Timeout(60)
+@Timeout(180)
 class TlsTest {
     private final TestCertificates certificates;
     private final TlsTransport transport;

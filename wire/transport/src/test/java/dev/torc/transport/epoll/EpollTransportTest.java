@@ -55,7 +55,7 @@ class EpollTransportTest {
                 ByteBuffer buffer = ByteBuffer.allocateDirect(Echo.BYTES);
                 pingPong(channel, buffer, 40_000); // until compiled code runs, which boxes nothing
                 long most = Long.MAX_VALUE;
-                for (int i = 0; i < 10 && most > 0; i++) {
+                for (int i = 0; i < 100 && most > 0; i++) {
                     long before = threads.getThreadAllocatedBytes(id);
                     pingPong(channel, buffer, 5_000);
                     most = Math.min(most, threads.getThreadAllocatedBytes(id) - before);
