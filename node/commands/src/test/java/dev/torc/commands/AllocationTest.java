@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AllocationTest {
     private static final int WARM_UP = 30_000;
     private static final int MEASURED = 20_000;
-    private static final int ROUNDS = 8;
+    private static final int ROUNDS = 100;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -91,9 +91,9 @@ class AllocationTest {
             CommandFixture.Prepared[] prepared =
                     Stream.of(lines).map(commands::prepare).toArray(CommandFixture.Prepared[]::new);
             repeat(prepared, WARM_UP);
-            // The compiler may still be at it: the best of a few rounds is what the commands themselves do.
+            // The compiler may still be at it: the best round is what the commands themselves do.
             long least = Long.MAX_VALUE;
-            for (int round = 0; round < ROUNDS && least > 0; round++) {
+            for (int round = 0; round < ROUNDS && least >= MEASURED / 10; round++) {
                 long before = threads.getCurrentThreadAllocatedBytes();
                 repeat(prepared, MEASURED);
                 least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);

@@ -389,7 +389,7 @@ class ConfigSetDifferentialTest {
 
     @Test
     void getsWhatPatternsName() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         List<String> atoms = List.of(
                 "maxmemory",

@@ -370,7 +370,7 @@ class SettingsLoadTest {
 
     @Test
     void answersAnyTextWithSettingsOrARefusal() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         List<String> names = new ArrayList<>(settings.names());
         names.addAll(

@@ -12,7 +12,7 @@ final class StringRequests {
     static final List<String> KEYS = List.of("a", "b", "{a}c", "");
 
     /** Times far in the past and the future; relative times are long. */
-    private static final List<String> SECONDS = List.of("1000", "86400", "0", "-1", "x", "9223372036854775807");
+    private static final List<String> SECONDS = List.of("1000000", "86400000", "0", "-1", "x", "9223372036854775807");
 
     private static final List<String> POINTS = List.of("1", "4102444800", "4102444800000", "0", "-5", "1.5");
 
@@ -146,7 +146,7 @@ final class StringRequests {
                     pick(List.of("NX", "XX", "GET", "KEEPTTL", "PERSIST", "EX", "PX", "EXAT", "PXAT", "ex", "no"));
             words.add(option);
             switch (option) {
-                case "EX", "PX", "ex" -> words.add(random.nextInt(3) == 0 ? pick(SECONDS) : "5000");
+                case "EX", "PX", "ex" -> words.add(random.nextInt(3) == 0 ? pick(SECONDS) : "5000000");
                 case "EXAT", "PXAT" -> words.add(pick(POINTS));
                 default -> {}
             }

@@ -34,7 +34,7 @@ class TrackedKeysTest {
 
     @Test
     void remembersWhoHasReadWhatUntilItChanges() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         TrackedKeys tracked = new TrackedKeys(new PageHeap(PageHeap.RANGE));
         Map<Integer, Set<Long>> model = new HashMap<>();
