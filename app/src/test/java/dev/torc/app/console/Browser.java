@@ -160,16 +160,19 @@ public final class Browser implements AutoCloseable {
 
     /** Waits for an element, and clicks it. */
     public void click(String selector) throws Exception {
-        until("document.querySelector(" + quoted(selector) + ")");
-        evaluate("document.querySelector(" + quoted(selector) + ").click()");
+        clickFound("document.querySelector(" + quoted(selector) + ")");
+    }
+
+    /** Finds and clicks in one step, because the page may replace the element between two steps. */
+    private void clickFound(String element) {
+        until("(found => found && (found.click(), true))(" + element + ")");
     }
 
     /** Clicks the button with this text, and waits for it before. */
     public void press(String text) throws Exception {
         String button =
                 "[...document.querySelectorAll('button')].findLast(b => b.textContent.trim() === " + quoted(text) + ")";
-        until(button);
-        evaluate(button + ".click()");
+        clickFound(button);
     }
 
     /** Types into a field as a user does, in place of what it holds. */
@@ -219,6 +222,7 @@ public final class Browser implements AutoCloseable {
     @Override
     public void close() throws IOException {
         socket.abort();
+        List<ProcessHandle> children = process.descendants().toList();
         process.destroy();
         try {
             if (!process.waitFor(20, TimeUnit.SECONDS)) {
@@ -227,6 +231,8 @@ public final class Browser implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        // A child that outlives Chromium would write into the profile while the test deletes it.
+        children.forEach(ProcessHandle::destroyForcibly);
         http.close();
     }
 }

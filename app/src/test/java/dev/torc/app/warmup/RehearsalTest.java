@@ -1,6 +1,7 @@
 package dev.torc.app.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.server.info.Totals;
@@ -9,6 +10,7 @@ import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.settings.Settings;
 import dev.torc.transport.TestCertificates;
+import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,15 +47,19 @@ class RehearsalTest {
                     .extracting(CommandSpec::fullName)
                     .as("commands that never succeeded")
                     .isEmpty();
-            List<String> info = client.call("INFO", "everything").text().lines().toList();
-            assertThat(info)
+            // Keys expire, and a replica gets its copy, on other threads.
+            await().untilAsserted(() -> assertThat(info(client))
                     .filteredOn(line -> line.matches("(evicted_keys|expired_keys|rdb_saves|sync_full):.*"))
                     .hasSize(4)
-                    .noneMatch(line -> line.endsWith(":0"));
-            assertThat(info)
+                    .noneMatch(line -> line.endsWith(":0")));
+            assertThat(info(client))
                     .filteredOn(line -> line.startsWith("errorstat_NOPERM"))
                     .isEmpty();
         }
+    }
+
+    private static List<String> info(RespClient client) throws IOException {
+        return client.call("INFO", "everything").text().lines().toList();
     }
 
     @Test
