@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -95,7 +96,8 @@ public final class Restore {
             Watch watch = new Watch(client);
             Definitions definitions = new Definitions(client, losses);
             definitions.carryLibraries(ShardNotes.libraries(notes), true, false);
-            Map<String, Marks> marks = marks(notes);
+            Map<String, Marks> marks = new TreeMap<>(marks(notes));
+            followedDatabases(client).forEach(source -> marks.putIfAbsent(source, Marks.NONE));
             if (!marks.isEmpty()) {
                 changeMarks(client, remarks, "REGION FRESH may have vouched for old values", Restore::beginRestore);
             }
@@ -137,6 +139,16 @@ public final class Restore {
         return MarkNotes.lowest(ofFiles);
     }
 
+    /** Returns the databases that the target follows. A backup without marks of one may have any of its old values. */
+    private static List<String> followedDatabases(ClusterClient client) throws IOException {
+        String field = "source_database_";
+        return client.atAll(node -> node.info("regions").fields().keySet()).stream()
+                .flatMap(Set::stream)
+                .filter(name -> name.startsWith(field))
+                .map(name -> "database:" + name.substring(field.length()))
+                .toList();
+    }
+
     /** Keeps a shard from vouching for its values until {@link #lowerMarks}, also if the restore breaks off. */
     private static RespValue beginRestore(NodeClient node) throws IOException {
         String token = node.ask("REGION", "MARKS", Marks.RESTORE).item(0).text();
@@ -163,7 +175,7 @@ public final class Restore {
             changeMarks(
                     client,
                     remarks,
-                    "Values that region " + source.getKey() + " has changed since the backup stay old",
+                    "Values that " + source.getKey() + " has changed since the backup stay old",
                     node -> node.ask("REGION", "MARKS", source.getKey(), "LOWER", source.getValue()));
         }
         if (!marks.isEmpty()) {

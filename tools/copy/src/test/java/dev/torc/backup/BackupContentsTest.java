@@ -296,6 +296,21 @@ class BackupContentsTest {
         }
     }
 
+    @Test
+    void theTargetHasHeardNothingOfADatabaseThatTheBackupDidNotFollow() throws IOException {
+        run(source, "SET k old");
+        backUp();
+        try (NodeClient node = ACCESS.connect(target)) {
+            String token = node.call("REGION", "MARKS", "database:shop").item(0).text();
+            node.call("REGION", "MARKS", "database:shop", "RAISE", token, "log 1 0:10:" + System.currentTimeMillis());
+
+            assertThat(restore().exitCode()).isZero();
+
+            assertThat(node.call("REGION", "MARKS", "database:shop").item(2).text())
+                    .isEqualTo("log 1 0:0:0");
+        }
+    }
+
     /** Returns the first word of the source's reply to REGION FRESH. */
     private String freshness() throws IOException {
         try (NodeClient node = ACCESS.connect(source)) {

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 final class CacheInvalidator {
     private static final int NAMES_A_COMMAND = 1_000;
     private static final long ROOM_PAUSE_MS = 100;
+    private static final long COMPLAIN_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** As the last word of INVALIDATE TAG, this tag would also be an option. */
     private static final String OPTION = "regions";
@@ -31,6 +32,8 @@ final class CacheInvalidator {
 
     /** Whether a pattern may be walking. At first it may be an earlier follower's. */
     private boolean mayWalk = true;
+
+    private long idleNs = System.nanoTime();
 
     CacheInvalidator(ClusterClient client, List<Rule> rules, FollowStatus status) {
         this.client = client;
@@ -85,8 +88,12 @@ final class CacheInvalidator {
 
     /** Whether a primary is still deleting the keys of a table. Until it is done, its replicas show old values. */
     boolean isWalking() throws IOException {
-        if (mayWalk) {
-            mayWalk = client.atAll(this::isWalking).contains(true);
+        mayWalk = mayWalk && client.atAll(this::isWalking).contains(true);
+        if (!mayWalk) {
+            idleNs = System.nanoTime();
+        } else if (System.nanoTime() - idleNs > COMPLAIN_NS && status.problem() == null) {
+            status.stoppedBy(
+                    "the nodes are deleting a table's keys by pattern. INVALIDATE STATUS shows how far they are");
         }
         return mayWalk;
     }

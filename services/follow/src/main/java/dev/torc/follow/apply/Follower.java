@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,9 @@ public final class Follower implements AutoCloseable {
     private final Thread thread = Thread.ofPlatform().name("follower").daemon().unstarted(this::run);
     private long pauseMs = PAUSE_MIN_MS;
     private boolean standsBy;
+
+    /** The log in which this follower has stored marks last. */
+    private @Nullable LogName lastLog;
 
     private Follower(ChangeSource source, List<Rule> rules, Cluster cluster, FollowStatus status) {
         this.source = source;
@@ -127,6 +131,7 @@ public final class Follower implements AutoCloseable {
                 invalidator.tables(outdated(reading, shards.lowest()));
                 shards.jump(withTime(reading.position(), vouchedMs));
             }
+            lastLog = reading.log();
             ChangeBatch batch = new ChangeBatch();
             while (!isClosing()) {
                 Marks position = applyRows(reading, batch, invalidator);
@@ -171,8 +176,11 @@ public final class Follower implements AutoCloseable {
             status.gaps.incrementAndGet();
             return rules;
         }
+        LogName known = lastLog != null && lastLog.text().equals(heard.log()) ? lastLog : null;
         List<Rule> changed = rules.stream()
-                .filter(rule -> !reading.log().agreesOn(rule, heard.log()))
+                .filter(rule -> known == null
+                        ? !reading.log().agreesOn(rule, heard.log())
+                        : !reading.log().agreesOn(rule, known))
                 .toList();
         LOG.info(
                 "A rule or a table has changed. These tables are invalidated: {}",

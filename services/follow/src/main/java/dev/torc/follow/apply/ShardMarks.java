@@ -63,13 +63,26 @@ final class ShardMarks {
 
     /** Returns how far all shards had heard when they were asked. */
     Marks lowest() {
-        return lowest;
+        String suffix = suffix();
+        String log = lowest.log();
+        return log.endsWith(suffix)
+                ? new Marks(log.substring(0, log.length() - suffix.length()), lowest.partitions(), lowest.byPartition())
+                : Marks.NONE;
+    }
+
+    /** Ends the log's name in the shards, since marks vouch only for the database whose keys were invalidated. */
+    private String suffix() {
+        return "/" + client.database();
+    }
+
+    private String text(Marks position) {
+        return new Marks(position.log() + suffix(), position.partitions(), position.byPartition()).toString();
     }
 
     /** Stores a position that may lie in another log, or behind a gap. */
     void jump(Marks position) throws IOException {
         for (Map.Entry<Node, String> shard : tokens.entrySet()) {
-            Object[] gap = {"REGION", "MARKS", source, "GAP", shard.getValue(), position, 1};
+            Object[] gap = {"REGION", "MARKS", source, "GAP", shard.getValue(), text(position), 1};
             shard.setValue(client.at(shard.getKey(), node -> {
                 node.send(NodeClient.words(gap));
                 return token(node);
@@ -79,7 +92,7 @@ final class ShardMarks {
 
     /** Stores a position in all shards side by side. */
     void raise(Marks position) throws IOException {
-        String text = position.toString();
+        String text = text(position);
         for (Map.Entry<Node, String> shard : tokens.entrySet()) {
             client.at(shard.getKey(), node -> {
                 node.send(NodeClient.words("REGION", "MARKS", source, "RAISE", shard.getValue(), text));

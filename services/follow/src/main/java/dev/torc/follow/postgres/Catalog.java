@@ -27,32 +27,34 @@ record Catalog(@Nullable Publication publication, Map<String, List<Relation>> re
             FROM pg_publication WHERE pubname = ?""";
 
     /** Since PostgreSQL 15, a publication can name a schema. */
-    private static final String SCHEMAS = """
-            UNION ALL SELECT c.oid, n.oid, false FROM pg_publication_namespace n
-                JOIN publication ON pnpubid = publication.oid JOIN pg_class c ON relnamespace = pnnspid""";
+    private static final String BY_SCHEMA = """
+            (SELECT min(n.oid::int8) FROM pg_class a JOIN pg_publication_namespace n ON pnnspid = a.relnamespace
+                WHERE a.oid = ANY (path) AND pnpubid = p.oid),""";
 
+    /** A relation's path has those whose entry in a publication counts for it too. */
     private static final String RELATIONS = """
-            WITH RECURSIVE publication AS (SELECT oid, puballtables FROM pg_publication WHERE pubname = ?),
-            published (relation, entry, is_filtered) AS (
-                SELECT prrelid, r.oid, coalesce(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL
-                FROM pg_publication_rel r JOIN publication ON prpubid = publication.oid :schemas),
-            tree (rule, oid, path) AS (
-                SELECT n, c.oid, ARRAY[c.oid] FROM unnest(?::text[]) WITH ORDINALITY AS named (name, n)
+            WITH RECURSIVE tree (rule, oid, path, attached) AS (
+                SELECT n, c.oid, ARRAY[c.oid], '' FROM unnest(?::text[]) WITH ORDINALITY AS named (name, n)
                 JOIN pg_class c ON relname = substr(name, strpos(name, '.') + 1)::name
                 JOIN pg_namespace s ON s.oid = relnamespace
                 WHERE CASE strpos(name, '.')
                     WHEN 0 THEN pg_table_is_visible(c.oid) ELSE nspname = split_part(name, '.', 1) END
                 UNION ALL
-                SELECT rule, c.oid, CASE WHEN relispartition THEN path || c.oid ELSE ARRAY[c.oid] END
-                FROM tree JOIN pg_inherits ON inhparent = tree.oid JOIN pg_class c ON c.oid = inhrelid)
-            SELECT rule, c.oid, c.oid::regclass::text, relkind, relpersistence = 'p', relfilenode,
-                coalesce((SELECT min(entry::int8) FROM published WHERE relation = ANY (path)),
-                    (SELECT oid::int8 FROM publication WHERE puballtables), 0),
-                EXISTS (SELECT FROM published WHERE relation = c.oid AND is_filtered),
+                SELECT rule, c.oid, CASE WHEN relispartition THEN path || c.oid ELSE ARRAY[c.oid] END, i.xmin::text
+                FROM tree JOIN pg_inherits i ON inhparent = tree.oid JOIN pg_class c ON c.oid = inhrelid)
+            SELECT rule, c.oid, c.oid::regclass::text, relkind, relpersistence = 'p',
+                concat_ws('/', relfilenode, attached,
+                    (SELECT count(*) FROM pg_attribute WHERE attrelid = c.oid AND attisdropped)),
+                coalesce(
+                    (SELECT min(e.oid::int8) FROM pg_publication_rel e WHERE prrelid = ANY (path) AND prpubid = p.oid),
+                    :bySchema CASE WHEN puballtables THEN p.oid::int8 ELSE 0 END),
+                coalesce(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL,
                 relreplident = 'f' OR indrelid IS NOT NULL,
                 attname, format_type(atttypid, NULL), attnum, attgenerated <> '',
                 relreplident = 'f' OR attnum = ANY ((indkey::int2[])[0:indnkeyatts - 1])
             FROM tree JOIN pg_class c USING (oid)
+            LEFT JOIN pg_publication p ON pubname = ?
+            LEFT JOIN pg_publication_rel r ON r.prrelid = c.oid AND r.prpubid = p.oid
             LEFT JOIN pg_index ON indrelid = c.oid AND indisvalid AND indimmediate
                 AND (relreplident = 'd' AND indisprimary OR relreplident = 'i' AND indisreplident)
             LEFT JOIN pg_attribute ON attrelid = c.oid AND attnum > 0 AND attname = ANY (?::name[])
@@ -66,7 +68,7 @@ record Catalog(@Nullable Publication publication, Map<String, List<Relation>> re
      *
      * @param name as SQL needs it
      * @param kind as in {@code pg_class.relkind}
-     * @param file changes when all rows are written anew
+     * @param generation changes when it is rewritten, loses a column, or becomes a partition again
      * @param entry identifies the entry by which the publication has it; 0 if there is none
      * @param columns those of the rule
      */
@@ -75,7 +77,7 @@ record Catalog(@Nullable Publication publication, Map<String, List<Relation>> re
             String name,
             char kind,
             boolean isLogged,
-            long file,
+            String generation,
             long entry,
             boolean isFiltered,
             boolean hasIdentity,
@@ -89,9 +91,9 @@ record Catalog(@Nullable Publication publication, Map<String, List<Relation>> re
         rules.forEach(rule -> relations.put(rule.table(), new ArrayList<>()));
         boolean hasSchemas = connection.getMetaData().getDatabaseMajorVersion() >= 15;
         try (PreparedStatement query =
-                connection.prepareStatement(RELATIONS.replace(":schemas", hasSchemas ? SCHEMAS : ""))) {
-            query.setString(1, publication);
-            query.setObject(2, rules.stream().map(Rule::table).toArray(String[]::new));
+                connection.prepareStatement(RELATIONS.replace(":bySchema", hasSchemas ? BY_SCHEMA : ""))) {
+            query.setString(2, publication);
+            query.setObject(1, rules.stream().map(Rule::table).toArray(String[]::new));
             query.setObject(
                     3,
                     rules.stream()
@@ -116,7 +118,7 @@ record Catalog(@Nullable Publication publication, Map<String, List<Relation>> re
                     row.getString(3),
                     row.getString(4).charAt(0),
                     row.getBoolean(5),
-                    row.getLong(6),
+                    row.getString(6),
                     row.getLong(7),
                     row.getBoolean(8),
                     row.getBoolean(9),

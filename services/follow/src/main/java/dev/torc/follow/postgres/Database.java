@@ -25,6 +25,10 @@ public final class Database {
     private static final Pattern URL = Pattern.compile("(?:jdbc:)?postgres(?:ql)?://"
             + "(?:(?<user>[^:/?]*)(?::(?<password>[^?]*))?@)?(?<hosts>[^/?@]+)/(?<name>[^/?]+)(?<parameters>\\?.*)?");
 
+    /** PostgreSQL refuses this setting on some systems. */
+    private static final String END_WITH_CLIENT = """
+            DO $$ BEGIN SET client_connection_check_interval = '5s'; EXCEPTION WHEN invalid_parameter_value THEN END $$""";
+
     private final String hosts;
     private final String name;
     private final String parameters;
@@ -64,9 +68,12 @@ public final class Database {
         }
     }
 
-    /** Returns a standby of this database. What its address lacks of a login is taken from this one. */
+    /**
+     * Returns a standby of this database. It has the same login and parameters, such as TLS, unless it names its own.
+     */
     public Database standby(String url) {
-        Database standby = at(url, null);
+        Database standby =
+                at(url.contains("?") ? url : url + parameters.replaceAll("(?<=[?&])targetServerType=\\w*&?", ""), null);
         login.forEach(standby.login::putIfAbsent);
         return standby;
     }
@@ -82,12 +89,15 @@ public final class Database {
     /** Opens a connection for short queries. Its commits wait for no standby. */
     public Connection connect() throws SQLException {
         return connect(
-                Map.of("socketTimeout", "30"), "SET statement_timeout = '20s'", "SET synchronous_commit = local");
+                Map.of("socketTimeout", "30"),
+                "SET statement_timeout = '20s'",
+                "SET synchronous_commit = local",
+                "SET jit = off");
     }
 
-    /** Opens a connection whose queries may wait for other transactions. */
+    /** Opens a connection whose queries may wait for other transactions, until this process ends. */
     Connection connectPatiently() throws SQLException {
-        return connect(Map.of(), "SET statement_timeout = 0", "SET synchronous_commit = local");
+        return connect(Map.of(), "SET statement_timeout = 0", "SET synchronous_commit = local", END_WITH_CLIENT);
     }
 
     /** Opens a connection for the log. PostgreSQL frees the slot for another follower when this one falls silent. */

@@ -18,6 +18,10 @@ final class Heartbeat implements AutoCloseable {
     static final String PREFIX = "torc";
 
     private static final long PAUSE_MS = 200;
+    private static final long PAUSE_MAX_MS = 2_000;
+
+    /** A look at thousands of partitions takes a while. A longer pause then spares the database. */
+    private static final int PAUSE_FACTOR = 10;
 
     /** Looks at the database after a beat's time was taken. */
     @FunctionalInterface
@@ -33,11 +37,15 @@ final class Heartbeat implements AutoCloseable {
     void start(Database database, Look look, Consumer<IOException> failed) {
         Thread.ofPlatform().name("heartbeat").daemon().start(() -> {
             try (Connection connection = database.connect()) {
+                long pauseMs;
                 do {
+                    long beginNs = System.nanoTime();
                     long timeMs = System.currentTimeMillis();
                     String beat = word + (look.isWhole(connection) ? timeMs : 0);
+                    pauseMs = Math.max(
+                            PAUSE_MS, PAUSE_FACTOR * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
                     Database.ask(connection, "SELECT pg_logical_emit_message(true, ?, ?::text)", PREFIX, beat);
-                } while (!closing.await(PAUSE_MS, TimeUnit.MILLISECONDS));
+                } while (!closing.await(Math.min(pauseMs, PAUSE_MAX_MS), TimeUnit.MILLISECONDS));
             } catch (SQLException e) {
                 failed.accept(database.failure(e));
             } catch (IOException e) {

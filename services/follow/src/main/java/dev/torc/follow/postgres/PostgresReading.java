@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,10 @@ final class PostgresReading implements ChangeSource.Reading {
         hasGap = wanted < confirmed;
     }
 
+    void awaitWriters(Collection<Long> relations) throws IOException, SQLException {
+        visibility.awaitWriters(relations, this::keepAlive);
+    }
+
     void awaitStandbys(long position) throws IOException, SQLException {
         visibility.awaitStandbys(position, this::keepAlive);
     }
@@ -139,6 +144,10 @@ final class PostgresReading implements ChangeSource.Reading {
             }
         } catch (SQLException e) {
             throw reason(source.streamFailure(e));
+        } catch (OutOfMemoryError e) {
+            source.giveSlotUp(); // each reading would fail at the same row
+            throw new IOException(
+                    "a row is larger than the follower's memory (expected: a higher -Xmx in TORC_JAVA_OPTS)", e);
         }
         if (!output.transactions().isEmpty()) {
             try {
@@ -151,7 +160,8 @@ final class PostgresReading implements ChangeSource.Reading {
         }
     }
 
-    private IOException reason(IOException own) {
+    /** Returns why the heartbeat has closed the stream, if it has. */
+    IOException reason(IOException own) {
         return Objects.requireNonNullElse(heartbeatsFailure, own);
     }
 

@@ -13,7 +13,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +43,9 @@ public final class PostgresSource implements ChangeSource {
     private final TableCheck tables;
     private final SlotConfirmations confirmations;
     private @Nullable Connection control;
+    /** How the publication had each relation at the last reading. */
+    private Map<Long, String> knownEntries = Map.of();
+
     private boolean isSlotUseless;
     private volatile boolean isBacklogHigh;
 
@@ -109,7 +115,9 @@ public final class PostgresSource implements ChangeSource {
     public boolean isFree() throws IOException {
         try {
             ReplicationSlot.State state = watch(control());
-            return state == null || !state.isInUse();
+            boolean isFree = state == null || !state.isInUse();
+            isSlotUseless &= isFree; // another follower has made it anew
+            return isFree;
         } catch (SQLException e) {
             throw failure(e);
         }
@@ -152,8 +160,7 @@ public final class PostgresSource implements ChangeSource {
                     origin(forLog) + catalog.publication(),
                     rules,
                     rule -> catalog.of(rule).toString());
-            long end = Long.parseLong(
-                    String.valueOf(Database.ask(control(), "SELECT pg_current_wal_flush_lsn() - '0/0'")));
+            long end = endOfLog();
             long wanted = log.hasOriginOf(heard.log()) && heard.of(0).offset() <= end
                     ? heard.of(0).offset()
                     : 0;
@@ -162,18 +169,49 @@ public final class PostgresSource implements ChangeSource {
             reading.stream(options.slot, options.publication, wanted);
             ReplicationSlot.State state = watch(control()); // nobody else can confirm a position now
             reading.begin(wanted, state == null ? end : state.confirmed());
-            if (reading.hasGap() || !log.text().equals(heard.log())) {
-                reading.awaitStandbys(end);
-            }
-            reading.beat(options.database, connection -> isUnchanged(catalog, connection) && ofTables.isEmpty());
+            reading.beat(options.database, connection -> {
+                requireUnchanged(catalog, connection);
+                return ofTables.isEmpty();
+            });
+            awaitUnloggedChanges(reading, catalog, heard);
             return reading;
         } catch (SQLException | IOException e) {
             if (reading != null) {
                 reading.close();
             }
             Database.close(forLog);
-            throw e instanceof SQLException sql ? failure(sql) : (IOException) e;
+            IOException failure = e instanceof SQLException sql ? failure(sql) : (IOException) e;
+            throw reading == null ? failure : reading.reason(failure);
         }
+    }
+
+    private long endOfLog() throws SQLException {
+        return Long.parseLong(String.valueOf(Database.ask(control(), "SELECT pg_current_wal_flush_lsn() - '0/0'")));
+    }
+
+    /**
+     * Waits until readers see all changes that the stream will lack, since their tables are invalidated next. A row
+     * that was written before its table joined the publication is never sent, even if its commit comes later.
+     */
+    private void awaitUnloggedChanges(PostgresReading reading, Catalog catalog, Marks heard)
+            throws SQLException, IOException {
+        Map<Long, String> entries = new HashMap<>();
+        List<Long> joined = new ArrayList<>();
+        for (Rule rule : rules) {
+            for (Catalog.Relation relation : catalog.of(rule)) {
+                String entry = catalog.publication() + "/" + relation.entry();
+                entries.put(relation.oid(), entry);
+                if (!entry.equals(knownEntries.get(relation.oid()))
+                        && !reading.log().agreesOn(rule, heard.log())) {
+                    joined.add(relation.oid());
+                }
+            }
+        }
+        if (reading.hasGap() || !reading.log().text().equals(heard.log())) {
+            reading.awaitWriters(joined);
+            reading.awaitStandbys(endOfLog());
+        }
+        knownEntries = entries;
     }
 
     private void prepareSlot() throws SQLException, IOException {
@@ -185,7 +223,10 @@ public final class PostgresSource implements ChangeSource {
         }
         isSlotUseless = false;
         if (state == null) {
-            slot.create(options.database);
+            slot.create(
+                    options.database,
+                    () -> status.stoppedBy(
+                            "the new slot waits for a long or a prepared transaction: see pg_stat_activity"));
         }
     }
 
@@ -199,12 +240,17 @@ public final class PostgresSource implements ChangeSource {
     }
 
     /** Runs on the heartbeat's thread. */
-    private boolean isUnchanged(Catalog catalog, Connection connection) throws SQLException, IOException {
-        watch(connection);
+    private void requireUnchanged(Catalog catalog, Connection connection) throws SQLException, IOException {
+        ReplicationSlot.State state = watch(connection);
+        if (state == null || !state.isInUse()) {
+            throw new IOException(options.database + " has ended the stream of changes");
+        }
+        if (ServerCheck.waitsForFollower(connection)) {
+            throw new ChangedException("synchronous_standby_names has changed");
+        }
         if (!catalog.equals(Catalog.read(connection, options.publication, rules))) {
             throw new ChangedException("a table or the publication has changed");
         }
-        return true;
     }
 
     SlotConfirmations confirmations() {
@@ -213,8 +259,15 @@ public final class PostgresSource implements ChangeSource {
 
     /** Notes an error of the stream. After some errors the slot must be made anew. */
     IOException streamFailure(SQLException e) {
-        isSlotUseless |= e.getSQLState() != null && SLOT_IS_USELESS.contains(e.getSQLState());
+        if (e.getSQLState() != null && SLOT_IS_USELESS.contains(e.getSQLState())) {
+            giveSlotUp();
+        }
         return failure(e);
+    }
+
+    /** Has the next reading begin with a new slot. */
+    void giveSlotUp() {
+        isSlotUseless = true;
     }
 
     /** Gives the connection up, since it may be broken. */

@@ -9,6 +9,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,6 +20,7 @@ import org.slf4j.LoggerFactory;
 record ReplicationSlot(String name) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationSlot.class);
     private static final long LOOK_MS = 20;
+    private static final long SLOW_SECONDS = 5;
 
     private static final String STATE = """
             SELECT active, wal_status = 'lost', database = current_database() AND plugin = 'pgoutput',
@@ -51,9 +54,13 @@ record ReplicationSlot(String name) {
     /**
      * Makes the slot. A commit before its beginning may still wait for a standby, unseen by readers. So the slot is
      * temporary until all such transactions have ended.
+     *
+     * @param ifSlow runs on another thread if that takes some seconds
      */
-    void create(Database database) throws SQLException, InterruptedIOException {
+    void create(Database database, Runnable ifSlow) throws SQLException, InterruptedIOException {
         LOG.info("Making the replication slot {}. That waits for the transactions that are writing now", name);
+        Future<?> complaint =
+                CompletableFuture.runAsync(ifSlow, CompletableFuture.delayedExecutor(SLOW_SECONDS, TimeUnit.SECONDS));
         try (Connection connection = database.connectPatiently()) {
             String draft = "torc_draft_" + ask(connection, "SELECT pg_backend_pid()");
             ask(connection, "SELECT pg_create_logical_replication_slot(?, 'pgoutput', true)", draft);
@@ -64,6 +71,8 @@ record ReplicationSlot(String name) {
             if (state(connection) == null) { // a second follower may have been faster
                 ask(connection, "SELECT pg_copy_logical_replication_slot(?, ?, false)", draft, name);
             }
+        } finally {
+            complaint.cancel(false);
         }
     }
 

@@ -39,9 +39,11 @@ final class ServerCheck {
                     "ALTER SYSTEM SET max_slot_wal_keep_size = '10GB'; -- for all slots; less than the free disk",
                     "SELECT pg_reload_conf();");
         }
-        String waitedFor = String.valueOf(ask(connection, "SHOW synchronous_standby_names"));
-        if (waitedFor.contains("*") || waitedFor.contains(Database.APPLICATION)) {
-            needs.add("synchronous_standby_names is '" + waitedFor + "', so commits would wait for the follower"
+        if (is(connection, "current_setting('server_encoding') = 'SQL_ASCII'")) {
+            needs.add("the encoding is SQL_ASCII, so a row may have bytes that are no text (expected: any other)");
+        }
+        if (waitsForFollower(connection)) {
+            needs.add("by synchronous_standby_names, commits would wait for the follower"
                     + " (expected: the names of the standbys)");
         }
         if (!is(connection, MAY_REPLICATE)) {
@@ -49,5 +51,10 @@ final class ServerCheck {
             needs.add("user " + user + " may not read the log", "ALTER ROLE " + user + " REPLICATION;");
         }
         return needs;
+    }
+
+    /** Whether PostgreSQL may take the follower for a synchronous standby. Each would then wait for the other. */
+    static boolean waitsForFollower(Connection connection) throws SQLException {
+        return is(connection, "current_setting('synchronous_standby_names') ~* ?", "[*]|" + Database.APPLICATION);
     }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Waits until readers see commits. PostgreSQL sends a commit when it is on disk, but shows it later: after a
@@ -22,6 +23,10 @@ final class Visibility implements AutoCloseable {
     private static final long PAUSE_MIN_US = 100;
     private static final long PAUSE_MAX_US = 20_000;
     private static final long COMPLAIN_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final String WRITERS = """
+            FROM pg_locks WHERE relation = ANY (?::oid[]) AND mode = 'RowExclusiveLock' AND granted
+                AND database = (SELECT oid FROM pg_database WHERE datname = current_database())""";
 
     /** Something to do during a wait. It ends the wait by throwing. */
     @FunctionalInterface
@@ -62,6 +67,23 @@ final class Visibility implements AutoCloseable {
                 },
                 "PostgreSQL does not show a commit yet. Does it wait for a synchronous standby?",
                 meanwhile);
+    }
+
+    /** Waits for the transactions that have written to some relations and are still open. */
+    void awaitWriters(Collection<Long> relations, Meanwhile meanwhile) throws IOException, SQLException {
+        String oids = relations.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
+        String writers = ask(primary, "SELECT array_agg(virtualtransaction) " + WRITERS, oids);
+        if (writers != null) {
+            await(
+                    () -> ask(
+                                    primary,
+                                    "SELECT 1 " + WRITERS + " AND virtualtransaction = ANY (?::text[])",
+                                    oids,
+                                    writers)
+                            == null,
+                    "a transaction is still open that may have written to a table before the publication had it",
+                    meanwhile);
+        }
     }
 
     /** Waits until all standbys have replayed the log up to a position. */

@@ -6,6 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -153,6 +157,10 @@ class ChangedRowsTest {
 
         following.commit("ALTER TABLE products ALTER price TYPE bigint USING price + 100");
         assertThat(cache.existing("product:1", "word:a")).containsExactly("word:a");
+
+        cache.set("product:1");
+        following.commit("ALTER TABLE products DROP price, ADD price int DEFAULT 5");
+        assertThat(cache.existing("product:1", "word:a")).containsExactly("word:a");
     }
 
     @Test
@@ -182,13 +190,58 @@ class ChangedRowsTest {
     @Test
     void changesThatNoPublicationHadAreNotForgotten() throws IOException {
         following.stop();
-        cache.set("product:1", "word:a");
+        cache.set("product:1", "event[1]");
         postgres.run(
                 "ALTER PUBLICATION cached DROP TABLE products",
                 "UPDATE products SET price = 3",
                 "ALTER PUBLICATION cached ADD TABLE products");
         following.start();
-        assertThat(cache.existing("product:1", "word:a")).containsExactly("word:a");
+        assertThat(cache.existing("product:1", "event[1]")).containsExactly("event[1]");
+    }
+
+    @Test
+    void aRowThatWasWrittenBeforeItsTableWasPublishedIsWaitedFor() throws Exception {
+        postgres.run("ALTER PUBLICATION cached DROP TABLE products");
+        following.awaitProblem("lacks products");
+        try (Connection writer = postgres.database().connect();
+                Statement statement = writer.createStatement()) {
+            writer.setAutoCommit(false);
+            statement.execute("UPDATE products SET price = 4");
+            postgres.run("ALTER PUBLICATION cached ADD TABLE products");
+            following.awaitProblem("a transaction is still open");
+            cache.set("product:1");
+            writer.commit();
+        }
+        following.catchUp();
+        assertThat(cache.existing("product:1")).isEmpty();
+    }
+
+    @Test
+    void aPartitionThatWasAwayIsNotForgotten() throws IOException {
+        following.stop();
+        cache.set("event[101]");
+        postgres.run(
+                "ALTER TABLE events DETACH PARTITION late",
+                "UPDATE late SET note = 'new'",
+                "ALTER TABLE events ATTACH PARTITION late FOR VALUES FROM (100) TO (1000000)");
+        following.start();
+        assertThat(cache.existing("event[101]")).isEmpty();
+    }
+
+    @Test
+    void aTableDoesNotTakeOthersOfItsGroupAlong() throws IOException {
+        following.stop();
+        List<String> keys = IntStream.range(0, 40).mapToObj(i -> "t" + i + ":1").toList();
+        for (int i = 0; i < keys.size(); i++) {
+            following.rules += "t" + i + ": {keys: 't" + i + ":{id}'}\n";
+        }
+        postgres.run(IntStream.range(0, keys.size())
+                .mapToObj(i -> "CREATE TABLE t" + i + " (id int PRIMARY KEY); ALTER PUBLICATION cached ADD TABLE t" + i)
+                .toArray(String[]::new));
+        following.start();
+        cache.set(keys.toArray(String[]::new));
+        following.commit("TRUNCATE t0");
+        assertThat(cache.existing(keys.toArray(String[]::new))).isEqualTo(keys.subList(1, keys.size()));
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.Follower;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
+import dev.torc.nodes.Cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class Following implements AutoCloseable {
     final List<Database> standbys = new ArrayList<>();
     Duration replay = Duration.ofHours(1);
     FollowStatus status = new FollowStatus(name);
+    Cluster cluster = cache.cluster();
     Database database;
     String rules;
 
@@ -49,7 +51,7 @@ final class Following implements AutoCloseable {
     Follower another(FollowStatus itsStatus) throws IOException {
         List<Rule> parsed = RulesFile.parse("rules.yml", rules);
         PostgresSource.Options options = new PostgresSource.Options(database, standbys, slot, "cached", replay);
-        return Follower.start(new PostgresSource(options, parsed, itsStatus), parsed, cache.cluster(), itsStatus);
+        return Follower.start(new PostgresSource(options, parsed, itsStatus), parsed, cluster, itsStatus);
     }
 
     void catchUp() {

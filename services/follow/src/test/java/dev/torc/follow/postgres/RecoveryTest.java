@@ -7,6 +7,7 @@ import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.Follower;
+import dev.torc.nodes.Cluster;
 import dev.torc.store.Marks;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,6 +61,16 @@ class RecoveryTest {
         postgres.run(CHANGE_FIRST);
         following.start();
         assertThat(cache.existing(KEYS)).containsExactly("product:2", "session:1");
+    }
+
+    @Test
+    void theMarksOfOneDatabaseOfTheCacheDoNotCountForAnother() throws IOException {
+        following.start().stop();
+        cache.call("SELECT", "1");
+        cache.set(KEYS);
+        following.cluster = Cluster.at("redis://" + cache.address() + "/1");
+        following.start();
+        assertThat(cache.existing(KEYS)).containsExactly("session:1");
     }
 
     @Test

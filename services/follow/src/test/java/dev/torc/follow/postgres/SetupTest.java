@@ -124,7 +124,13 @@ class SetupTest {
 
     @Test
     void aDatabaseWhoseCommitsWouldWaitForTheFollowerIsRefused() throws Exception {
-        try (LocalPostgres postgres = TestPostgres.start("synchronous_standby_names=*")) {
+        try (LocalPostgres postgres = TestPostgres.start();
+                Following following = new Following(postgres, "products: {keys: 'product:{id}'}")) {
+            postgres.run("CREATE TABLE products (id int PRIMARY KEY)", "CREATE PUBLICATION cached FOR TABLE products");
+            following.start();
+            postgres.run("ALTER SYSTEM SET synchronous_standby_names = '*'", "SELECT pg_reload_conf()");
+            following.awaitProblem("commits would wait for the follower");
+            assertThat(following.ofSlot("active")).containsExactly("f");
             assertThatThrownBy(() -> check(postgres.database(), "products: {keys: 'product:{id}'}"))
                     .hasMessageContaining("commits would wait for the follower");
         }
