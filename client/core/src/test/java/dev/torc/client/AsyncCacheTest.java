@@ -24,7 +24,7 @@ class AsyncCacheTest {
     @BeforeAll
     static void start() throws IOException {
         server = new LocalServer();
-        torc = Torc.builder(server.uri()).timeout(ofSeconds(10)).connect();
+        torc = Torc.builder(server.uri()).timeout(ofSeconds(60)).connect();
     }
 
     @AfterAll

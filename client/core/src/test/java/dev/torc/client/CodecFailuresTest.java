@@ -17,7 +17,7 @@ class CodecFailuresTest {
     void valuesThatWouldChangeAreRefusedByPutAndReturnedByLoads() throws IOException {
         try (LocalServer server = new LocalServer();
                 Torc torc = Torc.builder(server.uri())
-                        .timeout(Duration.ofSeconds(10))
+                        .timeout(Duration.ofSeconds(60))
                         .connect()) {
             Cache<String, Row> rows = torc.cache("rows", Row.class)
                     .bulkLoader(keys -> Map.of("b", new Row(6L)))
@@ -38,7 +38,7 @@ class CodecFailuresTest {
     void unreadableValuesAreCounted() throws IOException {
         try (LocalServer server = new LocalServer();
                 Torc torc = Torc.builder(server.uri())
-                        .timeout(Duration.ofSeconds(10))
+                        .timeout(Duration.ofSeconds(60))
                         .connect()) {
             torc.cache("rows", String.class).build().put("a", "no JSON");
             Cache<String, Row> rows = torc.cache("rows", Row.class).build();

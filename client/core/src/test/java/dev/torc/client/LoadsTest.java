@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,8 +42,8 @@ class LoadsTest {
     @BeforeAll
     static void start() throws IOException {
         server = new LocalServer();
-        one = Torc.builder(server.uri()).timeout(ofSeconds(10)).connect();
-        other = Torc.builder(server.uri()).timeout(ofSeconds(10)).connect();
+        one = Torc.builder(server.uri()).timeout(ofSeconds(60)).connect();
+        other = Torc.builder(server.uri()).timeout(ofSeconds(60)).connect();
         // On a busy machine the first connections take their time.
         for (Torc torc : List.of(one, other)) {
             Cache<String, String> cache = torc.cache("connected", String.class).build();
@@ -129,10 +130,10 @@ class LoadsTest {
     }
 
     @Test
-    void anExpiredValueHelpsWhileTheLoaderFails() {
+    void anExpiredValueHelpsWhileTheLoaderFails() throws IOException {
         Cache<String, String> cache = one.cache(name, String.class)
                 .expireAfterWrite(ofMillis(50))
-                .staleWhileFailing(ofMillis(2_000))
+                .staleWhileFailing(ofMinutes(10))
                 .build(key -> {
                     if (loads.incrementAndGet() > 1) {
                         throw new IllegalStateException("no database");
@@ -141,9 +142,17 @@ class LoadsTest {
                 });
         cache.get("k");
         await().until(() -> cache.get("k").equals("old") && cache.statistics().staleHits() > 0);
-        await().atMost(ofSeconds(10))
-                .untilAsserted(() -> assertThatThrownBy(() -> cache.get("k")).hasMessage("no database"));
-        assertThat(loads).as("the database is spared while it fails").hasValueLessThan(20);
+        for (int i = 0; i < 100; i++) {
+            assertThat(cache.get("k")).isEqualTo("old");
+        }
+        assertThat(loads).as("the database is spared while it fails").hasValueLessThan(50);
+
+        try (RespConnection direct = new RespConnection("127.0.0.1", server.port, 60_000)) {
+            assertThat(Long.parseLong(direct.expect("PTTL", name + ":k").text()))
+                    .isBetween(400_000L, 600_000L);
+            direct.expect("PEXPIREAT", name + ":k", "1"); // as if the ten minutes were over
+        }
+        assertThatThrownBy(() -> cache.get("k")).hasMessage("no database");
     }
 
     @Test

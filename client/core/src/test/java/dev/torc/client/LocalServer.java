@@ -1,5 +1,6 @@
 package dev.torc.client;
 
+import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
@@ -7,7 +8,6 @@ import dev.torc.replication.ReplicationNode;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
-import io.lettuce.core.RedisClient;
 import java.io.IOException;
 
 /**
@@ -48,9 +48,27 @@ final class LocalServer implements AutoCloseable {
 
     /** Has commands of all clients wait for this time. */
     void pause(long ms) {
-        RedisClient client = RedisClient.create(uri() + "?timeout=3s");
-        client.connect().sync().clientPause(ms);
-        client.shutdown();
+        long nowMs = server.state().wallMs();
+        server.state().pause().start(Pause.Reason.COMMAND, nowMs + ms, false, nowMs);
+    }
+
+    /** Has commands of all clients wait until {@link #resume}. */
+    void pause() {
+        pause(Integer.MAX_VALUE);
+    }
+
+    /** Has only writes wait until {@link #resume}. */
+    void pauseWrites() {
+        pause();
+        server.state().pause().allowReads(Pause.Reason.COMMAND);
+    }
+
+    int pausedClients() {
+        return server.state().pause().waiting();
+    }
+
+    void resume() {
+        server.state().pause().end(Pause.Reason.COMMAND);
     }
 
     void stop() {

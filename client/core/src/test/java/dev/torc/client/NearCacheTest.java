@@ -1,6 +1,8 @@
 package dev.torc.client;
 
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,8 +10,10 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.api.sync.RedisCommands;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,12 +34,17 @@ class NearCacheTest {
     @BeforeAll
     static void start() throws IOException {
         server = new LocalServer();
-        torc = Torc.builder(server.uri())
-                .nearStaleness(ofMillis(900))
-                .timeout(ofMillis(10_000))
-                .connect();
+        // No value gets too old during these tests, so only the server's messages can end one.
+        torc = connect(ofHours(1));
         redis = RedisClient.create(server.uri());
         others = redis.connect().sync();
+    }
+
+    private static Torc connect(Duration bound) {
+        return Torc.builder(server.uri())
+                .nearStaleness(bound)
+                .timeout(ofMinutes(1))
+                .connect();
     }
 
     @AfterAll
@@ -115,10 +124,12 @@ class NearCacheTest {
         keep("changed");
         cache.put("tagged", "old", PutOptions.tagged("team:7"));
         keep("tagged");
-        await().pollDelay(ofMillis(950)).until(() -> true); // values of the last heartbeats are given up
+        for (int i = 0; i < 2; i++) {
+            cache.invalidateTag("unused"); // ends with a heartbeat; values survive only after two of these
+        }
 
         // Another client invalidates the tag. This one would forget all values if it did so while it reconnects.
-        try (Torc other = Torc.builder(server.uri()).connect()) {
+        try (Torc other = connect(ofHours(1))) {
             Cache<String, String> same = other.cache(name, String.class).build();
             others.clientKill(io.lettuce.core.KillArgs.Builder.typeNormal().skipme());
             others.set(name + ":changed", "new");
@@ -130,11 +141,31 @@ class NearCacheTest {
         await().until(() -> cache.getIfPresent("changed"), "new"::equals);
         await().until(() -> cache.getIfPresent("tagged") == null);
 
-        // Long after the confirmation of the old connection has run out.
-        await().pollDelay(ofMillis(1_500)).until(() -> true);
+        keep("changed"); // the new connection is in use, so all values of the old one are taken over or dropped
         long hits = cache.statistics().hits();
         assertThat(cache.getIfPresent("same")).isEqualTo("same");
         assertThat(cache.statistics().hits()).as("read from the server").isEqualTo(hits);
+    }
+
+    @Test
+    void heartbeatsKeepAValueForLongerThanTheBound() {
+        Duration bound = ofMillis(900);
+        others.set(name + ":k", "v");
+        try (Torc beating = connect(bound)) {
+            Cache<String, String> near =
+                    beating.cache(name, String.class).nearCache(10).build();
+            AtomicLong readNanos = new AtomicLong(System.nanoTime());
+            await().until(() -> {
+                long hits = near.statistics().nearHits();
+                long ageNanos = System.nanoTime() - readNanos.get();
+                near.getIfPresent("k");
+                if (near.statistics().nearHits() > hits) {
+                    return ageNanos > bound.toNanos();
+                }
+                readNanos.set(System.nanoTime());
+                return false;
+            });
+        }
     }
 
     @Test
@@ -153,8 +184,10 @@ class NearCacheTest {
 
     @Test
     void aKeptValueExpiresWithTheServers() {
-        others.set(name + ":k", "short", SetArgs.Builder.px(1_500));
-        keep("k");
+        await().until(() -> {
+            others.set(name + ":k", "short", SetArgs.Builder.nx().px(1_500)); // it may expire before it is kept
+            return "short".equals(cache.getIfPresent("k")) && cache.statistics().nearHits() > 0;
+        });
         await().until(() -> cache.getIfPresent("k") == null);
     }
 }

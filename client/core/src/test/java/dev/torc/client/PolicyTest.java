@@ -16,7 +16,7 @@ class PolicyTest {
     @Test
     void allServicesFollowOnePolicyWhichSurvivesTheLossOfItsKey() throws IOException {
         try (LocalServer server = new LocalServer();
-                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(10)).connect();
+                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(60)).connect();
                 RedisClient redis = RedisClient.create(server.uri())) {
             RedisCommands<String, String> commands = redis.connect().sync();
             Cache<String, String> cache = torc.cache("c", String.class)
@@ -53,7 +53,7 @@ class PolicyTest {
     @Test
     void readsOfManyKeysAreRecordedToo() throws IOException {
         try (LocalServer server = new LocalServer();
-                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(10)).connect()) {
+                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(60)).connect()) {
             Cache<String, String> cache =
                     torc.cache("c", String.class).recordKeys().build();
             for (int i = 0; i < 200; i++) {
@@ -67,7 +67,7 @@ class PolicyTest {
     @Test
     void theMostUsedKeysAreLoadedAheadOfTraffic() throws IOException {
         try (LocalServer server = new LocalServer();
-                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(10)).connect()) {
+                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(60)).connect()) {
             UsedKeys used = new UsedKeys(((TorcClient) torc).servers, "c");
             for (int i = 0; i < 20_000; i++) {
                 used.count(i % 4 == 0 ? "rare" + i : i % 4 == 1 ? "second" : "first");

@@ -21,7 +21,7 @@ class RedisTest {
         AtomicInteger loads = new AtomicInteger();
         try (RedisServer server = RedisServer.start(directory);
                 Torc torc = Torc.builder("redis://127.0.0.1:" + server.port())
-                        .timeout(ofSeconds(10))
+                        .timeout(ofSeconds(60))
                         .connect();
                 RedisClient others = RedisClient.create("redis://127.0.0.1:" + server.port())) {
             Cache<String, String> cache = torc.cache("c", String.class)

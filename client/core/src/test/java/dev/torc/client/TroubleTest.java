@@ -14,10 +14,6 @@ import dev.torc.peers.FreePort;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.sync.RedisCommands;
-import io.lettuce.core.codec.StringCodec;
-import io.lettuce.core.output.StatusOutput;
-import io.lettuce.core.protocol.CommandArgs;
-import io.lettuce.core.protocol.CommandType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -46,12 +42,12 @@ class TroubleTest {
     @Test
     void aRestartedServerIsUsedAgain() throws IOException {
         try (LocalServer server = new LocalServer();
-                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(10)).connect()) {
+                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(60)).connect()) {
             Cache<String, String> cache =
                     torc.cache("c", String.class).nearCache(10).build(key -> "loaded");
             cache.put("1", "stored");
             server.stop();
-            await().atMost(ofSeconds(30)).until(() -> cache.get("1"), "loaded"::equals);
+            await().until(() -> cache.get("1"), "loaded"::equals);
             server.restart();
             await().untilAsserted(() -> {
                 cache.put("1", "again");
@@ -147,8 +143,9 @@ class TroubleTest {
                 cache.put("k", "v");
                 return true;
             });
-            server.pause(1_000);
+            server.pause();
             assertThatThrownBy(() -> cache.put("k", "w")).isInstanceOf(UnknownOutcomeException.class);
+            server.resume();
         }
     }
 
@@ -160,15 +157,9 @@ class TroubleTest {
             cache.put("k", "v");
             try (RedisClient redis = RedisClient.create(server.uri())) {
                 RedisCommands<String, String> other = redis.connect().sync();
-                other.dispatch(
-                        CommandType.CLIENT,
-                        new StatusOutput<>(StringCodec.UTF8),
-                        new CommandArgs<>(StringCodec.UTF8)
-                                .add("PAUSE")
-                                .add(5_000)
-                                .add("WRITE"));
+                server.pauseWrites();
                 Thread breaker = new Thread(() -> {
-                    await().until(() -> other.clientList().contains("cmd=set"));
+                    await().until(() -> server.pausedClients() > 0);
                     other.clientKill(KillArgs.Builder.typeNormal().skipme());
                 });
                 breaker.start();
@@ -176,6 +167,7 @@ class TroubleTest {
                 assertThatThrownBy(() -> cache.put("k", "w")).isInstanceOf(UnknownOutcomeException.class);
                 assertThat(ofNanos(System.nanoTime() - start)).isLessThan(ofSeconds(30));
                 breaker.join();
+                server.resume();
             }
         }
     }

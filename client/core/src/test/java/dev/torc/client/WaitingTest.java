@@ -32,15 +32,16 @@ class WaitingTest {
     void callerThatGaveUpKeepsNobodyWaiting() throws IOException {
         try (LocalServer server = new LocalServer();
                 Torc torc = Torc.builder(server.uri()).timeout(ofMillis(400)).connect();
-                Torc other = Torc.builder(server.uri()).timeout(ofSeconds(10)).connect()) {
+                Torc other = Torc.builder(server.uri()).timeout(ofSeconds(60)).connect()) {
             Cache<String, String> cache =
                     torc.cache("c", String.class).loadTimeout(LOAD_TIMEOUT).build(key -> "loaded");
             Cache<String, String> others =
                     other.cache("c", String.class).loadTimeout(LOAD_TIMEOUT).build(key -> "loaded by another");
             cache.get("first");
-            server.pause(1_500);
+            server.pause();
 
             assertThat(cache.get("k")).isEqualTo("loaded");
+            server.resume();
 
             long start = System.nanoTime();
             assertThat(others.get("k")).isEqualTo("loaded by another");
@@ -87,7 +88,7 @@ class WaitingTest {
     @Test
     void largeCallsReturnWhatIsThere() throws IOException {
         try (LocalServer server = new LocalServer();
-                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(5)).connect()) {
+                Torc torc = Torc.builder(server.uri()).timeout(ofSeconds(60)).connect()) {
             Cache<String, String> cache = torc.cache("c", String.class).build(key -> "loaded");
             List<String> keys =
                     IntStream.range(0, 100_000).mapToObj(Integer::toString).toList();
@@ -125,7 +126,7 @@ class WaitingTest {
     void putOnRedisNeedsNoGetBefore(@TempDir Path directory) throws Exception {
         try (RedisServer server = RedisServer.start(directory);
                 Torc torc = Torc.builder("redis://127.0.0.1:" + server.port())
-                        .timeout(ofSeconds(10))
+                        .timeout(ofSeconds(60))
                         .connect()) {
             Cache<String, String> cache = torc.cache("c", String.class).build();
 

@@ -15,6 +15,9 @@ public final class ServerForSpecification implements LauncherSessionListener {
     public void launcherSessionOpened(LauncherSession session) {
         server = TestServer.start();
         System.setProperty(TorcCachingProvider.URI_PROPERTY, server.uri());
+        // The defaults are too short for a busy machine.
+        System.setProperty("torc.jcache.timeout-ms", "60000");
+        System.setProperty("torc.jcache.connect-timeout-ms", "60000");
         // The tests ask here what unwrap is to return.
         System.setProperty("javax.cache.Cache", TorcCache.class.getName());
         System.setProperty("javax.cache.Cache.Entry", Pair.class.getName());

@@ -28,8 +28,12 @@ class ObservabilityTest {
     static final OpenTelemetryExtension TELEMETRY = OpenTelemetryExtension.create();
 
     private static Torc connect() {
+        return connect(Duration.ofMinutes(1));
+    }
+
+    private static Torc connect(Duration timeout) {
         return Torc.builder(TORC.uri())
-                .timeout(Duration.ofSeconds(10))
+                .timeout(timeout)
                 .observer(new CallSpans(TELEMETRY.getOpenTelemetry()))
                 .connect();
     }
@@ -80,7 +84,7 @@ class ObservabilityTest {
 
     @Test
     void callsThatFailAreErrors() {
-        try (Torc torc = connect()) {
+        try (Torc torc = connect(Duration.ofSeconds(10))) {
             Cache<String, String> cache = torc.cache("users", String.class).build();
             cache.put("42", "ann");
             TORC.server().kill();

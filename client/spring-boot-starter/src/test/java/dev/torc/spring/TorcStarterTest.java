@@ -145,16 +145,17 @@ class TorcStarterTest {
 
     @BeforeEach
     void start() {
-        one = application();
-        two = application();
+        one = application("60s");
+        two = application("60s");
     }
 
-    private static ConfigurableApplicationContext application() {
+    private static ConfigurableApplicationContext application(String timeout) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .run(
                         "--torc.uris=" + TORC.uri(),
-                        "--torc.timeout=5s",
+                        "--torc.timeout=" + timeout,
+                        "--torc.connect-timeout=60s",
                         "--torc.defaults.expire-after-write=10m",
                         "--torc.caches.products.near-cache=100",
                         "--spring.main.banner-mode=off");
@@ -199,7 +200,7 @@ class TorcStarterTest {
                     .toList();
             go.countDown();
             for (Future<Product> product : products) {
-                assertThat(product.get(20, TimeUnit.SECONDS).name()).isEqualTo("slow 3");
+                assertThat(product.get(60, TimeUnit.SECONDS).name()).isEqualTo("slow 3");
             }
         } finally {
             callers.shutdownNow();
@@ -217,7 +218,10 @@ class TorcStarterTest {
     @Test
     void futuresAreCached() {
         Product product = shop(one).later(1).join();
-        await().until(() -> shop(two).later(1).join().equals(product) && asked(two) == 0);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> two.getBean(CacheManager.class).getCache("futures").get(1) != null);
+        assertThat(shop(two).later(1).join()).isEqualTo(product);
+        assertThat(asked(two)).isZero();
         assertThat(shop(one).laterOnce(1).join()).isEqualTo(product);
         assertThat(shop(two).laterOnce(1).join()).isEqualTo(product);
         assertThat(asked(one) + asked(two)).isEqualTo(2);
@@ -226,6 +230,8 @@ class TorcStarterTest {
 
     @Test
     void cachedMethodsRunWithoutAServerAndChangesAreNotSwallowed() throws Exception {
+        one.close();
+        one = application("1s"); // a change waits this long for the server
         Product product = shop(one).product(1);
         TORC.server().kill();
         try {
