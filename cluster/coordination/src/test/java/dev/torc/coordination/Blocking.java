@@ -16,9 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends requests and waits for their answers. */
 final class Blocking {
+    static final int SESSION_MILLIS = 10_000;
+
     private static final int LIMIT_SECONDS = 60;
 
     private Blocking() {}
+
+    /** Returns settings whose session outlasts the stalls of a busy machine. The servers grant 20 ticks at most. */
+    static CoordinationSettings patient(String servers, String cluster) {
+        return new CoordinationSettings(servers, cluster, null, null, SESSION_MILLIS);
+    }
 
     /** Connects a client, and returns when it is connected. */
     static ZooKeeperCoordination connect(CoordinationSettings settings, Executor owner) {

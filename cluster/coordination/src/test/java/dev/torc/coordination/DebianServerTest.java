@@ -1,5 +1,6 @@
 package dev.torc.coordination;
 
+import dev.torc.topology.Coordination;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +28,12 @@ class DebianServerTest extends ZooKeeperContract {
     @Override
     String servers() {
         return server.address();
+    }
+
+    /** Only the session's time-out tells of a stopped server. */
+    @Override
+    protected Coordination connectBeforeLoss() {
+        return connectWithUsualTimeout();
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.topology.Coordination.Outcome;
 import java.nio.file.Path;
+import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +36,11 @@ class EmbeddedZooKeeperTest {
             ensemble.stop(first);
 
             Awaitility.await("another leader").until(() -> ensemble.leader() > 0);
+            // A commit on the connection that is about to break has an unknown outcome.
             Awaitility.await("a commit")
-                    .until(() -> Blocking.commit(client, Blocking.create("/after", "")) != Outcome.UNAVAILABLE);
+                    .until(
+                            () -> Blocking.commit(client, Blocking.create("/after", "")),
+                            Set.of(Outcome.DONE, Outcome.CONFLICT)::contains);
             assertThat(Blocking.read(client, "/after")).isNotNull();
         }
     }
@@ -60,6 +64,6 @@ class EmbeddedZooKeeperTest {
     }
 
     private static ZooKeeperCoordination connect(Ensemble ensemble) {
-        return Blocking.connect(CoordinationSettings.open(ensemble.servers(), "shop"), Runnable::run);
+        return Blocking.connect(Blocking.patient(ensemble.servers(), "shop"), Runnable::run);
     }
 }

@@ -24,7 +24,15 @@ abstract class ZooKeeperContract extends CoordinationContract {
 
     @Override
     protected Coordination connect() {
-        ZooKeeperCoordination client = Blocking.connect(CoordinationSettings.open(servers(), cluster), owner);
+        return connect(Blocking.patient(servers(), cluster));
+    }
+
+    final Coordination connectWithUsualTimeout() {
+        return connect(CoordinationSettings.open(servers(), cluster));
+    }
+
+    private Coordination connect(CoordinationSettings settings) {
+        ZooKeeperCoordination client = Blocking.connect(settings, owner);
         clients.add(client);
         return client;
     }

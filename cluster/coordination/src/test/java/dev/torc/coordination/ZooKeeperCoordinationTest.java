@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
@@ -93,15 +95,18 @@ class ZooKeeperCoordinationTest {
 
     @Test
     void requestsInFlightAreBounded() {
-        // A busy machine may need some seconds for so many requests.
-        CoordinationSettings patient = new CoordinationSettings(ensemble.servers(), "bounded", null, null, 20_000);
-        try (ZooKeeperCoordination client = Blocking.connect(patient, Runnable::run)) {
+        try (ExecutorService owner = Executors.newSingleThreadExecutor();
+                ZooKeeperCoordination client = Blocking.connect(settings("bounded", null), owner)) {
+            // Requests are in flight until the owner takes their answers, however fast the server is.
+            CompletableFuture<Void> sent = new CompletableFuture<Void>().orTimeout(60, TimeUnit.SECONDS);
+            owner.execute(sent::join);
             List<Outcome> outcomes = Collections.synchronizedList(new ArrayList<>());
             int requests = 40;
             for (int i = 0; i < requests; i++) {
                 Change large = new Change.Create("/" + i, new byte[ZooKeeperCoordination.MAX_COMMIT_BYTES]);
                 client.commit(List.of(large), outcomes::add);
             }
+            sent.complete(null);
             Awaitility.await().until(() -> outcomes.size() == requests);
             assertThat(outcomes).contains(Outcome.DONE, Outcome.UNAVAILABLE).doesNotContain(Outcome.UNKNOWN);
             assertThat(Blocking.commit(client, Blocking.create("/after", ""))).isEqualTo(Outcome.DONE);
@@ -147,7 +152,7 @@ class ZooKeeperCoordinationTest {
                     new ZooKeeperSession(settings, new ServerList(settings.addresses()).next(), path -> {});
             session.awaitEnd();
             assertThat(CompletableFuture.supplyAsync(() -> prepare(session)))
-                    .succeedsWithin(10, TimeUnit.SECONDS)
+                    .succeedsWithin(60, TimeUnit.SECONDS)
                     .isEqualTo("ConnectionLossException");
             session.close();
         }
@@ -174,7 +179,8 @@ class ZooKeeperCoordinationTest {
 
         try (Ensemble secure = new Ensemble(Integer.getInteger("torc.tls.servers", 1), directory, tls);
                 ZooKeeperCoordination client = Blocking.connect(
-                        new CoordinationSettings(secure.servers(), "shop", "secret", tls, 4_000), Runnable::run);
+                        new CoordinationSettings(secure.servers(), "shop", "secret", tls, Blocking.SESSION_MILLIS),
+                        Runnable::run);
                 ZooKeeperCoordination plain =
                         new ZooKeeperCoordination(CoordinationSettings.open(secure.servers(), "shop"), Runnable::run)) {
             assertThat(Blocking.commit(client, Blocking.create("/a", "1"))).isEqualTo(Outcome.DONE);
@@ -264,7 +270,6 @@ class ZooKeeperCoordinationTest {
     }
 
     private static CoordinationSettings settings(String cluster, @Nullable String password) {
-        return new CoordinationSettings(
-                ensemble.servers(), cluster, password, null, CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
+        return new CoordinationSettings(ensemble.servers(), cluster, password, null, Blocking.SESSION_MILLIS);
     }
 }

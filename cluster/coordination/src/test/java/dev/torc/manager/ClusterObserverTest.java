@@ -10,18 +10,19 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ClusterObserverTest {
-    /** The observer waits for ten seconds only if a manager runs and is not ready. */
+    /** The observer uses up its patience only if a manager runs and is not ready. */
     @Test
     void aMissingManagerIsReportedSoon() throws IOException {
         String nowhere = "127.0.0.1:" + FreePort.find() + ",127.0.0.1:" + FreePort.find();
         long startNs = System.nanoTime();
         try (ClusterObserver observer = new ClusterObserver(CoordinationSettings.open(nowhere, "shop"), null)) {
+            observer.waitAtLeast(120);
             assertThatThrownBy(observer::look)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("no manager runs at " + nowhere)
                     .hasMessageContaining("--managers or TORC_MANAGERS");
             assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs))
-                    .isLessThan(8);
+                    .isLessThan(60);
         }
     }
 }

@@ -26,6 +26,11 @@ public abstract class CoordinationContract {
     /** Returns a new client. All clients of a test use the same service, whose tree is empty at first. */
     protected abstract Coordination connect();
 
+    /** Returns a new client that has to notice {@link #loseMajority}. */
+    protected Coordination connectBeforeLoss() {
+        return connect();
+    }
+
     /** Lets time pass until the condition holds. Fails if that takes too long. */
     protected abstract void await(String what, BooleanSupplier condition);
 
@@ -222,8 +227,8 @@ public abstract class CoordinationContract {
 
     @Test
     void withoutAMajorityNothingIsReportedDone() {
-        Coordination client = connect();
-        commit(client, create("/a", "1"));
+        Coordination client = connectBeforeLoss();
+        await("a first commit", () -> isCreated(client, "/a"));
         loseMajority();
         Outcome outcome = commit(client, put("/a", "2", 0));
         assertThat(outcome).isIn(Outcome.UNKNOWN, Outcome.UNAVAILABLE);
@@ -232,13 +237,19 @@ public abstract class CoordinationContract {
         client.watch("/a", notices::incrementAndGet);
         restoreMajority();
         await("notice that the connection came back", () -> notices.get() > 0);
-        await("commits again", () -> commit(client, create("/b", "1")) != Outcome.UNAVAILABLE);
+        await("commits again", () -> isCreated(client, "/b"));
         await("reads again", () -> read(client, "/b") != null);
         if (outcome == Outcome.UNAVAILABLE) {
             assertThat(text(read(client, "/a"))).isEqualTo("0 1");
         } else {
             assertThat(text(read(client, "/a"))).isIn("0 1", "1 2");
         }
+    }
+
+    /** A conflict means that an earlier attempt with an unknown outcome has created the path. */
+    private boolean isCreated(Coordination client, String path) {
+        Outcome outcome = commit(client, create(path, "1"));
+        return outcome == Outcome.DONE || outcome == Outcome.CONFLICT;
     }
 
     private static Change create(String path, String value) {
