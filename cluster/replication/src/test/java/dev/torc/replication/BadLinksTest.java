@@ -129,7 +129,7 @@ class BadLinksTest {
                 TestClient replica = primary.connect()) {
             replica.send(FOLLOW);
             replica.bytesToTheEnd();
-            assertThat(primary.info("connected_slaves")).isEqualTo("0");
+            awaitTrue(() -> primary.info("connected_slaves").equals("0"));
         }
     }
 

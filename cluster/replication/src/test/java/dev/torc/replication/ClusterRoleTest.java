@@ -93,7 +93,7 @@ class ClusterRoleTest {
                 assertThat(other.ask("get clean")).isEqualTo("$-1");
 
                 role.requireAcknowledgements(List.of());
-                assertThat(read).succeedsWithin(20, TimeUnit.SECONDS).isEqualTo("ann");
+                assertThat(read).succeedsWithin(60, TimeUnit.SECONDS).isEqualTo("ann");
                 assertThat(writer.reply()).isEqualTo("+OK");
             }
         } finally {

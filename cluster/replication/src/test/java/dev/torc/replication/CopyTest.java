@@ -105,13 +105,15 @@ class CopyTest {
 
     @Test
     void aBrokenCopyResumes() throws Exception {
+        BreakingNetwork network = new BreakingNetwork(KEYS * 200L); // within the first quarter of the copy
         try (Node primary = new Node(directory, "primary");
-                Node replica = new Node(directory, "replica")) {
+                Node replica = new Node(directory, "replica", network)) {
             primary.ask("debug populate " + 4 * KEYS + " key 200");
             replica.follow(primary);
-            awaitTrue(() -> !replica.info("master_sync_keys_copied").equals("none")
-                    && Long.parseLong(replica.info("master_sync_keys_copied")) > KEYS / 10);
+            awaitTrue(network::isWaiting);
+            awaitTrue(() -> Long.parseLong(replica.info("master_sync_keys_copied")) > KEYS / 10);
             primary.ask("client kill type replica");
+            network.breakLink();
             awaitTrue(replica::isLinked);
             assertThat(replica.digest()).isEqualTo(primary.digest());
             assertThat(primary.info("sync_full")).as("copies begun").isEqualTo("1");

@@ -58,7 +58,7 @@ class FollowTest {
         awaitTrue(() -> replica.digest() == primary.digest());
 
         assertThat(replica.ask("set c 3")).isEqualTo("-READONLY You can't write against a read only replica.");
-        assertThat(replica.ask("get soon")).isEqualTo("$-1");
+        awaitTrue(() -> replica.ask("get soon").equals("$-1"));
         assertThat(primary.ask("wait 1 20000")).isEqualTo(":1");
         assertThat(primary.info("connected_slaves")).isEqualTo("1");
     }
@@ -233,7 +233,7 @@ class FollowTest {
 
         assertThat(old.ask("failover")).isEqualTo("+OK");
         awaitTrue(() -> old.info("master_failover_state").equals("failover-in-progress"));
-        await().during(Duration.ofMillis(1500)).atMost(Duration.ofSeconds(10)).until(() -> knowsReplicas(old));
+        await().during(Duration.ofMillis(1500)).until(() -> knowsReplicas(old));
         assertThat(old.ask("failover abort")).isEqualTo("+OK");
     }
 
@@ -261,10 +261,10 @@ class FollowTest {
 
     @Test
     void repliesWaitForReplicasIfConfigured() throws IOException {
-        Node primary = node("min-replicas-to-ack 1", "replica-ack-timeout 300");
+        Node primary = node("min-replicas-to-ack 1", "replica-ack-timeout 60000");
         Node replica = node();
         replica.follow(primary);
-        awaitTrue(replica::isLinked);
+        awaitTrue(() -> primary.ask("set first 1").equals("+OK")); // refused until the primary counts the replica
         try (TestClient client = primary.connect()) {
             for (int i = 0; i < 20; i++) {
                 assertThat(client.ask("set k" + i + " 1")).isEqualTo("+OK");
@@ -276,7 +276,7 @@ class FollowTest {
     /** Clients send refused writes again. Otherwise these would run twice. */
     @Test
     void aWriteThatNoReplicaCanConfirmIsRefusedWithNothingDone() throws IOException {
-        Node primary = node("min-replicas-to-ack 1", "replica-ack-timeout 300");
+        Node primary = node("min-replicas-to-ack 1", "replica-ack-timeout 60000");
         assertThat(primary.ask("incr a")).startsWith("-NOREPLICAS");
         assertThat(primary.ask("incr a")).startsWith("-NOREPLICAS");
         assertThat(primary.ask("get a")).isEqualTo("$-1");
@@ -285,7 +285,8 @@ class FollowTest {
         replica.follow(primary);
         awaitTrue(() -> primary.ask("incr a").equals(":1"));
         replica.ask("replicaof no one");
-        awaitTrue(() -> primary.ask("incr a").startsWith("-NOREPLICAS"));
+        awaitTrue(() -> primary.info("connected_slaves").equals("0"));
+        assertThat(primary.ask("incr a")).startsWith("-NOREPLICAS");
         assertThat(primary.ask("get a")).isEqualTo("1");
     }
 

@@ -34,7 +34,7 @@ class KilledNodesTest {
                         new NodeProcess(directory, "replica", journal, "replicaof 127.0.0.1 " + primary.port)) {
             awaitTrue(() -> replica.info("master_link_status").equals("up"));
             awaitTrue(() -> primary.info("connected_slaves").equals("1"));
-            Thread.sleep(1500); // the primary stores the addresses of its replicas once a second
+            awaitTrue(primary::hasStoredItsReplicas);
             for (int kill = 0; kill < KILLS; kill++) {
                 boolean killsPrimary = kill % 2 == 0;
                 long survived = killUnderLoad(primary, replica, killsPrimary, random);

@@ -82,8 +82,10 @@ class MissedChangesTest {
     void expiryAndEvictionAreChanges() throws IOException {
         Node node = node("maxmemory-policy allkeys-lru");
         node.ask("debug populate 20000 key 100");
-        node.ask("set short 1 px 1000");
+        node.ask("debug set-active-expire 0");
+        node.ask("set short 1 px 100");
         String start = position(node);
+        node.ask("debug set-active-expire 1");
         awaitTrue(() -> missed(node, start).equals("short"));
 
         String full = position(node);
@@ -98,6 +100,7 @@ class MissedChangesTest {
             node.ask("set a 1 tags 1 x");
             String start = position(node);
             assertThat(node.ask(command)).isEqualTo("+OK");
+            node.ask("del a"); // otherwise the server frees an invalidated key later, which is a change
             String behind = position(node);
             node.ask("set b 1");
             assertThat(missed(node, start)).as(command).isEqualTo(UNKNOWN);
@@ -203,6 +206,7 @@ class MissedChangesTest {
         Node kept = node("appendonly yes");
         Node gone = node();
         for (Node node : nodes) {
+            node.ask("debug set-active-expire 0"); // the restart turns it on again
             node.ask("set soon 1 px 200");
             String start = position(node);
             node.ask("set a 1");

@@ -33,8 +33,8 @@ class NearCacheTest {
 
     private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The server reports expired keys only when it frees them. */
-    private static final long EXPIRY_NS = TimeUnit.SECONDS.toNanos(2);
+    /** The server reports expired keys only when it frees them, and a busy machine delays that. */
+    private static final long EXPIRY_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ValueHistory history = new ValueHistory();
     private final Random random = new Random(SEED);

@@ -28,11 +28,17 @@ final class Node implements AutoCloseable {
 
     final Path home;
     final int port = FreePort.find();
+    private final TorcServer.Surroundings surroundings;
     private final List<String> lines;
     private TorcServer server;
     private TestClient client;
 
     Node(Path directory, String name, String... lines) throws IOException {
+        this(directory, name, new WithReplication(), lines);
+    }
+
+    Node(Path directory, String name, TorcServer.Surroundings surroundings, String... lines) throws IOException {
+        this.surroundings = surroundings;
         home = Files.createDirectories(directory.resolve(name));
         this.lines = List.of(lines);
         start();
@@ -43,7 +49,7 @@ final class Node implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of("port " + port, "repl-timeout 20"));
         all.addAll(lines);
         all.addAll(Arrays.asList(more));
-        server = RunningServer.create(home, new WithReplication(), all.toArray(String[]::new));
+        server = RunningServer.create(home, surroundings, all.toArray(String[]::new));
         server.start();
         client = connect();
     }

@@ -83,6 +83,10 @@ final class NodeProcess implements AutoCloseable {
         process.destroyForcibly().onExit().join();
     }
 
+    boolean hasStoredItsReplicas() {
+        return Files.exists(home.resolve("replicas-" + port));
+    }
+
     String log() throws IOException {
         return Files.readString(home.resolve("log"));
     }

@@ -95,6 +95,8 @@ class WaitForDisksTest {
         replicaOf(primary);
         replicaOf(primary, "appendonly yes");
         Node lazy = replicaOf(primary, "appendonly yes", "appendfsync no");
+        // The base that follows a copy is synced, so it must not get the write below.
+        awaitTrue(() -> lazy.ask("info persistence").contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
         try (TestClient client = primary.connect()) {
             client.ask("set a 1");
             assertThat(client.ask("wait 3 0")).isEqualTo(":3");

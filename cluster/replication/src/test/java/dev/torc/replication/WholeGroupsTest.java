@@ -6,9 +6,11 @@ import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,35 +33,43 @@ class WholeGroupsTest {
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             replica.follow(primary);
             FollowTest.awaitTrue(replica::isLinked);
-            Future<?> writes = threads.submit(() -> write(primary));
+            CountDownLatch seen = new CountDownLatch(1);
+            Future<?> writes = threads.submit(() -> write(primary, seen));
             Future<?> moves = threads.submit(() -> {
                 for (int i = 0; i < TRANSACTIONS; i++) {
                     assertThat(mover.ask("BLMOVE from to LEFT RIGHT 0")).isEqualTo(Integer.toString(i));
                 }
                 return null;
             });
-            int seen = 0;
-            String last = "";
+
             while (!writes.isDone() || !moves.isDone()) {
                 assertThat(reader.ask("MGET a b c")).isEqualTo("*3");
                 String a = reader.reply();
                 assertThat(List.of(reader.reply(), reader.reply())).containsOnly(a);
                 assertThat(reader.ask("LLEN from")).isEqualTo(":0");
-                seen += a.equals(last) ? 0 : 1;
-                last = a;
+                if (!a.equals("$-1")) {
+                    seen.countDown();
+                }
             }
             writes.get();
             moves.get();
-            assertThat(seen).as("states that were seen").isGreaterThan(1);
+
             FollowTest.awaitTrue(() -> replica.digest() == primary.digest());
             assertThat(replica.ask("LLEN to")).isEqualTo(":" + TRANSACTIONS);
         }
     }
 
-    /** Pushes an element only if a client waits. Otherwise the element could be seen. */
-    private static Object write(Node primary) throws IOException {
+    /**
+     * Pushes an element only if a client waits. Otherwise the element could be seen.
+     *
+     * @param seen the second half of the writes waits until the reader has seen one
+     */
+    private static Object write(Node primary, CountDownLatch seen) throws IOException, InterruptedException {
         try (TestClient client = primary.connect()) {
             for (int i = 0; i < TRANSACTIONS; i++) {
+                if (i == TRANSACTIONS / 2) {
+                    assertThat(seen.await(1, TimeUnit.MINUTES)).isTrue();
+                }
                 client.send("MULTI\r\nSET a " + i + "\r\nSET b " + i + "\r\nSET c " + i + "\r\nEXEC\r\n");
                 for (int line = 0; line < 8; line++) {
                     client.reply();

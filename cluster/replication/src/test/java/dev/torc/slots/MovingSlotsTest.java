@@ -147,10 +147,11 @@ class MovingSlotsTest {
             ask(shards, 0, "client kill type replica");
             client.ask("rpush {bar}list a b");
             client.ask("del {bar}7");
-            awaitTrue(() -> shards.stage(move, 1) == Stage.READY);
-            assertThat(shards.slots(0).leaving().progress(move).keys())
-                    .as("copied again")
-                    .isZero();
+            // The broken link may still show its 200 keys. A new link that copied them again would show them for ever.
+            await("a link that is ready without a copy")
+                    .until(
+                            () -> shards.slots(0).leaving().progress(move),
+                            now -> now.stage() == Stage.READY && now.keys() == 0);
 
             shards.sealInTheEnd(move, SLOT_OF_BAR, 1);
             shards.commit(move, SLOT_OF_BAR, 1);
