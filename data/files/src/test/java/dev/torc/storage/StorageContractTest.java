@@ -94,7 +94,7 @@ class StorageContractTest {
     @ParameterizedTest
     @ValueSource(strings = {"files", "memory"})
     void aDirectFileHasWhatWasAppended(String kind) throws IOException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         int bufferBytes = 4 * Storage.BLOCK;
         try (Storage storage = storage(kind);

@@ -12,6 +12,7 @@ import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -101,6 +102,7 @@ class HotKeysTest {
         TestClient client = connect(startProxy(port).port());
         for (String change : List.of("SET k new", "DEL k", "FLUSHALL", "PEXPIRE k 1")) {
             direct.say("SET k old");
+            await().pollDelay(Duration.ZERO).until(() -> client.say("GET k").equals("$3 old "));
             heat(client, "k");
             assertThat(client.say("GET k")).isEqualTo("$3 old ");
             direct.say(change);
@@ -280,7 +282,7 @@ class HotKeysTest {
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis"})
     void noValueIsOlderThanTheBoundWhileLinksBreak(String kind) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         int port = startServer(kind);

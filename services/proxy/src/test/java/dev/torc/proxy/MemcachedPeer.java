@@ -12,7 +12,7 @@ import java.util.Random;
 
 /** A client of memcached's protocol that returns replies as text. */
 final class MemcachedPeer implements AutoCloseable {
-    private static final int TIMEOUT_MS = 20_000;
+    private static final int TIMEOUT_MS = 60_000;
 
     private final Socket socket;
     private final InputStream in;

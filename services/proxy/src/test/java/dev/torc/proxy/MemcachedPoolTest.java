@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -160,7 +161,7 @@ class MemcachedPoolTest {
     /** Clients share connections, and one server dies meanwhile. */
     @Test
     void eachReplyBelongsToItsRequest() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         try (ProxyServer proxy = TestProxy.to(pool(ports()), PATIENCE_MS)) {
             AtomicInteger errors = new AtomicInteger();
             AtomicInteger answered = new AtomicInteger();
@@ -231,7 +232,7 @@ class MemcachedPoolTest {
         }
     }
 
-    /** This server closes each connection at the first request. */
+    /** This server closes each connection at the first request. It answers only the second {@code get b}. */
     @Test
     void onlyReadsAreRepeated() throws IOException {
         List<String> heard = new ArrayList<>();
@@ -245,16 +246,24 @@ class MemcachedPoolTest {
                         int length = socket.getInputStream().read(input);
                         synchronized (heard) {
                             heard.add(new String(input, 0, Math.max(0, length), StandardCharsets.US_ASCII));
+                            if (Collections.frequency(heard, "get b\r\n") == 2
+                                    && heard.getLast().equals("get b\r\n")) {
+                                socket.getOutputStream().write("END\r\n".getBytes(StandardCharsets.US_ASCII));
+                            }
                         }
                     } catch (IOException e) {
                         return;
                     }
                 }
             });
-            try (ProxyServer proxy = TestProxy.to(pool(listener.getLocalPort()), PATIENCE_MS);
+            try (ProxyServer proxy = TestProxy.to(pool(listener.getLocalPort()), TestProxy.PATIENCE_MS);
                     MemcachedPeer client = new MemcachedPeer(proxy.memcachedPort())) {
                 assertThat(client.ask("incr a 1\r\n")).startsWith("SERVER_ERROR UNCERTAIN ");
-                assertThat(client.ask("get b\r\n")).startsWith("SERVER_ERROR ");
+                assertThat(client.ask("get b\r\n")).isEqualTo("END\r\n");
+            }
+            try (ProxyServer proxy = TestProxy.to(pool(listener.getLocalPort()), PATIENCE_MS);
+                    MemcachedPeer client = new MemcachedPeer(proxy.memcachedPort())) {
+                assertThat(client.ask("get c\r\n")).startsWith("SERVER_ERROR ");
             }
         }
         synchronized (heard) {

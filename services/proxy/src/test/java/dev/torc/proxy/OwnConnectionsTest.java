@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -191,7 +192,7 @@ class OwnConnectionsTest {
     @Test
     void invalidationsNeverOvertakeTheReplyWithTheOldValue() {
         track("");
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         AtomicBoolean reading = new AtomicBoolean(true);
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
@@ -287,14 +288,19 @@ class OwnConnectionsTest {
     void largeValuesUseASeparateConnection() {
         other.ask("SET", "large", "x".repeat(1_000_000));
         client.say("GET small");
-        long before = connections();
+        List<String> before = readingConnections();
         for (int i = 0; i < 3; i++) {
             assertThat(client.say("GET large")).hasSizeGreaterThan(1_000_000);
         }
-        assertThat(connections()).isEqualTo(before + 1);
+        assertThat(readingConnections()).filteredOn(id -> !before.contains(id)).hasSize(1);
     }
 
-    private static long connections() {
-        return server.text("CLIENT", "LIST", "TYPE", "normal").lines().count();
+    /** Returns the ids of the server's connections, without those that ask for the topology from time to time. */
+    private static List<String> readingConnections() {
+        return server.text("CLIENT", "LIST", "TYPE", "normal")
+                .lines()
+                .filter(line -> line.matches(".* cmd=(get|ping) .*"))
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
     }
 }

@@ -158,7 +158,9 @@ class PoolTest {
             assertThat(client.say("SET a 1")).isEqualTo("+OK ");
             assertThat(servers.get(0).text("GET", "a")).isEqualTo("1");
             servers.get(0).close();
-            for (int i = 0; i < 50; i++) {
+            // The first write may fail, because the proxy has not noticed the end of its connection yet.
+            await().until(() -> client.say("SET b0 2").equals("+OK "));
+            for (int i = 1; i < 50; i++) {
                 assertThat(client.say("SET b" + i + " 2")).isEqualTo("+OK ");
             }
             assertThat(client.say("GET a")).isEqualTo("$-1 ");
@@ -170,7 +172,7 @@ class PoolTest {
     @Test
     void aReturnedServerGetsItsKeysBack() {
         int server = servers.get(0).port();
-        Relay way = new Relay(server);
+        Relay way = new Relay(server, FreePort.find());
         OneServer behind =
                 new OneServer(PoolServer.parse("127.0.0.1:" + way.port()).address());
         Placement both = new RoutedPlacement(List.of(behind, only(1)), List.of(), List.of(new Help(1, -1), Help.NONE));

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,9 +45,8 @@ final class RedisCluster implements AutoCloseable {
                                 Integer.toString(busPort));
             }
         }
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> nodes.stream()
-                        .allMatch(node -> node.text("CLUSTER", "INFO").contains("cluster_state:ok")));
+        await().until(() ->
+                nodes.stream().allMatch(node -> node.text("CLUSTER", "INFO").contains("cluster_state:ok")));
     }
 
     RedisServer node(int i) {

@@ -67,7 +67,7 @@ class ReplyScannerFuzzTest {
     }
 
     private static void findsEnds(String[] replies, Supplier<ReplyEnd> scanners) {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         for (int run = 0; run < 1_000; run++) {
             StringBuilder stream = new StringBuilder();

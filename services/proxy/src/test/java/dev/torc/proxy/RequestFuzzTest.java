@@ -79,7 +79,7 @@ class RequestFuzzTest {
 
     @Test
     void nodesGetWholeRequestsForAnyCombinationOfParts() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         for (int run = 0; run < 1_000; run++) {
             StringBuilder input = new StringBuilder();

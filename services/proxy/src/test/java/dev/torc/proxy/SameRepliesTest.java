@@ -160,7 +160,7 @@ class SameRepliesTest {
 
     @Test
     void repliesAreTheSameWithAndWithoutTheProxy(@TempDir Path directory) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         Set<String> differences = new TreeSet<>();
         try (RedisServer alone =

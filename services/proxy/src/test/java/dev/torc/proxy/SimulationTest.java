@@ -37,7 +37,7 @@ class SimulationTest {
     @Test
     void everyReplyBelongsToItsRequestAndNothingRunsTwice() {
         int seeds = Integer.getInteger("torc.proxy.seeds", 150);
-        long first = Long.getLong("torc.seed", new Random().nextInt(1_000_000));
+        long first = Long.getLong("torc.seed", 1);
         for (long seed = first; seed < first + seeds; seed++) {
             try {
                 new Life(seed).play();

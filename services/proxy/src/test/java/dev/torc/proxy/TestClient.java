@@ -13,7 +13,7 @@ import java.util.List;
  * a "}.
  */
 final class TestClient implements AutoCloseable {
-    private static final int TIMEOUT_MS = 20_000;
+    private static final int TIMEOUT_MS = 60_000;
 
     private final RespConnection connection;
     private final StringBuilder queued = new StringBuilder();

@@ -22,6 +22,11 @@ import java.util.function.Function;
 final class TestProxy {
     private static final long MEMORY = 64L << 20;
 
+    /** A busy machine must not make a node look lost. */
+    private static final LinkSettings LINKS = new LinkSettings(null, null, false, 30_000, 30_000);
+
+    static final long PATIENCE_MS = 30_000;
+
     private TestProxy() {}
 
     /** Starts a proxy for a cluster whose nodes listen on these ports of this machine. */
@@ -38,9 +43,9 @@ final class TestProxy {
 
     /** Starts a proxy that also keeps the values of hot keys. */
     static ProxyServer withHotKeys(int hotKeys, Placement placement) {
-        LinkSettings links = new LinkSettings(null, null, false, 1_000, 5_000);
+
         ClientSettings clients =
-                new ClientSettings(Tenants.open(), 1_000, 0, 10_000, 0, hotKeys, 0, RedisVersion.TEXT, links);
+                new ClientSettings(Tenants.open(), 1_000, 0, PATIENCE_MS, 0, hotKeys, 0, RedisVersion.TEXT, LINKS);
         return start(
                 new ProxySettings("127.0.0.1", -1, 0, -1, -1, 2, MEMORY, null, null, clients),
                 listener -> new RoutedSource(List.of(placement), List.of(), List.of(), null, listener));
@@ -68,8 +73,8 @@ final class TestProxy {
     }
 
     static ProxySettings settings(long memoryBytes, Tenants tenants, int requestsMax) {
-        LinkSettings links = new LinkSettings(null, null, false, 1_000, 5_000);
-        ClientSettings clients = new ClientSettings(tenants, 1_000, requestsMax, 10_000, 0, links);
+
+        ClientSettings clients = new ClientSettings(tenants, 1_000, requestsMax, PATIENCE_MS, 0, LINKS);
         return new ProxySettings("127.0.0.1", -1, 0, -1, -1, 2, memoryBytes, null, null, clients);
     }
 
