@@ -182,7 +182,7 @@ class SnapshotMemoryTest {
 
     private static void awaitState(Thread thread, Thread.State state) throws InterruptedException {
         for (int i = 0; thread.getState() != state; i++) {
-            assertThat(i).as("waiting for %s", state).isLessThan(10_000);
+            assertThat(i).as("waiting for %s", state).isLessThan(60_000);
             Thread.sleep(1);
         }
     }

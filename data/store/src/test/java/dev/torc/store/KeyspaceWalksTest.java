@@ -35,6 +35,9 @@ class KeyspaceWalksTest {
                     }
                 }
                 letInBeforeTheEnd.compareAndSet(false, letIn.get());
+                if (!letIn.get()) {
+                    LockSupport.parkNanos(100_000); // on a busy machine a fast walk ends before the other thread runs
+                }
             });
             other.join();
             assertThat(letInBeforeTheEnd).isTrue();

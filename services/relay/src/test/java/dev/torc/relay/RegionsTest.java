@@ -71,7 +71,7 @@ class RegionsTest {
 
     /** Waits until a region has heard all that another one has written so far. */
     private static void awaitHeard(Region writer, Region reader) {
-        long nowMs = System.currentTimeMillis();
+        long nowMs = System.currentTimeMillis() + 1; // a clock of this millisecond may be older than the last write
         awaitReply("+OK", () -> reader.ask("region fresh " + (System.currentTimeMillis() - nowMs) + " " + writer.name));
     }
 

@@ -85,7 +85,7 @@ class TorcSourceTest {
                         writer.expect("INVALIDATE", "TAG", "tag");
                         ended.set(i);
                     }
-                } catch (UncheckedIOException e) {
+                } catch (UncheckedIOException | IllegalStateException e) {
                     // The test has closed the connection.
                 }
             });

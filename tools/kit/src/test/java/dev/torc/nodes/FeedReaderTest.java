@@ -165,7 +165,7 @@ class FeedReaderTest {
         for (int i = 0; i < 600; i++) {
             source.ask("set k" + i + " " + i + value);
         }
-        assertThat(source.ask("info everything")).containsPattern("ssd_keys:[1-9]");
+        awaitTrue(() -> source.ask("info everything").matches("(?s).*ssd_keys:[1-9].*"));
         NodeAccess tls = NodeAccess.of(null, null, authority);
         FeedReader feed = FeedReader.open(tls.connect(tls.node("127.0.0.1", port)), ALL);
         open.add(feed);

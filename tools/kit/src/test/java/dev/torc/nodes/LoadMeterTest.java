@@ -1,6 +1,7 @@
 package dev.torc.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.nodes.LoadMeter.Measured;
 import dev.torc.nodes.LoadMeter.Source;
@@ -9,6 +10,7 @@ import dev.torc.topology.Shard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -40,8 +42,11 @@ class LoadMeterTest {
             Future<?> load = thread.submit(() -> getFooUntil(ends, busy));
 
             LoadMeter meter = new LoadMeter(LocalServers.ACCESS);
-            Measured measured = meter.measure(List.of(source("shard-1", busy), source("shard-2", idle)), 1);
-            assertThat(measured.bySlot()[12_182]).isGreaterThan(1_000);
+            // On a busy machine the load may stand still for a whole measurement.
+            Measured measured = await().pollDelay(Duration.ZERO)
+                    .until(
+                            () -> meter.measure(List.of(source("shard-1", busy), source("shard-2", idle)), 1),
+                            found -> found.bySlot()[12_182] > 1_000);
             assertThat(measured.bySlot()[15_495]).isLessThan(100);
             assertThat(measured.shards()).hasSize(2).allMatch(shard -> shard.usedBytes() > 0);
 

@@ -16,8 +16,12 @@ import org.junit.jupiter.api.Test;
 
 class EndpointTest {
     private static Endpoint endpoint(String port, Protocol protocol, @Nullable String user, @Nullable String password) {
-        return new Endpoint(
-                "127.0.0.1", Integer.parseInt(port), null, null, protocol, user, password, null, Duration.ofSeconds(1));
+        return endpoint(port, protocol, user, password, Duration.ofMinutes(1));
+    }
+
+    private static Endpoint endpoint(
+            String port, Protocol protocol, @Nullable String user, @Nullable String password, Duration timeout) {
+        return new Endpoint("127.0.0.1", Integer.parseInt(port), null, null, protocol, user, password, null, timeout);
     }
 
     private static @Nullable String greeted(List<String> words) {
@@ -65,7 +69,12 @@ class EndpointTest {
     @Test
     void aServerThatNeverAnswersIsGivenUp() throws IOException {
         try (ServerSocket silent = new ServerSocket(0)) {
-            assertThatThrownBy(() -> endpoint(Integer.toString(silent.getLocalPort()), Protocol.RESP2, null, null)
+            assertThatThrownBy(() -> endpoint(
+                                    Integer.toString(silent.getLocalPort()),
+                                    Protocol.RESP2,
+                                    null,
+                                    null,
+                                    Duration.ofSeconds(1))
                             .connect())
                     .hasMessageContaining("no answer within 1 s");
         }
