@@ -68,6 +68,27 @@ class RegionClocksTest {
     }
 
     @Test
+    void anInvalidationThatIsRefusedWhileItWaitsDoesNotSwallowTheNext() throws IOException {
+        node.ask("acl setuser ann on nopass ~* +@all");
+        try (TestClient waiting = node.connect()) {
+            waiting.ask("auth ann any");
+            node.ask("set a 1 tags 1 t");
+            waiting.send("invalidate tag t regions\r\n");
+            FollowTest.awaitTrue(() -> node.ask("get a").equals("$-1"));
+            node.ask("acl setuser ann -invalidate");
+            node.ask("region clock us " + (now() + LATER_MS) + " 1");
+            node.ask("region clock ap " + (now() + LATER_MS) + " 1");
+            assertThat(waiting.reply()).matches("-(NOPERM|PARTIAL) .*"); // a slow machine lets its time run out first
+
+            node.ask("acl setuser ann +invalidate");
+            node.ask("set a 2 tags 1 t");
+
+            assertThat(waiting.ask("invalidate tag t")).isEqualTo("+OK");
+            assertThat(node.ask("get a")).isEqualTo("$-1");
+        }
+    }
+
+    @Test
     void invalidateNamesTheRegionThatDoesNotConfirm() throws IOException {
         node.ask("region clock ap " + (now() + LATER_MS) + " 1");
 

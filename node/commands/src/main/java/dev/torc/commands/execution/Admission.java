@@ -125,6 +125,7 @@ final class Admission {
             return runEverywhere(client, spec);
         }
         if (refusal != null) {
+            RegionWait.abandon(call);
             reject(refusal, spec);
             return Verdict.REFUSED;
         }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * REGION CLOCK, which are kept here, in memory.
  */
 public final class RegionClocks {
+    /** By how much clocks of one region's machines may differ. */
+    public static final long SKEW_MS = 100;
+
     private static final Pattern SOURCE = Pattern.compile("([a-z]{1,16}:)?[a-z0-9][a-z0-9-]{0,62}");
 
     private static final StateKey<ServerState, RegionClocks> KEY = new StateKey<>(RegionClocks::new);

@@ -14,9 +14,6 @@ public final class RegionWait {
 
     private static final long WAIT_MS = 5_000;
 
-    /** By how much clocks of one region's machines may differ. */
-    private static final long CLOCKS_MS = 100;
-
     private long sinceMs;
 
     private RegionWait() {}
@@ -39,6 +36,14 @@ public final class RegionWait {
         return wait != null && wait.sinceMs != 0;
     }
 
+    /** Ends a wait whose command was refused when it came again. Otherwise the next command would skip its work. */
+    public static void abandon(Call call) {
+        if (isUnderWay(call.client())) {
+            call.client().states().get(KEY).sinceMs = 0;
+            call.server().replication().isOver(call.client(), () -> true, WAIT_MS);
+        }
+    }
+
     /**
      * Waits until all other regions have everything that was written here before the first call.
      *
@@ -49,7 +54,7 @@ public final class RegionWait {
         RegionClocks clocks = RegionClocks.of(call.server());
         RegionWait wait = call.client().states().get(KEY);
         if (wait.sinceMs == 0) {
-            wait.sinceMs = call.server().wallMs() + CLOCKS_MS;
+            wait.sinceMs = call.server().wallMs() + RegionClocks.SKEW_MS;
         }
         long sinceMs = wait.sinceMs;
         if (!call.server().replication().isOver(call.client(), () -> clocks.lacking(sinceMs) == null, WAIT_MS)) {
