@@ -457,6 +457,13 @@ public final class ReplicationNode implements ServerReplication {
         return postponed.isOver(client, done, timeoutMs);
     }
 
+    @Override
+    public void checkWaits() {
+        if (postponed.any()) {
+            thread.submit(postponed::look);
+        }
+    }
+
     private EpochTable epochs() {
         Journal journal = log.journal();
         return journal == null ? EpochTable.EMPTY : journal.epochs();

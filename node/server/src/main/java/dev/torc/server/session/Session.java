@@ -4,7 +4,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.call.environment.Cluster;
-import dev.torc.commands.feature.interest.CopyWait;
+import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.Memory;
@@ -526,7 +526,7 @@ class Session implements ConnectionHandler, ClientConnection {
      */
     @Override
     public boolean owesReply(boolean ended) {
-        return held || client.postponed() && !context.server.pause().keeps(client) && CopyWait.of(client) == null;
+        return held || client.postponed() && !context.server.pause().keeps(client) && CommandWait.of(client) == null;
     }
 
     void closeIfIdle(long nowMs, long timeoutMs) {

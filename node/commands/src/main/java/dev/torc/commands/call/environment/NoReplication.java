@@ -113,6 +113,9 @@ final class NoReplication implements Replication {
     }
 
     @Override
+    public void checkWaits() {}
+
+    @Override
     public void forget(Client client) {}
 
     @Override

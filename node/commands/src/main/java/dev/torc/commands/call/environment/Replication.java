@@ -185,6 +185,9 @@ public interface Replication {
      */
     boolean isOver(Client client, BooleanSupplier done, long timeoutMs);
 
+    /** Checks now what the clients in {@link #isOver} wait for. The caller may hold the locks of partitions. */
+    void checkWaits();
+
     /** Forgets a client that has disconnected. */
     void forget(Client client);
 

@@ -5,7 +5,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Pause;
-import dev.torc.commands.feature.interest.CopyWait;
+import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
 
@@ -93,7 +93,7 @@ final class ClientCommand {
         }
         Client client = call.server().clients().get(call.integer(2));
         boolean withError = call.count() == 4 && call.is(3, "error");
-        boolean waited = client != null && (client.unblock(withError) || CopyWait.interrupt(client, withError));
+        boolean waited = client != null && (client.unblock(withError) || CommandWait.interrupt(client, withError));
         call.reply().integer(waited ? 1 : 0);
     }
 }

@@ -9,8 +9,8 @@ import dev.torc.store.Marks;
  * REGION MARKS: reads or changes how far this shard has heard a source. All partitions are locked. The reply has a
  * token, the shard's slots and its marks.
  *
- * <p>A relay reads the token, applies events, and raises the marks with that token. If the shard has lost data or got
- * other slots in between, the token is void, and the relay begins again at the marks.
+ * <p>A relay or a database's follower reads the token, applies changes, and raises the marks with that token. If the
+ * shard has lost data or got other slots in between, the token is void, and it begins again at the marks.
  */
 final class MarksCommand {
     private MarksCommand() {}
@@ -66,6 +66,7 @@ final class MarksCommand {
             marks.voidToken();
             RegionClocks.of(call.server()).forget(source);
         }
+        call.server().replication().checkWaits();
         return true;
     }
 

@@ -10,7 +10,6 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Marks;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /** What a relay between regions asks a shard's primary. */
@@ -114,40 +113,6 @@ final class RelayCommands {
             clocks.heard(region, (int) partitions, (int) call.integer(i), call.integer(i + 1));
         }
         call.reply().integer(clocks.heardMs(region));
-    }
-
-    /** REGION FRESH milliseconds [source …]: an error if changes of a source may be missing that are older. */
-    static void fresh(Call call) {
-        if (!call.isInteger(2) || call.integer(2) < 0) {
-            call.reply().error("ERR age '" + call.text(2) + "' (expected: milliseconds)");
-            return;
-        }
-        RegionClocks clocks = RegionClocks.of(call.server());
-        List<String> regions = clocks.others();
-        List<String> sources = new ArrayList<>(regions);
-        sources.addAll(clocks.outside());
-        if (call.count() > 3) {
-            List<String> asked = new ArrayList<>();
-            for (int i = 3; i < call.count(); i++) {
-                asked.add(call.text(i));
-            }
-            if (!asked.stream().allMatch(name -> regions.contains(name) || RegionClocks.isOutside(name))) {
-                call.reply()
-                        .error("ERR regions '" + String.join(" ", asked) + "' (expected: some of "
-                                + String.join(" ", sources) + ")");
-                return;
-            }
-            sources = asked;
-        }
-        for (String source : sources) {
-            if (call.nowMs() - clocks.heardMs(source) > call.integer(2)) {
-                call.reply()
-                        .error("STALE changes of " + (regions.contains(source) ? "region " : "") + source
-                                + " may have been missing for " + clocks.behindMs(source, call.nowMs()) + " ms");
-                return;
-            }
-        }
-        call.reply().ok();
     }
 
     /** Returns the shard's name, which outlives its primaries. A server without a cluster is the only shard. */

@@ -40,7 +40,8 @@ public final class ReplicationCommands {
                 .on("torc|alone", ReplicationCommands::alone)
                 .on("torc|changes", RelayCommands::changes)
                 .on("region|clock", RelayCommands::clock)
-                .on("region|fresh", RelayCommands::fresh)
+                .on("region|fresh", FreshnessCommands::fresh)
+                .on("region|wait", FreshnessCommands::await)
                 .on("torc|position", ReplicationCommands::position)
                 .on("torc|await", ReplicationCommands::awaitPosition);
     }

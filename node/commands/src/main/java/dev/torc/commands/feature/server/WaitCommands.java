@@ -5,7 +5,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.WriteCopies;
-import dev.torc.commands.feature.interest.CopyWait;
+import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import java.util.function.BooleanSupplier;
@@ -74,7 +74,8 @@ final class WaitCommands {
     }
 
     private static boolean isNewOnReplica(Call call) {
-        return CopyWait.of(call.client()) == null && call.server().replication().primary() != null;
+        return CommandWait.of(call.client()) == null
+                && call.server().replication().primary() != null;
     }
 
     /** Returns the copies to report. Returns null if the client is postponed, or has got an error. */
@@ -82,22 +83,24 @@ final class WaitCommands {
         ServerState server = call.server();
         Client client = call.client();
         Replication replication = server.replication();
-        CopyWait before = CopyWait.of(client);
-        CopyWait wait = before != null ? before : CopyWait.begin(client, replication.copies(client));
+        CommandWait before = CommandWait.of(client);
+        CommandWait wait = before != null ? before : CommandWait.begin(client, replication.copies(client));
+        WriteCopies copies = wait.awaited(WriteCopies.class);
         BooleanSupplier isOver =
-                () -> wanted.areAmong(wait.copies()) || wait.interruption() != null || obstacle(server, wanted) != null;
+                () -> wanted.areAmong(copies) || wait.interruption() != null || obstacle(server, wanted) != null;
         if (!client.inExec() && !replication.isOver(client, isOver, timeoutMs)) {
-            wait.copies().hurry(wanted.ownDisk, wanted.onDisks && wanted.replicas > 0);
+            copies.hurry(wanted.ownDisk, wanted.onDisks && wanted.replicas > 0);
             return null;
         }
-        CopyWait.end(client);
-        ErrorReply error =
-                wait.interruption() == CopyWait.Interruption.WITH_ERROR ? Errors.UNBLOCKED : obstacle(server, wanted);
+        CommandWait.end(client);
+        ErrorReply error = wait.interruption() == CommandWait.Interruption.WITH_ERROR
+                ? Errors.UNBLOCKED
+                : obstacle(server, wanted);
         if (error != null) {
             call.reply().error(error);
             return null;
         }
-        return wait.copies();
+        return copies;
     }
 
     /** Returns why the wanted copies will never be there, or null. */

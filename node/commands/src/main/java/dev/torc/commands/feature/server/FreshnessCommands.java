@@ -1,0 +1,121 @@
+package dev.torc.commands.feature.server;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.feature.interest.CommandWait;
+import dev.torc.commands.feature.stats.RegionClocks;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Marks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** REGION FRESH and REGION WAIT: a client demands that this server has heard the sources of changes up to a time. */
+final class FreshnessCommands {
+    private static final int FIRST_SOURCE = 3;
+
+    /** Each of the sources must have been heard up to a time, in Unix milliseconds. */
+    private record Demand(List<String> sources, long timeMs) {
+        /** Returns a source that was not heard so far, or null. Any thread. */
+        @Nullable String unheard(RegionClocks clocks) {
+            for (String source : sources) {
+                if (clocks.heardMs(source) < timeMs) {
+                    return source;
+                }
+            }
+            return null;
+        }
+    }
+
+    private FreshnessCommands() {}
+
+    /** REGION FRESH milliseconds [source …]: an error if changes of a source may be missing that are older. */
+    static void fresh(Call call) {
+        if (!call.isInteger(2) || call.integer(2) < 0) {
+            call.reply().error("ERR age '" + call.text(2) + "' (expected: milliseconds)");
+            return;
+        }
+        List<String> sources = sources(call);
+        if (sources != null) {
+            // The call's own time is that of its loop's turn, which may have begun before the client sent it.
+            answer(call, new Demand(sources, call.server().wallMs() - call.integer(2)));
+        }
+    }
+
+    /**
+     * REGION WAIT milliseconds [source …]: waits until this server has all changes that the sources made before the
+     * call. In a transaction or a script it only checks.
+     */
+    static void await(Call call) {
+        Client client = call.client();
+        CommandWait before = CommandWait.of(client);
+        CommandWait wait = before != null ? before : begin(call);
+        if (wait == null) {
+            return;
+        }
+        Demand demand = wait.awaited(Demand.class);
+        RegionClocks clocks = RegionClocks.of(call.server());
+        BooleanSupplier isOver = () -> demand.unheard(clocks) == null || wait.interruption() != null;
+        if (!client.inExec() && !call.server().replication().isOver(client, isOver, call.integer(2))) {
+            return;
+        }
+        CommandWait.end(client);
+        if (wait.interruption() == CommandWait.Interruption.WITH_ERROR) {
+            call.reply().error(Errors.UNBLOCKED);
+        } else {
+            answer(call, demand);
+        }
+    }
+
+    /** Returns null if it has replied with an error. */
+    private static @Nullable CommandWait begin(Call call) {
+        List<String> sources = ReplicationCommands.hasTimeout(call, 2) ? sources(call) : null;
+        if (sources == null) {
+            return null;
+        }
+        if (call.count() == FIRST_SOURCE) {
+            sources.remove(Marks.RESTORE); // its marks never rise, and the others count only once they are gone
+        }
+        if (sources.isEmpty()) {
+            call.reply()
+                    .error("ERR this server knows no source of changes (expected: another region, or the name of a"
+                            + " source, such as database:shop)");
+            return null;
+        }
+        return CommandWait.begin(
+                call.client(), new Demand(sources, call.server().wallMs() + RegionClocks.SKEW_MS));
+    }
+
+    /** Returns the sources that a call names, or all known ones. Returns null if it has replied with an error. */
+    private static @Nullable List<String> sources(Call call) {
+        RegionClocks clocks = RegionClocks.of(call.server());
+        List<String> regions = clocks.others();
+        List<String> known = new ArrayList<>(regions);
+        known.addAll(clocks.outside());
+        List<String> named = new ArrayList<>();
+        for (int i = FIRST_SOURCE; i < call.count(); i++) {
+            named.add(call.text(i));
+        }
+        if (!named.stream().allMatch(name -> regions.contains(name) || RegionClocks.isOutside(name))) {
+            call.reply()
+                    .error("ERR regions '" + String.join(" ", named) + "' (expected: "
+                            + (known.isEmpty() ? "" : "some of " + String.join(" ", known) + ", or ")
+                            + "KIND:NAME in small letters)");
+            return null;
+        }
+        return named.isEmpty() ? known : named;
+    }
+
+    private static void answer(Call call, Demand demand) {
+        RegionClocks clocks = RegionClocks.of(call.server());
+        String source = demand.unheard(clocks);
+        if (source == null) {
+            call.reply().ok();
+        } else {
+            call.reply()
+                    .error("STALE changes of " + (RegionClocks.isOutside(source) ? "" : "region ") + source
+                            + " may have been missing for " + clocks.behindMs(source, call.nowMs()) + " ms");
+        }
+    }
+}
