@@ -92,6 +92,7 @@ final class ScriptedCluster {
                 switch (words.getFirst()) {
                     case "PING" -> owed += words.size() == 1 ? "+PONG\r\n" : "$13\r\n" + words.get(1) + "\r\n";
                     case "CLIENT" -> owed += ":1\r\n";
+                    case "READONLY" -> owed += "+OK\r\n";
                     default -> unanswered.add(String.join(" ", words));
                 }
                 if (unanswered.isEmpty()) {
@@ -108,21 +109,33 @@ final class ScriptedCluster {
     /** Tells the proxy that the nodes of these ports share the slots. */
     void place(int... ports) {
         int each = Slots.COUNT / ports.length;
-        proxy.moveTo(ClusterPlacement.of(IntStream.range(0, ports.length)
+        place(ClusterPlacement.of(IntStream.range(0, ports.length)
                 .mapToObj(
                         i -> new Range(i * each, (i + 1) * each - 1, NodeAddress.of("127.0.0.1", ports[i]), List.of()))
                 .toList()));
     }
 
+    void place(ClusterPlacement placement) {
+        proxy.moveTo(placement);
+    }
+
     /** Returns the connection on which a node has got commands that match a pattern. Commas separate them. */
     Peer asked(String pattern) {
+        List<Peer> asked = allAsked(pattern);
+        assertThat(asked).as("connections that wait for %s", pattern).hasSize(1);
+        return asked.getFirst();
+    }
+
+    /** Returns all connections with unanswered commands. Those of each must match a pattern. */
+    List<Peer> allAsked(String pattern) {
         run();
         List<Peer> asked =
                 nodes.stream().filter(node -> !node.unanswered.isEmpty()).toList();
-        assertThat(asked).as("connections that wait for %s", pattern).hasSize(1);
-        assertThat(String.join(", ", asked.getFirst().unanswered)).matches(pattern);
-        asked.getFirst().unanswered.clear();
-        return asked.getFirst();
+        for (Peer node : asked) {
+            assertThat(String.join(", ", node.unanswered)).matches(pattern);
+            node.unanswered.clear();
+        }
+        return asked;
     }
 
     /** Answers every command at once with an error, for some time. */

@@ -35,6 +35,9 @@ final class ClientRequest extends Request {
     /** Whether no replica may answer, although the request changes nothing. */
     boolean needsPrimary;
 
+    /** Whether this is REGION FRESH or REGION WAIT: see {@link Freshness}. */
+    boolean demandsFreshness;
+
     /** Number of replies before the one that counts. A transaction has several. */
     int repliesBefore;
 

@@ -161,6 +161,7 @@ final class Dispatcher {
                         : send(client, spec, group, null);
             }
             case ALL -> splitter.toAll(client, spec, words);
+            case READERS -> splitter.toReaders(client, spec, words);
             case SCAN -> splitter.scan(client, spec, words);
             case SUBSCRIBE, USERS, REFUSED -> {
                 client.queue()
@@ -369,9 +370,10 @@ final class Dispatcher {
             if (shard == null) {
                 return "no node serves hash slot " + request.group;
             }
-            // A read that failed on the replica goes to the primary.
-            fromReplica =
-                    request.readOnly && request.attempts == 0 && !shard.reader().equals(shard.primary());
+            // A read that failed on the replica goes to the primary, which cannot vouch for the replica's freshness.
+            fromReplica = request.readOnly
+                    && (request.attempts == 0 || request.demandsFreshness)
+                    && !shard.reader().equals(shard.primary());
             fromReplica &= !request.needsPrimary && !client.tracking().isOn();
             node = fromReplica ? shard.reader() : shard.primary();
             NodeAddress other = client.links().isDoubtful(node) ? standIn(request, address) : null;

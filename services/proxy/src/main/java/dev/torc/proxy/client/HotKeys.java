@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * a reply with the older value.
  *
  * <p><b>Own writes.</b> A value is not used if it was requested before any client of this proxy got the reply to a
- * write of its key. A client with unanswered writes, or with watched keys, is always served by the nodes.
+ * write of its key. A client with unanswered writes, or with watched keys, is always served by the nodes. REGION WAIT
+ * counts as a write of all keys. After REGION FRESH, its client gets only values that were requested later.
  */
 final class HotKeys {
     private static final long AGE_MAX_NS = 1_000_000_000;
@@ -107,6 +108,9 @@ final class HotKeys {
         }
         if (now - value.readNs > REFRESH_NS && value.askedNs == 0 && value.uses >= enough) {
             ask(name, value, now);
+        }
+        if (!client.queue().freshness().allows(value.readNs)) {
+            return null;
         }
         loop.proxy().countHotReply();
         return value.reply;

@@ -40,6 +40,7 @@ final class RequestQueue {
     private final ClientLoop loop;
     private final Client client;
     private final Bytes output;
+    private final Freshness freshness = new Freshness();
 
     private @Nullable ClientRequest head;
     private @Nullable ClientRequest tail;
@@ -105,6 +106,10 @@ final class RequestQueue {
         return writes > 0;
     }
 
+    Freshness freshness() {
+        return freshness;
+    }
+
     int expectedReply() {
         return expectedReply;
     }
@@ -149,6 +154,9 @@ final class RequestQueue {
         size++;
         underWay++;
         writes += mayWrite(request) ? 1 : 0;
+        if (request.demandsFreshness) {
+            freshness.asked();
+        }
         if (request.alone && !blocked) {
             blocked = true;
             loop.proxy().blockedClients().incrementAndGet();
@@ -415,6 +423,9 @@ final class RequestQueue {
         if (request.written != null && mayWrite(request)) {
             writes--;
             loop.proxy().written().written(request.written);
+        }
+        if (request.demandsFreshness) {
+            freshness.answered();
         }
         expectedReply = Math.max(length, expectedReply - (expectedReply >> 4));
         usualReply = Math.max(length, usualReply - (usualReply >> 4));

@@ -16,6 +16,8 @@ enum Route {
     SPLIT,
     /** Sent to one node of every shard. */
     ALL,
+    /** Sent to the node of every shard that answers reads, on connections of its own if it waits. */
+    READERS,
     /** Sent to any node. */
     ANY,
     /** Sent to any node, unless it asks for settings that clients must not see. */
@@ -94,6 +96,9 @@ enum Route {
         }
         if (spec.has(Trait.DIVISIBLE)) {
             return SPLIT;
+        }
+        if (Freshness.isDemandedBy(spec)) {
+            return READERS;
         }
         if (spec.tips().contains(ALL_SHARDS) || spec.tips().contains(ALL_NODES)) {
             return ALL;

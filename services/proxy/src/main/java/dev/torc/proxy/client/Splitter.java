@@ -96,6 +96,36 @@ final class Splitter {
         return toAll(client, spec, words, words.count(), parts -> Merges.of(spec, pool, parts));
     }
 
+    /** Sends REGION FRESH or REGION WAIT. Returns false if the command must first wait for earlier replies. */
+    boolean toReaders(Client client, CommandSpec spec, CommandWords words) {
+        boolean waits = spec.isBlocking();
+        if (waits && !client.queue().isEmpty()) {
+            client.waitForAll();
+            return false;
+        }
+        List<Shard> shards = loop.placement().shards();
+        if (shards.isEmpty()) {
+            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
+            return true;
+        }
+        Merge merge = Merges.of(spec, pool, shards.size());
+        for (Shard shard : shards) {
+            ClientRequest request = new ClientRequest(client.queue());
+            request.group = shard.group();
+            request.readOnly = true;
+            request.demandsFreshness = true;
+            request.alone = waits;
+            request.merge = merge;
+            // A commit that a client waits for is its own write, so all clients of the proxy see it.
+            request.written = waits && loop.hotKeys() != null ? WrittenKeys.ALL : null;
+            dispatcher.send(client, request, encoder.all(words));
+        }
+        if (waits && !client.queue().isEmpty()) {
+            client.waitForAll();
+        }
+        return true;
+    }
+
     /** Answers INFO NODES with what every primary replies to INFO. */
     boolean describeNodes(Client client, CommandSpec info, CommandWords words) {
         boolean resp3 = client.state().resp3;

@@ -28,6 +28,9 @@ final class Transaction {
      */
     private static final Set<String> HARMLESS = Set.of("ping", "echo", "info", "role", "unwatch");
 
+    private static final String FOR_WHICH_SHARD =
+            "REGION FRESH or WAIT would ask only one shard (expected: outside of MULTI, or beside commands on keys)";
+
     private final ClientLoop loop;
     private final Client client;
     private final Encoder commands;
@@ -35,6 +38,7 @@ final class Transaction {
     private boolean open;
     private boolean refused;
     private boolean readOnly;
+    private boolean demandsFreshness;
     private int count;
     private int group = ClientRequest.ANY_GROUP;
     private int[] written = WrittenKeys.NONE;
@@ -96,6 +100,7 @@ final class Transaction {
         }
         open = true;
         readOnly = true;
+        demandsFreshness = false;
         commands.command(1).word("MULTI");
         client.queue().answer(Answer.OK);
     }
@@ -125,6 +130,7 @@ final class Transaction {
         }
         group = keys == ClientRequest.ANY_GROUP ? group : keys;
         readOnly &= spec.isReadonly();
+        demandsFreshness |= route == Route.READERS;
         if (loop.hotKeys() != null) {
             written = WrittenKeys.join(written, WrittenKeys.of(spec, words, positions));
         }
@@ -154,6 +160,13 @@ final class Transaction {
         if (refused) {
             discard();
             client.queue().answer(Answer.error(Errors.EXEC_ABORTED.text()));
+            return true;
+        }
+        if (demandsFreshness
+                && group == ClientRequest.ANY_GROUP
+                && loop.placement().shards().size() > 1) {
+            discard();
+            client.queue().answer(Answer.error(Errors.execAborted(FOR_WHICH_SHARD)));
             return true;
         }
         boolean otherGroup = own != null && group != ClientRequest.ANY_GROUP && group != watchedGroup;
