@@ -42,7 +42,7 @@ final class Loads<K, V> {
     private volatile long failedNanos = System.nanoTime() - FAILING_NANOS;
 
     /** The running load of each key in this process. */
-    private final ConcurrentHashMap<String, CompletableFuture<Outcome<V>>> flights = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Flight, CompletableFuture<Outcome<V>>> flights = new ConcurrentHashMap<>();
 
     Loads(TorcClient torc, CacheBuilder<K, V> options, RemoteStore<K, V> store, Counters counters) {
         this.torc = torc;
@@ -52,6 +52,9 @@ final class Loads<K, V> {
         timeoutNanos = options.loadTimeout.toNanos();
         cacheNulls = !options.cacheNulls.isZero();
     }
+
+    /** Names a running load. After {@link Torc#awaitDatabase} nobody joins one that began before it. */
+    private record Flight(String key, long databaseWaits) {}
 
     /** @param current whether waiting callers may also use the value */
     private record Outcome<V>(@Nullable V value, boolean current) {}
@@ -66,9 +69,10 @@ final class Loads<K, V> {
         Fetched<V> last = missing;
         while (true) {
             CompletableFuture<Outcome<V>> mine = new CompletableFuture<>();
-            CompletableFuture<Outcome<V>> other = flights.putIfAbsent(text, mine);
+            Flight flight = new Flight(text, torc.databaseWaits.get());
+            CompletableFuture<Outcome<V>> other = flights.putIfAbsent(flight, mine);
             if (other == null || last != null && Fetched.isLease(last.token())) {
-                return lead(key, text, loader, last, deadline, mine).value();
+                return lead(key, flight, loader, last, deadline, mine).value();
             }
             Outcome<V> outcome = join(other, deadline);
             if (outcome.current()) {
@@ -83,20 +87,20 @@ final class Loads<K, V> {
 
     private Outcome<V> lead(
             K key,
-            String text,
+            Flight flight,
             Loader<? super K, ? extends V> loader,
             @Nullable Fetched<V> missing,
             long deadline,
             CompletableFuture<Outcome<V>> mine) {
         try {
-            Outcome<V> outcome = waitOrLoad(key, text, loader, missing, deadline);
+            Outcome<V> outcome = waitOrLoad(key, flight.key(), loader, missing, deadline);
             mine.complete(outcome);
             return outcome;
         } catch (Throwable e) {
             mine.completeExceptionally(e);
             throw e;
         } finally {
-            flights.remove(text, mine);
+            flights.remove(flight, mine);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.client;
 
 import dev.torc.client.value.ValueCodec;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,20 @@ public interface Torc extends AutoCloseable {
      * @throws dev.torc.client.error.TorcException if a shard has not confirmed it; then repeat the call
      */
     void invalidateTag(String tag);
+
+    /**
+     * Waits until {@code torc follow} has applied all commits of a database that ended before this call. After that no
+     * read of this client gives a value from before them, neither from a server nor from a near cache.
+     *
+     * @param name the database's name in {@code torc follow}, such as {@code shop} for the source {@code database:shop}
+     * @param timeout how long to keep asking. The call takes at least 100 ms, by which the machines' clocks may differ
+     * @throws dev.torc.client.error.UnavailableException if a server has not confirmed it in time; reads may give old
+     *     values then
+     * @throws dev.torc.client.error.ServerException if a server refuses the name, or the user may not run REGION FRESH
+     */
+    default void awaitDatabase(String name, Duration timeout) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot wait for a database");
+    }
 
     /**
      * Sets the times and the near cache's size of a cache for all services, now and later. They use the new values

@@ -6,7 +6,9 @@ import dev.torc.client.node.Discovery;
 import dev.torc.client.node.Regions;
 import dev.torc.client.node.Request;
 import dev.torc.client.node.Servers;
+import dev.torc.client.node.SourceWait;
 import dev.torc.client.value.ValueCodec;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -15,6 +17,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,11 @@ final class TorcClient implements Torc {
 
     /** Whether a server of an early version has refused FETCH. */
     volatile boolean lacksFetch;
+
+    /** How often {@link #awaitDatabase} has returned. Loads that began before may have read old rows. */
+    final AtomicLong databaseWaits = new AtomicLong();
+
+    private volatile boolean readsFromReplicas;
 
     /** Runs loads in the background, for which no caller waits. */
     private final ExecutorService background;
@@ -89,6 +97,9 @@ final class TorcClient implements Torc {
     }
 
     <K, V> Cache<K, V> build(CacheBuilder<K, V> options, @Nullable Loader<K, V> loader) {
+        if (options.readFromReplicas) {
+            readsFromReplicas = true;
+        }
         return new RemoteCache<>(this, options, loader);
     }
 
@@ -118,6 +129,17 @@ final class TorcClient implements Torc {
             return true;
         });
         nearCaches.catchUp(timeoutNanos);
+    }
+
+    @Override
+    public void awaitDatabase(String name, Duration timeout) {
+        TorcBuilder.check(!timeout.isNegative() && !timeout.isZero(), "timeout", timeout, "more than 0");
+        observed("", "REGION", 0, () -> {
+            new SourceWait(servers, "database:" + name, readsFromReplicas).await(timeout);
+            return true;
+        });
+        nearCaches.catchUp(timeoutNanos);
+        databaseWaits.incrementAndGet();
     }
 
     /** Returns whether the servers have FETCH and tags. Redis has not, and then each process loads for itself. */

@@ -116,11 +116,12 @@ public final class NearCaches implements AutoCloseable {
 
     /** Waits for all messages about changes that were acknowledged before this call. */
     public void catchUp(long timeoutNanos) {
-        if (trackers.isEmpty()) {
+        List<Tracker> asked = dropUnwatched();
+        if (!asked.stream().allMatch(Tracker::hasPositions)) {
+            forgetAll(); // a proxy answers the heartbeat itself, perhaps ahead of the nodes' messages
             return;
         }
-        List<CompletableFuture<Void>> beats =
-                trackers.values().stream().map(Tracker::beat).toList();
+        List<CompletableFuture<Void>> beats = asked.stream().map(Tracker::beat).toList();
         try {
             CompletableFuture.allOf(beats.toArray(CompletableFuture[]::new)).get(timeoutNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
@@ -130,6 +131,14 @@ public final class NearCaches implements AutoCloseable {
             // Without the confirmation, any value may be old.
             forgetAll();
         }
+    }
+
+    /** Drops the values of former primaries, of whose changes nobody tells. Returns the trackers of all others. */
+    private synchronized List<Tracker> dropUnwatched() {
+        leaveFormer();
+        left.forEach(last -> drop(last.confirmation()));
+        left.clear();
+        return List.copyOf(trackers.values());
     }
 
     /** Empties all near caches. */

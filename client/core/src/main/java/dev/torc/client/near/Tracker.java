@@ -70,6 +70,10 @@ final class Tracker {
         return live;
     }
 
+    boolean hasPositions() {
+        return hasPositions;
+    }
+
     private void begin() {
         if (!closed) {
             connector.link().whenComplete((link, failure) -> {

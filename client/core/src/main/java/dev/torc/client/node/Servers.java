@@ -10,6 +10,7 @@ import dev.torc.client.node.Topology.Shard;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,10 +99,17 @@ public final class Servers implements AutoCloseable {
      * @throws TorcException if one has not carried it out
      */
     public void callPrimaries(Request request) {
-        Node[] primaries = primaries().toArray(new Node[0]);
-        List<Request> requests = new ArrayList<>(primaries.length);
-        Arrays.stream(primaries).forEach(primary -> requests.add(request));
-        callAll(requests, primaries).forEach(Result::get);
+        callEach(primaries(), request).forEach(Result::get);
+    }
+
+    /** Sends a request to each of these nodes. Returns a result for each. */
+    List<Result> callEach(List<Node> nodes, Request request) {
+        return callAll(Collections.nCopies(nodes.size(), request), nodes.toArray(new Node[0]));
+    }
+
+    /** Returns the owners of all slots. Waits until a server has named them. */
+    Topology topology() {
+        return regions.current().topology(System.nanoTime() + timeoutNanos);
     }
 
     /** Returns the primary that owns a key, or null if it is unknown or there is none. */
@@ -137,8 +145,7 @@ public final class Servers implements AutoCloseable {
     }
 
     private List<Node> primaries() {
-        return List.copyOf(
-                regions.current().topology(System.nanoTime() + timeoutNanos).primaries());
+        return List.copyOf(topology().primaries());
     }
 
     /** @param to node for each request; null for the primary of its key */

@@ -58,6 +58,11 @@ record Topology(long epoch, @Nullable Shard[] owners) {
         return owners[isAlone() ? 0 : Slots.of(key)];
     }
 
+    /** Returns whether each slot has a primary. */
+    boolean isComplete() {
+        return Arrays.stream(owners).allMatch(Objects::nonNull);
+    }
+
     /** Returns all primaries and replicas. */
     Set<Node> members() {
         Set<Node> members = new LinkedHashSet<>(primaries());
