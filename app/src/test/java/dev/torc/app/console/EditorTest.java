@@ -12,6 +12,7 @@ import dev.torc.nodes.LocalServers;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RedisServer;
+import dev.torc.peers.RespConnection;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.topology.Node;
@@ -30,7 +31,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In Chromium, the editor changes what its user has changed, and the command line quotes as redis-cli does. */
+/**
+ * In Chromium, the editor changes what its user has changed, and the command line quotes as redis-cli does. The
+ * overview of the same server shows its sources.
+ */
 @SuppressWarnings("NullAway.Init")
 class EditorTest {
     @TempDir
@@ -87,6 +91,31 @@ class EditorTest {
     @AfterEach
     void thePageThrewNothing() {
         assertThat(browser.problems()).isEmpty();
+    }
+
+    @Test
+    void theOverviewShowsHowFarADatabaseWasHeard() throws Exception {
+        raiseMarks(-3_600_000);
+        open(console, "", ".notice.bad");
+        browser.until("/database shop is behind. Its commits of the last 1 h/.test(document.body.textContent)");
+
+        raiseMarks(3_600_000);
+        browser.until("document.querySelector('.sources').textContent"
+                + " === 'database shop: all commits older than 0.1 s are applied'");
+        assertThat(browser.evaluate("document.body.textContent.includes('is behind')"))
+                .isEqualTo(false);
+    }
+
+    /** Says that the commits of a database are applied up to some milliseconds from now. */
+    private static void raiseMarks(long aheadMs) throws IOException {
+        try (RespConnection follower = new RespConnection("127.0.0.1", server.port())) {
+            String token = follower.call("REGION", "MARKS", "database:shop")
+                    .items()
+                    .getFirst()
+                    .text();
+            String marks = "log 1 0:1:" + (System.currentTimeMillis() + aheadMs);
+            follower.expect("REGION", "MARKS", "database:shop", "RAISE", token, marks);
+        }
     }
 
     private static String ask(String... words) throws IOException {

@@ -23,7 +23,7 @@ final class NodeWatch implements AutoCloseable {
 
     /** Only sections that cost little: this runs every two seconds. */
     private static final byte[][] INFO =
-            words("INFO", "server", "clients", "memory", "stats", "replication", "keyspace", "objectives");
+            words("INFO", "server", "clients", "memory", "stats", "replication", "keyspace", "objectives", "regions");
 
     /** @param key as JSON, see {@link Bytes} */
     record HotKey(Object key, long perSecond) {}

@@ -73,14 +73,32 @@ final class Picture {
                 Objective.of(watches.values().stream().map(NodeWatch::info).toList()).stream()
                         .map(Objective::toJson)
                         .toList());
+        data.put("sources", sources().toJson());
         data.putAll(managers.more());
         return data;
     }
 
-    private @Nullable Figures figures(Shard shard) {
-        NodeWatch watch = shard.nodes().isEmpty()
+    /** A shard without slots has no values that could be old. */
+    private SourceFigures sources() {
+        SourceFigures sources = new SourceFigures();
+        for (int i = 0; i < members.shards().size(); i++) {
+            Shard shard = members.shards().get(i);
+            NodeWatch primary = primary(shard);
+            if (!members.isCluster() || !shard.slots().isEmpty()) {
+                sources.add(tracks.get(i).name(), primary == null ? Map.of() : primary.info());
+            }
+        }
+        return sources;
+    }
+
+    private @Nullable NodeWatch primary(Shard shard) {
+        return shard.nodes().isEmpty()
                 ? null
                 : watches.get(shard.nodes().getFirst().node());
+    }
+
+    private @Nullable Figures figures(Shard shard) {
+        NodeWatch watch = primary(shard);
         return watch == null || !watch.problem().isEmpty() ? null : watch.newest();
     }
 
@@ -104,9 +122,7 @@ final class Picture {
                 data.put(isHot ? "hotter" : "fuller", Map.of("value", outlier.value(), "others", outlier.others()));
             }
         }
-        NodeWatch primary = shard.nodes().isEmpty()
-                ? null
-                : watches.get(shard.nodes().getFirst().node());
+        NodeWatch primary = primary(shard);
         if (primary != null) {
             addCause(shard.nodes().getFirst().node(), primary, figures, data);
         }

@@ -5,6 +5,7 @@ import {ring} from './ring.js';
 import {bytes, duration, h, keyLink, micros, number, percent, redraw, show} from './dom.js';
 import {actionsOf, balance, canBalance, operations} from './actions.js';
 import {remedies} from './remedies.js';
+import {sourceFigures, sourceNotices} from './sources.js';
 import {timeline} from './timeline.js';
 
 const COLORS = 10;
@@ -18,10 +19,12 @@ export function overview(page, session) {
   const parts = {
     news: h('div', {class: 'news'}, h('p', {class: 'muted'}, 'Asking the nodes …')),
     objectives: h('section', {class: 'card objectives', 'aria-label': 'Objectives'}),
+    sources: h('section', {class: 'card sources', 'aria-label': 'Sources of changes'}),
     ring: h('section', {class: 'card ring-card'}),
     shards: h('section', {class: 'card shards', 'aria-label': 'Shards'}),
   };
-  show(page, parts.news, past.element, parts.objectives, h('div', {class: 'columns'}, parts.shards, parts.ring));
+  show(page, parts.news, past.element, parts.objectives, parts.sources,
+      h('div', {class: 'columns'}, parts.shards, parts.ring));
 
   return repeat(async () => {
     let state;
@@ -38,6 +41,7 @@ export function overview(page, session) {
     }
     redraw(parts.news, past.notices(), news(state, session));
     show(parts.objectives, objectives(state));
+    show(parts.sources, sourceFigures(state));
     redraw(parts.ring, ringCard(state, session));
     redraw(parts.shards, shardList(state, session));
   }, 2);
@@ -59,7 +63,7 @@ function objectives(state) {
 // ---- what needs attention
 
 function news(state, session) {
-  const notices = [];
+  const notices = sourceNotices(state);
   for (const shard of state.shards) {
     if (shard.hotter) {
       notices.push(hotNotice(shard, state, session));
