@@ -83,11 +83,11 @@ write_deb() {
     mkdir -p DEBIAN etc/torc usr/bin usr/lib/systemd/system usr/share/doc/torc
     cp -a "$stage/bundle" usr/lib/torc
     ln -s ../lib/torc/torc usr/bin/torc
-    for unit in torc.service torc-manager.service; do
+    for unit in torc.service torc-manager.service torc-follow.service; do
         sed 's|/opt/torc/torc|/usr/bin/torc|; /^# Where Java is/d; /JAVA_HOME/d' "usr/lib/torc/$unit" \
             >"usr/lib/systemd/system/$unit"
     done
-    install -m 640 usr/lib/torc/torc.conf "$home/build/debian/manager.options" etc/torc
+    install -m 640 usr/lib/torc/torc.conf "$home"/build/debian/*.options etc/torc
     mv usr/lib/torc/docs usr/share/doc/torc
     mv usr/lib/torc/LICENSE usr/share/doc/torc/copyright
     rm usr/lib/torc/*.service usr/lib/torc/torc.conf usr/lib/torc/README.md

@@ -43,6 +43,9 @@ class DebianPackageTest {
                 .startsWith("/usr/bin/torc manager")
                 .endsWith("@/etc/torc/manager.options");
         assertThat(root.resolve("etc/torc/manager.options")).exists();
+        assertThat(unit("torc-follow", "ExecStart")).isEqualTo("/usr/bin/torc follow @/etc/torc/follow.options");
+        assertThat(Files.getAttribute(root.resolve("etc/torc/follow.options"), "unix:gid"))
+                .isEqualTo(Files.getAttribute(settings, "unix:gid"));
         try (InstalledServer server = startService()) {
             assertThat(server.ask("SET", "a", "1")).isEqualTo("OK");
             assertThat(server.ask("CONFIG", "SET", "maxmemory", "77000000")).isEqualTo("OK");
