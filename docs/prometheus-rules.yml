@@ -124,6 +124,39 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot write its journal: see its log, and the free room on its disk"
 
+  # The nodes tell how far a database was heard. The other metrics are those of `torc follow --metrics`.
+  - name: torc-follow
+    rules:
+      - alert: TorcDatabaseBehind
+        expr: max by (job, source) (torc_source_behind_seconds{source=~"database:.*"}) > 30
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Commits of {{ $labels.source }} are missing in {{ $labels.job }} for {{ $value }} s: look at torc follow"
+
+      - alert: TorcFollowProblem
+        expr: torc_follow_problem == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Follower {{ $labels.instance }} of {{ $labels.source }} cannot go on: its log says why"
+
+      - alert: TorcFollowBacklogNearLimit
+        expr: max by (job, source) (torc_follow_slot_backlog_bytes / (torc_follow_slot_limit_bytes > 0)) > 0.7
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The slot of {{ $labels.source }} has {{ $value | humanizePercentage }} of the backlog at which it is lost"
+
+      # A follower finds most gaps at its start, before Prometheus has read a 0. The second line is for these.
+      - alert: TorcFollowGap
+        expr: |
+          increase(torc_follow_gaps_total[15m]) > 0
+            or (torc_follow_gaps_total > 0 unless last_over_time(torc_follow_gaps_total[5m] offset 15m))
+        labels: {severity: warning}
+        annotations:
+          summary: "Changes of {{ $labels.source }} were lost, so {{ $labels.instance }} has invalidated whole tables"
+
   # What the setting objectives promises, and how much of it was kept, over all nodes of a job.
   - name: torc-objectives
     rules:

@@ -124,6 +124,48 @@ tests:
           - exp_labels: {severity: critical, job: j, instance: a}
             exp_annotations: {summary: "No replica follows a: the next fault there loses data"}
 
+  - name: a database and its followers
+    interval: 1m
+    input_series:
+      - {series: 'torc_source_behind_seconds{job="j", instance="a", source="database:shop"}', values: '0.2x4 45x40'}
+      - {series: 'torc_source_behind_seconds{job="j", instance="b", source="database:shop"}', values: '0.2x4 40x40'}
+      - {series: 'torc_source_behind_seconds{job="j", instance="a", source="restore:backup"}', values: '900x45'}
+      - {series: 'torc_follow_problem{job="f", instance="a", source="database:shop"}', values: '0 0 1 0 0 1x40'}
+      - {series: 'torc_follow_slot_backlog_bytes{job="f", instance="a", source="database:shop"}', values: '60x4 80x40'}
+      - {series: 'torc_follow_slot_limit_bytes{job="f", instance="a", source="database:shop"}', values: '100x45'}
+      - {series: 'torc_follow_slot_backlog_bytes{job="f", instance="b", source="database:crm"}', values: '80x45'}
+      - {series: 'torc_follow_slot_limit_bytes{job="f", instance="b", source="database:crm"}', values: '0x45'}
+      - {series: 'torc_follow_gaps_total{job="f", instance="a", source="database:shop"}', values: '0x19 1x25'}
+      - {series: 'torc_follow_gaps_total{job="f", instance="new", source="database:crm"}', values: '_x20 1x25'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: TorcDatabaseBehind}
+      - {eval_time: 2m, alertname: TorcFollowProblem}
+      - {eval_time: 4m, alertname: TorcFollowBacklogNearLimit}
+      - {eval_time: 18m, alertname: TorcFollowGap}
+      - {eval_time: 40m, alertname: TorcFollowGap}
+      - eval_time: 12m
+        alertname: TorcDatabaseBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, job: j, source: "database:shop"}
+            exp_annotations: {summary: "Commits of database:shop are missing in j for 45 s: look at torc follow"}
+      - eval_time: 12m
+        alertname: TorcFollowProblem
+        exp_alerts:
+          - exp_labels: {severity: warning, job: f, instance: a, source: "database:shop"}
+            exp_annotations: {summary: "Follower a of database:shop cannot go on: its log says why"}
+      - eval_time: 12m
+        alertname: TorcFollowBacklogNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning, job: f, source: "database:shop"}
+            exp_annotations: {summary: "The slot of database:shop has 80% of the backlog at which it is lost"}
+      - eval_time: 25m
+        alertname: TorcFollowGap
+        exp_alerts:
+          - exp_labels: {severity: warning, job: f, instance: a, source: "database:shop"}
+            exp_annotations: {summary: "Changes of database:shop were lost, so a has invalidated whole tables"}
+          - exp_labels: {severity: warning, job: f, instance: new, source: "database:crm"}
+            exp_annotations: {summary: "Changes of database:crm were lost, so new has invalidated whole tables"}
+
   - name: memory and disk
     interval: 1m
     input_series:

@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
+import dev.torc.follow.apply.FollowStatus;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -73,13 +74,15 @@ class MonitoringFilesTest {
         return words;
     }
 
-    /** Returns the labels of each metric of a small cluster that is in use. */
+    /** Returns the labels of each metric of a small cluster that is in use, and of its follower. */
     private static Map<String, Set<String>> metrics(Path home) throws IOException {
         Map<String, Set<String>> metrics = new HashMap<>();
         metrics.put("up", Set.of());
         String[] settings = {
             "--objectives", "availability 99.9 hit-ratio 90 p99 2000", "--regions", "eu=1 us=2", "--region", "eu"
         };
+        FollowStatus follower = new FollowStatus("shop");
+        follower.backlog(1, 2);
         int managerPort = FreePort.find();
         List<String> manager = List.of("--admin-port", Integer.toString(managerPort));
         try (TestCluster cluster =
@@ -92,8 +95,14 @@ class MonitoringFilesTest {
                 TestCluster.await("a write")
                         .until(() -> !client.call("SET", "a", "1").isError());
                 client.call("GET"); // an error
+                String token = client.call("REGION", "MARKS", follower.source())
+                        .items()
+                        .getFirst()
+                        .text();
+                client.expect("REGION", "MARKS", follower.source(), "RAISE", token, "log 1 0:1:1");
             }
-            for (String page : List.of(cluster.metrics(0), cluster.metrics(1), TestCluster.metricsAt(managerPort))) {
+            for (String page : List.of(
+                    cluster.metrics(0), cluster.metrics(1), TestCluster.metricsAt(managerPort), follower.metrics())) {
                 Matcher samples = SAMPLE.matcher(page);
                 while (samples.find()) {
                     String labels = samples.group(2) == null ? "" : samples.group(2);
