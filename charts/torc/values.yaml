@@ -68,6 +68,29 @@ relay:
     requests: {cpu: 200m, memory: 1536Mi}
     limits: {memory: 1536Mi}
 
+# Followers invalidate the keys of rows that change: see "A database" in docs/kubernetes.md. They run if `database` or
+# `kafka` is set.
+follow:
+  # postgresql://USER@HOST:5432/DATABASE, without the password.
+  database: ""
+  # Existing secrets with that user's password, and with the authority of the database's certificate.
+  password: {secret: "", key: password}
+  ca: {secret: "", key: ca.crt}
+  # Or Debezium's events: some of Kafka's brokers, separated by commas, and Debezium's topic.prefix.
+  kafka: ""
+  topicPrefix: ""
+  # NAME of the source database:NAME, if it is not the database's own.
+  name: ""
+  # The keys and tags of each table, as YAML or as its text. A change restarts the followers.
+  rules:
+  # One works, and the others stand by.
+  count: 2
+  # More options of `torc follow`, such as --standby=URL or --kafka-config=FILE.
+  args: []
+  resources:
+    requests: {cpu: 200m, memory: 1Gi}
+    limits: {memory: 1Gi}
+
 # Backups by `torc backup`, into s3://BUCKET/FOLDER.
 backup:
   to: ""
@@ -141,7 +164,8 @@ networkPolicy:
   # Empty: nobody, or with a monitor the pods of any namespace with the label app.kubernetes.io/name: prometheus.
   monitoring: []
 
-# On all objects. nodes, managers, proxy, console, relay and backup take `labels` and `annotations` for their workload.
+# On all objects. nodes, managers, proxy, console, relay, follow and backup take `labels` and `annotations` for their
+# workload.
 commonLabels: {}
 commonAnnotations: {}
 
@@ -149,8 +173,8 @@ commonAnnotations: {}
 #   {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
 podSecurityContext: {}
 
-# The rest is for all pods. nodes, managers, proxy, console, relay and backup take the same names for their own pods:
-# their lists are added to these, and their other values win.
+# The rest is for all pods. nodes, managers, proxy, console, relay, follow and backup take the same names for their own
+# pods: their lists are added to these, and their other values win.
 podLabels: {}
 podAnnotations: {}
 priorityClassName: ""

@@ -75,6 +75,10 @@ Is "true" if a job has to make the passwords. That is so where the chart cannot 
 {{ add (mul .Values.nodes.shards (add1 .Values.nodes.replicas)) .Values.nodes.spares }}
 {{- end }}
 
+{{- define "torc.follows" -}}
+{{- if or (.Values.follow).database (.Values.follow).kafka }}true{{ end }}
+{{- end }}
+
 {{- define "torc.size" -}}
 shards={{ int .Values.nodes.shards }} replicas={{ int .Values.nodes.replicas }} pods={{ include "torc.nodes" . }}
 {{- end }}

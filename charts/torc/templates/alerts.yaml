@@ -7,7 +7,7 @@
 {{- $groups := (.Files.Get "files/prometheus-rules.yml" | fromYaml).groups }}
 
 {{- /* Every metric in the rules gets a selector for this release's jobs, so that releases do not report each other. */}}
-{{- $own := printf "job=~\"%s-(nodes|managers|proxy)\"" $job }}
+{{- $own := printf "job=~\"%s-(nodes|managers|proxy|follow)\"" $job }}
 {{- range $groups }}
 {{- range .rules }}
 {{- $expr := regexReplaceAll `\b(up|(?:redis|torc)[_:][\w:]+)\b` .expr (printf "${1}{%s}" $own) }}
@@ -18,6 +18,7 @@
 {{- /* Prometheus does not find a pod that has no machine. Only the chart knows how many there should be. */}}
 {{- $missing := list }}
 {{- $wanted := dict "nodes" (include "torc.nodes" .) "managers" .Values.managers.count "proxy" .Values.proxy.count }}
+{{- if include "torc.follows" . }}{{ $_ := set $wanted "follow" (dig "count" 2 .Values.follow) }}{{ end }}
 {{- range $part, $count := $wanted }}
 {{- $up := printf "up{job=\"%s-%s\"}" $job $part }}
 {{- $missing = append $missing (printf "%d - (count by (job) (%s) or 0 * absent(%s)) > 0" (int $count) $up $up) }}

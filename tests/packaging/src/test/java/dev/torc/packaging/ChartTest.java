@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the chart for Kubernetes renders. */
 class ChartTest {
     private static final String ALL_PARTS =
-            "backup.to=s3://backups/shop,console.enabled=true,relay.region=eu,relay.kafka=broker:9092";
+            "backup.to=s3://backups/shop,console.enabled=true,relay.region=eu,relay.kafka=broker:9092,"
+                    + "follow.database=postgresql://db/shop,follow.rules.products.keys[0]=all";
     private static final String NODES = "StatefulSet shop-torc-nodes";
     private static final String MANAGERS = "StatefulSet shop-torc-managers";
     private static final String BACKUP = "CronJob shop-torc-backup";
@@ -79,7 +80,7 @@ class ChartTest {
         assertThat(String.valueOf(relay.get("args")))
                 .contains("relay, --region, eu, --kafka, one:9092,two:9092", "--prefix=staging.");
         assertThat(maps(relay.get("volumeMounts"))).contains(Map.of("name", "jars", "mountPath", "/etc/torc/plugins"));
-        assertThat(render().objects).doesNotContainKey("Deployment shop-torc-relay");
+        assertThat(render().objects).doesNotContainKeys("Deployment shop-torc-relay", "Deployment shop-torc-follow");
         assertThat(Chart.refusal("relay.region=eu")).contains("relay.kafka");
     }
 
