@@ -105,10 +105,11 @@ final class LoopContext {
         long turn = loop.turnStartNs();
         if (!clockRead || turn - clockReadNs >= CLOCK_INTERVAL_NS) {
             wallMs = server.wallMs();
-            clockReadNs = turn;
+            // The turn may have begun long ago. Counted from its start, later turns would run ahead.
+            clockReadNs = System.nanoTime();
             clockRead = true;
         }
-        return wallMs + (turn - clockReadNs) / 1_000_000;
+        return wallMs + Math.max(0, turn - clockReadNs) / 1_000_000;
     }
 
     /** Returns this loop's runner of memcached's requests. */
