@@ -131,6 +131,36 @@ class HotKeysTest {
         assertThat(quickestNs).isLessThan(BOUND_NS / 4); // the proxy asks for a new value after half of the time
     }
 
+    @Test
+    void noOlderCopyAnswersAfterADemandForFreshness() throws IOException {
+        int port = startServer("torc");
+        TestClient direct = connect(port);
+        ProxyServer proxy = startProxy(port);
+        TestClient client = connect(proxy.port());
+        String token = direct.say("REGION MARKS database:shop").split(" ", -1)[2];
+        String marks = "log 1 0:1:" + (System.currentTimeMillis() + 3_600_000);
+        direct.ask("REGION", "MARKS", "database:shop", "RAISE", token, marks);
+        direct.say("SET k v");
+
+        heat(client, "k");
+        long before = hits(client);
+        client.queue("REGION", "FRESH", "0");
+        assertThat(client.say("GET k") + client.reply()).isEqualTo("+OK $1 v ");
+        assertThat(hits(client)).isEqualTo(before);
+
+        heat(client, "k");
+        assertThat(client.say("REGION FRESH 0")).isEqualTo("+OK ");
+        before = hits(client);
+        client.say("GET k");
+        assertThat(hits(client)).isEqualTo(before);
+
+        heat(client, "k");
+        before = hits(client);
+        assertThat(connect(proxy.port()).say("REGION WAIT 0")).isEqualTo("+OK ");
+        client.say("GET k");
+        assertThat(hits(client)).isEqualTo(before);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis"})
     void aClientSeesItsOwnWritesAtOnce(String kind) throws IOException {
