@@ -1,5 +1,11 @@
 package dev.torc.follow.rules;
 
+import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import java.util.regex.Pattern;
+import java.util.Locale;
 import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
@@ -29,9 +35,17 @@ public final class RulesFile {
     /** The longest pattern that INVALIDATE MATCH takes. */
     private static final int PATTERN_BYTES_MAX = 494;
 
+    /** Aliases can repeat a long text many times, so the size of the file is no bound. */
+    private static final int CHARACTERS_MAX = 4 << 20;
+
+    private static final Pattern SPECIAL_EDGE =
+            Pattern.compile("^[\\p{Pi}\\p{Pf}„‚\\p{Z}\\p{Cf}]|[\\p{Z}\\p{Cf}]\\z");
+
+    private static final Pattern SEPARATOR = Pattern.compile("[\\s,;]");
     private static final List<String> FIELDS = List.of("keys", "tags", "caches", "spring", "patterns", "query");
 
     private final String file;
+    private long characters;
 
     private RulesFile(String file) {
         this.file = file;
@@ -49,16 +63,31 @@ public final class RulesFile {
             root = new Yaml().compose(new StringReader(text));
         } catch (MarkedYAMLException e) {
             throw new IOException(
-                    file + ", line " + (e.getProblemMark().getLine() + 1) + ": " + e.getProblem()
-                            + " (expected: YAML, indented by spaces, with keys and tags in \"quotes\")",
+                    file + ", line " + (e.getProblemMark().getLine() + 1) + ": " + problem(e)
+                            + " (expected: one document of YAML, indented by spaces, with keys and tags in \"quotes\")",
                     e);
-        } catch (YAMLException e) {
+        } catch (ReaderException e) {
+            String character = Character.toString(e.getCodePoint());
+            long line = text.substring(0, text.indexOf(character) + 1).lines().count();
+            throw new IOException(
+                    file + ", line " + line + ": the character "
+                            + String.format(Locale.ROOT, "U+%04X", e.getCodePoint()) + " (expected: printable text)",
+                    e);
+        } catch (YAMLException | IllegalArgumentException e) {
             throw new IOException(file + ": " + e.getMessage() + " (expected: YAML)", e);
         }
         if (root == null) {
             throw new IOException(file + " has no rules (expected: tables, as `torc follow init` proposes them)");
         }
         return new RulesFile(file).rules(root);
+    }
+
+    /** An open quote or bracket is noticed lines later, so the text says where it began. */
+    private static String problem(MarkedYAMLException e) {
+        Mark begin = e.getContextMark();
+        return begin == null || e.getContext() == null
+                ? e.getProblem()
+                : e.getProblem() + ", " + e.getContext() + " from line " + (begin.getLine() + 1);
     }
 
     private List<Rule> rules(Node root) throws IOException {
@@ -82,20 +111,21 @@ public final class RulesFile {
                         "'" + field.getKey() + "' (expected: one of " + String.join(", ", FIELDS) + ")");
             }
         }
-        List<Template> plain = list(fields.get("keys"), Template::parse);
-        List<Template> cached = list(fields.get("caches"), RulesFile::cacheKey);
+        List<Template> plain = names(fields.get("keys"), Template::parse);
+        List<Template> cached = names(fields.get("caches"), RulesFile::cacheKey);
         cached.addAll(list(fields.get("spring"), SpringKey::parse));
-        List<Template> tags = list(fields.get("tags"), Template::parse);
+        List<Template> tags = names(fields.get("tags"), Template::parse);
         List<Template> keys = new ArrayList<>(plain);
         keys.addAll(cached);
         if (keys.isEmpty() && tags.isEmpty()) {
             throw wrong(node, table + " invalidates nothing (expected: keys, tags, caches or spring)");
         }
         Set<String> tableTags = new LinkedHashSet<>(List.of("table:" + table));
-        cached.forEach(key -> tableTags.add("cache:" + key.toString().split(":", 2)[0]));
+        cached.forEach(key ->
+                tableTags.add("cache:" + String.valueOf(key.of(_ -> "")).split(":", 2)[0]));
         tags.stream().filter(tag -> tag.columns().isEmpty()).forEach(tag -> tableTags.add(tag.of(_ -> null)));
         List<String> patterns = fields.containsKey("patterns")
-                ? list(fields.get("patterns"), RulesFile::pattern)
+                ? names(fields.get("patterns"), RulesFile::pattern)
                 : patternsOf(plain, node);
         List<Template> query = list(fields.get("query"), Template::parse);
         if (query.size() > 1) {
@@ -144,20 +174,46 @@ public final class RulesFile {
         return Template.parse(text);
     }
 
-    /** Reads a list of texts, or a single text. A missing field is an empty list. */
-    private <T> List<T> list(@Nullable NodeTuple field, Function<String, T> parser) throws IOException {
-        List<T> items = new ArrayList<>();
-        if (field != null) {
-            Node value = field.getValueNode();
-            for (Node item : value instanceof SequenceNode sequence ? sequence.getValue() : List.of(value)) {
-                try {
-                    items.add(parser.apply(text(item)));
-                } catch (IllegalArgumentException e) {
-                    throw wrong(item, String.valueOf(e.getMessage()));
-                }
+    /** Reads a list of keys, tags or patterns. YAML makes one text of several names that lack their dashes. */
+    private <T> List<T> names(@Nullable NodeTuple field, Function<String, T> parser) throws IOException {
+        for (Node item : items(field)) {
+            if (item instanceof ScalarNode scalar
+                    && !isQuoted(scalar)
+                    && SEPARATOR.matcher(scalar.getValue()).find()) {
+                throw wrong(
+                        item,
+                        "'" + scalar.getValue().strip() + "' has a space, a comma or a line break (expected: each name"
+                                + " in \"quotes\", and several as [\"a\", \"b\"])");
             }
         }
-        return items;
+        return list(field, parser);
+    }
+
+    private static boolean isQuoted(ScalarNode scalar) {
+        return scalar.getScalarStyle() == ScalarStyle.DOUBLE_QUOTED
+                || scalar.getScalarStyle() == ScalarStyle.SINGLE_QUOTED;
+    }
+
+    /** Reads a list of texts, or a single text. A missing field is an empty list. */
+    private <T> List<T> list(@Nullable NodeTuple field, Function<String, T> parser) throws IOException {
+        List<T> parsed = new ArrayList<>();
+        for (Node item : items(field)) {
+            try {
+                parsed.add(parser.apply(text(item)));
+            } catch (IllegalArgumentException e) {
+                throw wrong(item, String.valueOf(e.getMessage()));
+            }
+        }
+        return parsed;
+    }
+
+    private static List<Node> items(@Nullable NodeTuple field) {
+        if (field == null) {
+            return List.of();
+        }
+        return field.getValueNode() instanceof SequenceNode sequence
+                ? sequence.getValue()
+                : List.of(field.getValueNode());
     }
 
     private Map<String, NodeTuple> entries(Node node, String expected) throws IOException {
@@ -176,11 +232,15 @@ public final class RulesFile {
 
     /** A word processor's quotes and spaces are no syntax to YAML. They would become a part of each key. */
     private String text(Node node) throws IOException {
-        if (!(node instanceof ScalarNode scalar) || scalar.getValue().isEmpty()) {
+        if (!(node instanceof ScalarNode scalar) || scalar.getValue().isEmpty() || Tag.NULL.equals(node.getTag())) {
             throw wrong(node, "no text (expected: text in \"quotes\")");
         }
         String text = scalar.getValue();
-        if (scalar.isPlain() && text.matches("(?s)[\\p{Pi}\\p{Pf}„‚\\p{Z}\\p{Cf}].*|.*[\\p{Z}\\p{Cf}]")) {
+        characters += text.length();
+        if (characters > CHARACTERS_MAX) {
+            throw wrong(node, "too much text (expected: at most " + CHARACTERS_MAX + " characters, with all aliases)");
+        }
+        if (scalar.isPlain() && SPECIAL_EDGE.matcher(text).find()) {
             throw wrong(node, "'" + text + "' has a curly quote or a special space (expected: \" and plain spaces)");
         }
         return text;
