@@ -1,5 +1,6 @@
 package dev.torc.follow.rules;
 
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +85,14 @@ public record Template(List<Part> parts) {
             }
         }
         return name.toString();
+    }
+
+    /**
+     * Returns the values from which {@link #of} makes a name. The list is empty if there are none, and has two rows if
+     * the name can be cut in several ways.
+     */
+    public List<Map<String, String>> rowsOf(String name) {
+        return NameParser.rows(this, name);
     }
 
     /** Returns the pattern, as for SCAN, that matches the names of all rows. */
