@@ -1,5 +1,10 @@
 package dev.torc.follow;
 
+import java.util.Properties;
+import java.util.Optional;
+import java.sql.SQLException;
+import java.sql.DriverManager;
+import java.sql.Connection;
 import dev.torc.follow.postgres.Database;
 import dev.torc.nodes.NodeAccess;
 import java.io.IOException;
@@ -42,6 +47,38 @@ final class DatabaseOptions {
             throw new IllegalArgumentException("--database is missing (expected: postgresql://USER@HOST/DATABASE)");
         }
         return Database.at(url, NodeAccess.firstLine(passwordFile));
+    }
+
+    /** Whether the address is one for the built-in driver. */
+    boolean isPostgres() {
+        return url == null || !url.startsWith("jdbc:") || url.startsWith("jdbc:postgresql://");
+    }
+
+    /** Connects to PostgreSQL, or to another database by a driver on the class path. */
+    Connection connectToAny() throws IOException, SQLException {
+        if (isPostgres()) {
+            return database().connect();
+        }
+        try {
+            DriverManager.getDriver(url);
+        } catch (SQLException _) {
+            throw new IOException("no driver takes this jdbc: address (expected: its jar in the folder TORC_PLUGINS)");
+        }
+        Properties login = new Properties();
+        Optional.ofNullable(NodeAccess.firstLine(passwordFile)).ifPresent(line -> login.put("password", line));
+        return DriverManager.getConnection(url, login);
+    }
+
+    /** Returns the follower's {@link #name}, or null if no option has it and the database's name makes none. */
+    @Nullable String nameIfAny(String database) {
+        try {
+            return name(database);
+        } catch (IllegalArgumentException e) {
+            if (name != null) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     /**

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "follow",
         description = "Invalidate the keys and tags of the rows that change in a database, whoever changes them.",
-        subcommands = {DropCommand.class},
+        subcommands = {InitCommand.class, InspectCommand.class, DropCommand.class},
         footer = {
             "",
             "It has no state of its own. Run two, and the second stands by. docs/database.md has the rules. An example:",

@@ -1,0 +1,87 @@
+package dev.torc.follow;
+
+import dev.torc.follow.init.Proposal;
+import dev.torc.follow.init.Table;
+import dev.torc.follow.postgres.Database;
+import dev.torc.terminal.Terminal;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code torc follow init}: proposes rules from the primary keys of a database. */
+@Command(
+        name = "init",
+        description = "Print rules that fit the primary keys of a PostgreSQL database.",
+        footer = {"", "It only reads. An example:", "  torc follow init --database postgresql://db/shop > rules.yml"})
+final class InitCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "TABLE", description = "a table's name, or SCHEMA.NAME (default: all tables)")
+    private List<String> names = new ArrayList<>();
+
+    @Mixin
+    private DatabaseOptions database = new DatabaseOptions();
+
+    @Option(
+            names = "--as",
+            paramLabel = "FORM",
+            description = "keys: plain keys (default); caches: those of the Java client; spring: those of @Cacheable")
+    private String form = "keys";
+
+    @Mixin
+    private Terminal terminal = new Terminal();
+
+    @Override
+    public Integer call() {
+        Proposal.Form chosen = Arrays.stream(Proposal.Form.values())
+                .filter(each -> each.name().equalsIgnoreCase(form))
+                .findFirst()
+                .orElseThrow(() -> terminal.wrongOption("--as " + form + " (expected: keys, caches or spring)"));
+        try {
+            Database postgres = database.database();
+            Proposal proposal = new Proposal(tables(postgres), chosen);
+            if (!proposal.hasRules()) {
+                List<String> reasons = proposal.yaml()
+                        .lines()
+                        .dropWhile(line -> !line.isEmpty())
+                        .filter(line -> !line.isEmpty())
+                        .map(line -> "\n  " + line.substring("# ".length()))
+                        .toList();
+                throw new IOException(postgres + " has no table for a rule" + String.join("", reasons));
+            }
+            terminal.out().print(proposal.yaml());
+            terminal.out().flush();
+            return ExitCode.OK;
+        } catch (IllegalArgumentException e) {
+            throw terminal.wrongOption(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            terminal.fail(e);
+            return ExitCode.SOFTWARE;
+        }
+    }
+
+    private List<Table> tables(Database postgres) throws IOException {
+        List<Table> all;
+        try (Connection connection = postgres.connect()) {
+            all = Table.readAll(connection);
+        } catch (SQLException e) {
+            throw postgres.failure(e);
+        }
+        for (String name : names) {
+            if (all.stream().noneMatch(table -> table.isCalled(name))) {
+                throw new IOException("there is no table " + name + " (expected: a name as the catalog has it, and"
+                        + " SCHEMA. before it outside the search path; no partition or view)");
+            }
+        }
+        return all.stream()
+                .filter(table -> names.isEmpty() || names.stream().anyMatch(table::isCalled))
+                .toList();
+    }
+}

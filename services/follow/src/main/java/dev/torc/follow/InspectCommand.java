@@ -1,0 +1,174 @@
+package dev.torc.follow;
+
+import dev.torc.follow.apply.FollowStatus;
+import dev.torc.follow.inspect.Findings;
+import dev.torc.follow.inspect.Inspector;
+import dev.torc.follow.rules.Rule;
+import dev.torc.follow.rules.RulesFile;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ServerOptions;
+import dev.torc.terminal.Age;
+import dev.torc.terminal.Json;
+import dev.torc.terminal.ProgressLine;
+import dev.torc.terminal.Terminal;
+import dev.torc.terminal.VisibleText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code torc follow inspect}: counts the cached values that are older than their rows. */
+@Command(
+        name = "inspect",
+        description = "Compare samples of the cache with the database, and count the values that are too old.",
+        footer = {
+            "",
+            "It only reads, and needs no follower. --database may be a jdbc: address whose driver is in TORC_PLUGINS.",
+            "Exit code 1: a value was too old, or the inspection failed. 3: some could not be compared, or none was."
+        })
+final class InspectCommand implements Callable<Integer> {
+    private static final int INCOMPLETE = 3;
+    private static final int SAMPLES_MAX = 100_000;
+    private static final Duration GRACE_MAX = Duration.ofHours(1);
+
+    @Parameters(paramLabel = "RULES", description = "a YAML file whose rules have the field query")
+    private Path rulesFile = Path.of("");
+
+    @Mixin
+    private DatabaseOptions database = new DatabaseOptions();
+
+    @Option(names = "--samples", paramLabel = "N", description = "keys of each rule (default: ${DEFAULT-VALUE})")
+    private int samples = 1_000;
+
+    @Option(names = "--rate", paramLabel = "N", description = "queries a second, at most (default: ${DEFAULT-VALUE})")
+    private int rate = 200;
+
+    @Option(
+            names = "--grace",
+            paramLabel = "TIME",
+            converter = Age.class,
+            description = "how long an invalidation may take, if there is no figure or it stands still (default: 1s)")
+    private Duration grace = Duration.ofSeconds(1);
+
+    @Option(names = "--values", description = "show the values that differ, which may be personal data")
+    private boolean withValues;
+
+    @Option(names = "--json", description = "print the report as JSON")
+    private boolean asJson;
+
+    @Mixin
+    private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
+
+    @Mixin
+    private Terminal terminal = new Terminal();
+
+    @Override
+    public Integer call() {
+        if (samples < 1 || samples > SAMPLES_MAX) {
+            throw terminal.wrongOption("--samples " + samples + " (expected: 1 to " + SAMPLES_MAX + ")");
+        }
+        if (rate < 1) {
+            throw terminal.wrongOption("--rate " + rate + " (expected: at least 1)");
+        }
+        if (grace.compareTo(GRACE_MAX) > 0) {
+            throw terminal.wrongOption("--grace is too long (expected: at most 1h)");
+        }
+        try {
+            List<Rule> rules = RulesFile.read(rulesFile);
+            if (rules.stream().noneMatch(InspectCommand::canBeInspected)) {
+                throw new IOException(rulesFile + " has no rule with keys and a query (expected: a field like query:"
+                        + " \"SELECT name, price FROM products WHERE id = {id}\")");
+            }
+            return conclude(rules, inspect(rules, server.cluster()));
+        } catch (IllegalArgumentException e) {
+            throw terminal.wrongOption(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            terminal.fail(e);
+            return ExitCode.SOFTWARE;
+        }
+    }
+
+    private static boolean canBeInspected(Rule rule) {
+        return rule.query() != null && !rule.keys().isEmpty();
+    }
+
+    private List<Findings> inspect(List<Rule> rules, Cluster cluster) throws IOException {
+        ProgressLine line = terminal.progress();
+        try (Connection connection = database.connectToAny();
+                Inspector inspector = new Inspector(
+                        connection,
+                        database.isPostgres(),
+                        cluster,
+                        rules,
+                        options(connection),
+                        progress -> line.showIfDue(() -> text(progress)))) {
+            List<Findings> all = new ArrayList<>();
+            for (Rule rule : rules) {
+                if (canBeInspected(rule)) {
+                    all.add(inspector.inspect(rule));
+                    line.end();
+                    if (!asJson) {
+                        all.getLast().lines(withValues).forEach(this::print);
+                    }
+                }
+            }
+            return all;
+        } catch (SQLException e) {
+            throw new IOException("the database: " + e.getMessage(), e);
+        } finally {
+            line.end();
+        }
+    }
+
+    private Inspector.Options options(Connection connection) throws SQLException {
+        String name = database.nameIfAny(Objects.requireNonNullElse(connection.getCatalog(), ""));
+        return new Inspector.Options(samples, rate, name == null ? null : new FollowStatus(name).source(), grace);
+    }
+
+    private static String text(Inspector.Progress progress) {
+        return VisibleText.of(progress.table()) + ": " + progress.step().name().toLowerCase(Locale.ROOT) + ", "
+                + progress.keys() + " keys";
+    }
+
+    private int conclude(List<Rule> rules, List<Findings> all) {
+        List<String> leftOut = rules.stream()
+                .filter(rule -> !canBeInspected(rule))
+                .map(Rule::table)
+                .toList();
+        int tooOld = all.stream().mapToInt(Findings::tooOld).sum();
+        int compared = tooOld + all.stream().mapToInt(Findings::right).sum();
+        int notComparable = all.stream().mapToInt(Findings::notComparable).sum();
+        if (asJson) {
+            print(Json.indented(new Json()
+                    .put("compared", compared)
+                    .put("too_old", tooOld)
+                    .put("not_comparable", notComparable)
+                    .put("rules", all.stream().map(each -> each.json(withValues)).toList())
+                    .put("not_inspected", leftOut)));
+        } else {
+            leftOut.forEach(table -> print(VisibleText.of(table) + ": not inspected, since it lacks keys or a query"));
+            print((compared == 0 ? "No value was compared." : "Too old: " + tooOld + " of " + compared + " compared.")
+                    + (notComparable == 0 ? "" : " Not comparable: " + notComparable + "."));
+        }
+        if (tooOld > 0) {
+            return ExitCode.SOFTWARE;
+        }
+        return compared == 0 || notComparable > 0 ? INCOMPLETE : ExitCode.OK;
+    }
+
+    private void print(String line) {
+        terminal.out().println(line);
+        terminal.out().flush();
+    }
+}

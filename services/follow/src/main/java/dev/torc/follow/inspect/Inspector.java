@@ -1,0 +1,149 @@
+package dev.torc.follow.inspect;
+
+import dev.torc.follow.rules.Rule;
+import dev.torc.follow.rules.Template;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.RateLimit;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares samples of the cache with the database.
+ *
+ * <p>It reads a value first, and then its row. A difference is only a suspect, since the invalidation may be on its
+ * way. So it waits until the figure has passed the read of the row, and reads both again. The value is too old if nobody
+ * has written it meanwhile and the row is still the same.
+ */
+public final class Inspector implements AutoCloseable {
+    /**
+     * @param samples keys of each rule
+     * @param queriesASecond 0 for no limit
+     * @param source the name of the figure, if there can be one
+     * @param grace how long an invalidation may take if no figure tells it
+     */
+    public record Options(int samples, double queriesASecond, @Nullable String source, Duration grace) {}
+
+    /** The steps of an inspection. */
+    public enum Step {
+        SCANNING,
+        COMPARING,
+        WAITING,
+        CONFIRMING
+    }
+
+    /** @param keys how many the step has handled, or waits for */
+    public record Progress(String table, Step step, long keys) {}
+
+    private record Suspect(
+            byte[] key, Map<String, String> columns, long gaps, Digest value, Digest row, Verdict difference) {}
+
+    private final Connection database;
+    private final boolean isPostgres;
+    private final CacheReader cache;
+    private final List<Rule> rules;
+    private final Options options;
+    private final RateLimit rate;
+    private final Consumer<Progress> progress;
+
+    /**
+     * @param database becomes read-only, and stays open after {@link #close}
+     * @param rules all of the file, so that no rule takes the keys of another
+     */
+    public Inspector(
+            Connection database,
+            boolean isPostgres,
+            Cluster cluster,
+            List<Rule> rules,
+            Options options,
+            Consumer<Progress> progress)
+            throws SQLException {
+        database.setReadOnly(true);
+        database.setAutoCommit(false);
+        this.database = database;
+        this.isPostgres = isPostgres;
+        this.cache = new CacheReader(cluster);
+        this.rules = rules;
+        this.options = options;
+        this.rate = new RateLimit(options.queriesASecond);
+        this.progress = progress;
+    }
+
+    /** Inspects a rule that has a query. */
+    public Findings inspect(Rule rule) throws IOException {
+        Template text = Objects.requireNonNull(rule.query());
+        try (RowQuery query = new RowQuery(database, isPostgres, text)) {
+            query.check();
+            KeySample sample = KeySample.take(
+                    cache.client(),
+                    rule.keys(),
+                    options.samples,
+                    key -> !(KeyColumns.of(key, rule, rules) instanceof KeyColumns.Foreign),
+                    found -> tell(rule, Step.SCANNING, found));
+            Findings findings = new Findings(rule.table(), sample.isOfAll(), options);
+            cache.forgetWrites();
+            List<Suspect> suspects = new ArrayList<>();
+            for (byte[] key : sample.keys()) {
+                tell(rule, Step.COMPARING, (long) findings.sampled() + suspects.size());
+                KeyColumns columns = KeyColumns.of(key, rule, rules);
+                if (columns instanceof KeyColumns.Known known) {
+                    compare(key, known.values(), query, findings, suspects);
+                } else if (columns instanceof KeyColumns.Unknown unknown) {
+                    findings.add(key, new Verdict.NotComparable(unknown.reason()));
+                }
+            }
+            if (!suspects.isEmpty()) {
+                confirm(rule, suspects, query, findings);
+            }
+            return findings;
+        } catch (SQLException e) {
+            throw new IOException("the query of " + rule.table() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void compare(
+            byte[] key, Map<String, String> columns, RowQuery query, Findings findings, List<Suspect> suspects)
+            throws IOException, SQLException {
+        rate.take(1);
+        long gaps = cache.gaps();
+        CachedValue value = cache.read(key);
+        RowQuery.Answer row = query.run(columns);
+        Verdict verdict = Comparison.of(value, row);
+        if (verdict instanceof Verdict.Different) {
+            suspects.add(new Suspect(key, columns, gaps, value.digest(), row.digest(), verdict));
+        } else {
+            findings.add(key, verdict);
+        }
+    }
+
+    private void confirm(Rule rule, List<Suspect> suspects, RowQuery query, Findings findings)
+            throws IOException, SQLException {
+        Settling settling = new Settling(cache.client(), options.source, options.grace);
+        findings.waited(settling.await(() -> tell(rule, Step.WAITING, suspects.size())), cache.seesWrites());
+        long done = 0;
+        for (Suspect suspect : suspects) {
+            tell(rule, Step.CONFIRMING, done++);
+            rate.take(1);
+            boolean isOld = cache.read(suspect.key).digest().equals(suspect.value)
+                    && query.run(suspect.columns).digest().equals(suspect.row)
+                    && !cache.wasWritten(suspect.key, suspect.gaps);
+            findings.add(suspect.key, isOld ? suspect.difference : Verdict.CHANGED);
+        }
+    }
+
+    private void tell(Rule rule, Step step, long keys) {
+        progress.accept(new Progress(rule.table(), step, keys));
+    }
+
+    @Override
+    public void close() {
+        cache.close();
+    }
+}

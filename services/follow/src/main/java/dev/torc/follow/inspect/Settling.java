@@ -1,0 +1,88 @@
+package dev.torc.follow.inspect;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.Work;
+import dev.torc.protocol.client.RespValue;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Gives invalidations that are on their way the time to arrive. */
+final class Settling {
+    private static final long LOOK_MS = 20;
+    private static final long LAG_NS_MAX = Duration.ofMinutes(1).toNanos();
+
+    /** The clocks of the follower and a node may differ by so much. */
+    private static final long SKEW_MS = 100;
+
+    /** Only a figure that was never set is older than this. */
+    private static final long EVER_MS = Duration.ofDays(3_650).toMillis();
+
+    private static final Pattern BEHIND = Pattern.compile("STALE .* ([0-9]{1,18}) ms");
+
+    /** How a wait has ended. */
+    enum End {
+        /** The figure has passed the moment. */
+        FIGURE,
+        /** The grace is over, and the cache has no figure. */
+        NO_FIGURE,
+        /** The grace is over, and the figure stands still or lags by more than a minute. */
+        STALLED_FIGURE
+    }
+
+    private final ClusterClient client;
+    private final @Nullable String source;
+    private final long graceNs;
+
+    Settling(ClusterClient client, @Nullable String source, Duration grace) {
+        this.client = client;
+        this.source = source;
+        this.graceNs = grace.toNanos();
+    }
+
+    /** Waits until all shards have the invalidations of all commits before this call, or else for the grace. */
+    End await(Runnable progress) throws IOException {
+        long beginNs = System.nanoTime();
+        boolean hasFigure = source != null && behindMs(source, EVER_MS) == 0;
+        long movedNs = beginNs;
+        long lastBehindMs = 0;
+        while (true) {
+            long nowNs = System.nanoTime();
+            // REGION FRESH takes an age, so this machine's clock need not agree with the others.
+            long ageMs = NANOSECONDS.toMillis(nowNs - beginNs) - SKEW_MS;
+            if (source != null && hasFigure && ageMs >= 0) {
+                long behindMs = behindMs(source, ageMs);
+                if (behindMs == 0) {
+                    return End.FIGURE;
+                }
+                movedNs = behindMs < lastBehindMs ? nowNs : movedNs;
+                lastBehindMs = behindMs;
+            }
+            if (nowNs - movedNs >= graceNs || nowNs - beginNs >= Math.max(graceNs, LAG_NS_MAX)) {
+                return hasFigure ? End.STALLED_FIGURE : End.NO_FIGURE;
+            }
+            progress.run();
+            Work.pause(LOOK_MS, MILLISECONDS);
+        }
+    }
+
+    /** Returns 0 if no shard's figure is older than an age, and otherwise the age of the oldest. */
+    private long behindMs(String name, long ageMs) throws IOException {
+        return Collections.max(client.atAll(node -> {
+            node.send(NodeClient.words("REGION", "FRESH", ageMs, name));
+            RespValue reply = node.receive();
+            if (!reply.isError()) {
+                return 0L;
+            }
+            Matcher behind = BEHIND.matcher(reply.text());
+            return behind.matches() ? Math.max(1, Long.parseLong(behind.group(1))) : Long.MAX_VALUE;
+        }));
+    }
+}

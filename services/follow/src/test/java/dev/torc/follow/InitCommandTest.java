@@ -1,0 +1,146 @@
+package dev.torc.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.follow.apply.FollowStatus;
+import dev.torc.follow.apply.Follower;
+import dev.torc.follow.postgres.LocalPostgres;
+import dev.torc.follow.postgres.PostgresSource;
+import dev.torc.follow.rules.Rule;
+import dev.torc.follow.rules.RulesFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The rules that {@code torc follow init} proposes for a real database. */
+class InitCommandTest {
+    private static final List<String> ODD = List.of(
+            "Order Items", "select", "null", "a.b", "it's \"so\"", "line\nbreak", "{x}", "#: ?*[\\", " ", "é\u2028😀",
+            "a,b", "<<");
+
+    private LocalPostgres postgres;
+
+    @BeforeEach
+    void start() throws IOException {
+        postgres = TestPostgres.empty();
+    }
+
+    @AfterEach
+    void dropSchemas() throws IOException {
+        postgres.run("DROP SCHEMA IF EXISTS \"Other side\", \"with.dot\" CASCADE");
+    }
+
+    private Printed init(String... more) {
+        return Printed.by(Stream.concat(Stream.of("init", "--database", postgres.url()), Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void proposesKeysQueriesAndTags() throws IOException {
+        postgres.run("""
+                CREATE TABLE categories (id int PRIMARY KEY) PARTITION BY HASH (id);
+                CREATE TABLE part PARTITION OF categories FOR VALUES WITH (MODULUS 1, REMAINDER 0);
+                CREATE TABLE products (
+                    id bigint PRIMARY KEY, name text, picture bytea, category_id int REFERENCES categories);
+                CREATE TABLE prices (day date, shop uuid, amount numeric, PRIMARY KEY (shop, day));
+                CREATE TABLE notes ();
+                CREATE UNLOGGED TABLE scratch (id int PRIMARY KEY);
+                CREATE TABLE twice (a int, id int GENERATED ALWAYS AS (2 * a) STORED PRIMARY KEY);
+                CREATE VIEW cheap AS SELECT 1""");
+
+        Printed printed = init("categories", "public.products", "prices", "notes", "scratch", "twice");
+
+        assertThat(printed.out()).contains("only guesses").endsWith("""
+                categories:
+                  keys: ["category:{id}"]
+                  query: "SELECT id FROM categories WHERE id = {id}"
+
+                # notes is left out: it has no primary key.
+
+                prices:
+                  keys: ["price:{shop}:{day}"]
+                  query: "SELECT amount FROM prices WHERE shop = {shop} AND day = {day}"
+
+                products:
+                  keys: ["product:{id}"]
+                  query: "SELECT name, category_id FROM products WHERE id = {id}"
+                  # Tags from foreign keys. Columns outside the primary key need REPLICA IDENTITY FULL.
+                  # tags: ["category:{category_id}"]
+
+                # scratch is left out: it is unlogged.
+
+                # twice is left out: the log lacks its generated column id.
+                """);
+        assertThat(init().out()).contains("products:").doesNotContain("part:", "cheap");
+        assertThat(init("--as", "caches").out()).contains("caches: [\"products:{id}\"]");
+        assertThat(init("--as", "spring").out())
+                .contains("[\"categories(Integer id)\"]", "[\"products(Long id)\"]", "prices(UUID shop, LocalDate day)");
+    }
+
+    @Test
+    void printsNothingIfThereIsNoRule() throws IOException {
+        postgres.run("CREATE TABLE rates (rate numeric PRIMARY KEY)");
+
+        assertThat(List.of(init("--as", "spring", "rates"), init("rate"), init("--as", "json")))
+                .allMatch(printed -> printed.exitCode() != 0 && printed.out().isEmpty())
+                .extracting(Printed::err)
+                .satisfiesExactly(
+                        err -> assertThat(err).contains("rates is left out: a Spring key cannot have the type numeric"),
+                        err -> assertThat(err).contains("there is no table rate "),
+                        err -> assertThat(err).contains("--as json (expected: keys, caches or spring)"));
+    }
+
+    @Test
+    void rulesForOddNamesServeTheFollowerAndTheInspector(@TempDir Path folder) throws Exception {
+        List<String> sql = new ArrayList<>(List.of(
+                "CREATE SCHEMA \"Other side\" CREATE TABLE \"select\" (id int PRIMARY KEY, price int)",
+                "INSERT INTO \"Other side\".\"select\" VALUES (7, 1)",
+                "CREATE SCHEMA \"with.dot\" CREATE TABLE hidden (id int PRIMARY KEY)",
+                "CREATE PUBLICATION cached FOR ALL TABLES"));
+        for (int i = 0; i < ODD.size(); i++) {
+            String name = '"' + ODD.get(i).replace("\"", "\"\"") + '"';
+            sql.add("CREATE TABLE " + name + " (id int PRIMARY KEY, " + name + " int REFERENCES " + name + ")");
+            sql.add("CREATE TABLE by" + i + " (" + name + " int PRIMARY KEY, price int)");
+            sql.add("INSERT INTO " + name + " VALUES (7, 7); INSERT INTO by" + i + " VALUES (7, 1)");
+        }
+        postgres.run(sql.toArray(String[]::new));
+
+        for (String form : List.of("keys", "caches", "spring")) {
+            String yaml = init("--as", form).out();
+            List<Rule> rules = RulesFile.parse("rules.yml", yaml);
+            RulesFile.parse("rules.yml", yaml.replace("# tags:", "tags:"));
+            assertThat(yaml).contains("a schema with a dot", "by6 is left out: a rule cannot name its column \"{x}\"");
+            assertThat(rules).extracting(Rule::table).contains("Other side.select", "public.a.b", "line\nbreak", "by4");
+            try (TestCache cache = new TestCache()) {
+                for (Rule rule : rules) {
+                    String key = String.valueOf(rule.keys().getFirst().of(_ -> "7"));
+                    cache.call("SET", key, rule.table().matches("by.*|Other.*") ? "1" : "7");
+                }
+                Path file = Files.writeString(folder.resolve("rules.yml"), yaml);
+                Printed inspected =
+                        Printed.by("inspect", "--database", postgres.url(), "--server", cache.address(), file + "");
+                assertThat(inspected.out()).as(inspected.err()).endsWith("0 of " + rules.size() + " compared.\n");
+                awaitFollower(rules, cache);
+            }
+        }
+    }
+
+    /** The figure moves only if the follower has found all tables and columns. */
+    private void awaitFollower(List<Rule> rules, TestCache cache) throws IOException {
+        FollowStatus status = new FollowStatus("init");
+        String slot = PostgresSource.slotOf("init-" + cache.address().replaceAll(".*:", ""));
+        PostgresSource.Options options =
+                new PostgresSource.Options(postgres.database(), List.of(), slot, "cached", Duration.ZERO);
+        try (Follower _ = Follower.start(new PostgresSource(options, rules, status), rules, cache.cluster(), status)) {
+            cache.awaitFigure(status.source());
+        }
+    }
+}

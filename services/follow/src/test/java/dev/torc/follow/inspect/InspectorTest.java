@@ -1,0 +1,220 @@
+package dev.torc.follow.inspect;
+
+import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import dev.torc.follow.TestCache;
+import dev.torc.follow.TestPostgres;
+import dev.torc.follow.apply.FollowStatus;
+import dev.torc.follow.apply.Follower;
+import dev.torc.follow.postgres.LocalPostgres;
+import dev.torc.follow.postgres.PostgresSource;
+import dev.torc.follow.rules.Rule;
+import dev.torc.follow.rules.RulesFile;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.SlotMap;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** Which keys the inspector samples, and when it calls a difference too old. */
+class InspectorTest {
+    private static final String SOURCE = "database:shop";
+    private static final Inspector.Options SHORT_GRACE = new Inspector.Options(100, 0, SOURCE, Duration.ofMillis(150));
+    private static final String RULES = """
+            prices:
+              keys: ["price:{id}"]
+              query: "SELECT price FROM prices WHERE id = {id}"
+            """;
+
+    private LocalPostgres postgres;
+    private TestCache cache;
+
+    @BeforeEach
+    void start() throws IOException {
+        postgres = TestPostgres.empty();
+        postgres.run(
+                "CREATE TABLE prices (id int PRIMARY KEY, price int)",
+                "INSERT INTO prices SELECT n, 10 FROM generate_series(1, 9) n");
+        cache = new TestCache();
+    }
+
+    @AfterEach
+    void stop() {
+        cache.close();
+    }
+
+    private Findings inspect(String yaml, Inspector.Options options, Consumer<Inspector.Progress> progress)
+            throws Exception {
+        List<Rule> rules = RulesFile.parse("rules.yml", yaml);
+        try (Connection database = postgres.database().connect();
+                Inspector inspector = new Inspector(database, true, cache.cluster(), rules, options, progress)) {
+            return inspector.inspect(rules.getFirst());
+        }
+    }
+
+    private List<String> report(String yaml) throws Exception {
+        return inspect(yaml, SHORT_GRACE, _ -> {}).lines(false);
+    }
+
+    /** Runs an action once, between the first reads of all keys and the second ones. */
+    private static Consumer<Inspector.Progress> meanwhile(Executable action) {
+        AtomicBoolean isDone = new AtomicBoolean();
+        return progress -> {
+            if (progress.step().compareTo(Inspector.Step.WAITING) >= 0 && !isDone.getAndSet(true)) {
+                assertDoesNotThrow(action);
+            }
+        };
+    }
+
+    @Test
+    void differenceIsTooOldOnlyIfNeitherSideChanges() throws Exception {
+        IntStream.rangeClosed(1, 6).forEach(id -> cache.call("SET", "price:" + id, "9"));
+
+        Findings findings = inspect(RULES, SHORT_GRACE, meanwhile(() -> {
+            cache.call("DEL", "price:1");
+            cache.call("SET", "price:2", "10");
+            postgres.run("UPDATE prices SET price = 9 WHERE id = 3", "UPDATE prices SET price = 11 WHERE id = 4");
+            // Row 5 goes to 9 and back, and its value is loaded in between. Both sides look as before.
+            cache.call("DEL", "price:5");
+            postgres.run("UPDATE prices SET price = 9 WHERE id = 5");
+            cache.call("SET", "price:5", "9");
+            postgres.run("UPDATE prices SET price = 10 WHERE id = 5");
+        }));
+
+        assertThat(findings.lines(false))
+                .contains(
+                        "prices: 6 sampled, 0 right, 1 too old, 5 changed meanwhile, 0 not comparable",
+                        "  too old: price:6: price differs");
+    }
+
+    @Test
+    void lostConnectionHidesWritesSoNothingIsCalledOld() throws Exception {
+        cache.call("SET", "price:1", "9");
+
+        Findings findings =
+                inspect(RULES, SHORT_GRACE, meanwhile(() -> cache.call("CLIENT", "KILL", "TYPE", "normal")));
+
+        assertThat(List.of(findings.tooOld(), findings.changed())).containsExactly(0, 1);
+    }
+
+    @Test
+    void waitsForTheFigureAndSaysIfItStandsStill() throws Exception {
+        postgres.run("CREATE PUBLICATION cached FOR TABLE prices");
+        Follower first = follow();
+        first.close();
+        await().atMost(TestCache.PATIENCE).until(() -> !first.isAlive());
+        cache.call("SET", "price:1", "10");
+        postgres.run("UPDATE prices SET price = 11 WHERE id = 1");
+        assertThat(report(RULES))
+                .contains(
+                        "  Differences had a grace of 150 ms, since the figure database:shop stands still or lags.",
+                        "  too old: price:1: price differs");
+
+        List<Follower> started = new ArrayList<>();
+        Inspector.Options patient = new Inspector.Options(100, 0, SOURCE, TestCache.PATIENCE);
+        try {
+            Findings caughtUp = inspect(RULES, patient, meanwhile(() -> started.add(startFollower())));
+            assertThat(List.of(caughtUp.tooOld(), caughtUp.changed())).containsExactly(0, 1);
+
+            cache.call("SET", "price:2", "9");
+            assertThat(inspect(RULES, patient, _ -> {}).lines(false))
+                    .contains(
+                            "  Differences were read again after the figure database:shop had passed them.",
+                            "  too old: price:2: price differs");
+        } finally {
+            started.forEach(Follower::close);
+        }
+    }
+
+    private Follower follow() throws IOException {
+        Follower follower = startFollower();
+        cache.awaitFigure(SOURCE);
+        return follower;
+    }
+
+    private Follower startFollower() throws IOException {
+        List<Rule> rules = RulesFile.parse("rules.yml", RULES);
+        FollowStatus status = new FollowStatus("shop");
+        PostgresSource.Options options =
+                new PostgresSource.Options(postgres.database(), List.of(), "torc_inspected", "cached", Duration.ZERO);
+        return Follower.start(new PostgresSource(options, rules, status), rules, cache.cluster(), status);
+    }
+
+    @Test
+    void keysAreParametersAndDoubtfulOnesAreCounted() throws Exception {
+        setRight("price:1", "price:1 OR true", "price:1:reviews", "pair:1:2", "pair:1:2:3", "day:monday");
+        setRight("price:" + "1".repeat(2_000), "twice:1:2", "prices:[\"java.lang.Long\",2]");
+
+        assertThat(report("""
+                prices:
+                  keys: ["price:{id}", "pair:{id}:{other}", "day:{day}", "twice:{id}:{id}"]
+                  spring: ["prices(Long id)"]
+                  query: "SELECT price FROM prices WHERE id = {id}"
+                reviews:
+                  keys: ["price:{id}:reviews", "price:{price_id}"]
+                """))
+                .containsExactly(
+                        "prices: 8 sampled, 3 right, 0 too old, 0 changed meanwhile, 5 not comparable",
+                        "  1 not comparable: the key can be read in several ways",
+                        "  1 not comparable: the key does not fit its template",
+                        "  1 not comparable: the key does not fit the query's types (SQL state 22P02)",
+                        "  1 not comparable: the key is no UTF-8, or has more than 1024 bytes",
+                        "  1 not comparable: the query needs id, which the key lacks");
+        assertThat(report(RULES.replace("id = ", "id >= "))).contains("  1 not comparable: the query returns several rows");
+    }
+
+    @Test
+    void readsAreNoUses() throws Exception {
+        cache.call("SET", "price:1", "9");
+
+        inspect(RULES, SHORT_GRACE, meanwhile(() ->
+                assertThat(cache.call("CLIENT", "LIST").text()).containsPattern("flags=\\w*T")));
+    }
+
+    @Test
+    void sampleIsRandomAndComesFromAllShardsAlsoIfTheScanEndsEarly() throws Exception {
+        try (TestCache second = new TestCache()) {
+            String fill = "for i = 1, 20000 do redis.call('SET', 'price:' .. ARGV[1] .. i, 1) end";
+            cache.call("EVAL", fill, "0", "a");
+            second.call("EVAL", fill, "0", "b");
+            List<Node> shards =
+                    List.of(cache.cluster().nodes().getFirst(), second.cluster().nodes().getFirst());
+            Cluster both = new Cluster(
+                    cache.cluster().address(), cache.cluster().access(), (_, _) -> SlotMap.of(slot -> shards.get(slot % 2)));
+            try (ClusterClient client = new ClusterClient(both, TestCache.PATIENCE)) {
+                List<String> keys = partialSample(client);
+
+                assertThat(keys).hasSize(100).doesNotHaveDuplicates().isNotEqualTo(partialSample(client));
+                assertThat(keys).anyMatch(key -> key.startsWith("price:a")).anyMatch(key -> key.startsWith("price:b"));
+            }
+        }
+    }
+
+    private static List<String> partialSample(ClusterClient client) throws IOException {
+        Rule rule = RulesFile.parse("rules.yml", RULES).getFirst();
+        KeySample sample = KeySample.take(client, rule.keys(), 100, _ -> true, _ -> {});
+        assertThat(sample.isOfAll()).isFalse();
+        return sample.keys().stream()
+                .map(key -> new String(key, StandardCharsets.UTF_8))
+                .sorted()
+                .toList();
+    }
+
+    private void setRight(String... keys) {
+        List.of(keys).forEach(key -> cache.call("SET", key, "10"));
+    }
+}
