@@ -1,15 +1,15 @@
 package dev.torc.follow;
 
-import java.util.Properties;
-import java.util.Optional;
-import java.sql.SQLException;
-import java.sql.DriverManager;
-import java.sql.Connection;
 import dev.torc.follow.postgres.Database;
 import dev.torc.nodes.NodeAccess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

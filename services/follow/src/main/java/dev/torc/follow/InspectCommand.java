@@ -154,7 +154,9 @@ final class InspectCommand implements Callable<Integer> {
                     .put("compared", compared)
                     .put("too_old", tooOld)
                     .put("not_comparable", notComparable)
-                    .put("rules", all.stream().map(each -> each.json(withValues)).toList())
+                    .put(
+                            "rules",
+                            all.stream().map(each -> each.json(withValues)).toList())
                     .put("not_inspected", leftOut)));
         } else {
             leftOut.forEach(table -> print(VisibleText.of(table) + ": not inspected, since it lacks keys or a query"));

@@ -23,8 +23,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** The rules that {@code torc follow init} proposes for a real database. */
 class InitCommandTest {
     private static final List<String> ODD = List.of(
-            "Order Items", "select", "null", "a.b", "it's \"so\"", "line\nbreak", "{x}", "#: ?*[\\", " ", "é\u2028😀",
-            "a,b", "<<");
+            "Order Items",
+            "select",
+            "null",
+            "a.b",
+            "it's \"so\"",
+            "line\nbreak",
+            "{x}",
+            "#: ?*[\\",
+            " ",
+            "é\u2028😀",
+            "a,b",
+            "<<");
 
     private LocalPostgres postgres;
 
@@ -82,7 +92,8 @@ class InitCommandTest {
         assertThat(init().out()).contains("products:").doesNotContain("part:", "cheap");
         assertThat(init("--as", "caches").out()).contains("caches: [\"products:{id}\"]");
         assertThat(init("--as", "spring").out())
-                .contains("[\"categories(Integer id)\"]", "[\"products(Long id)\"]", "prices(UUID shop, LocalDate day)");
+                .contains(
+                        "[\"categories(Integer id)\"]", "[\"products(Long id)\"]", "prices(UUID shop, LocalDate day)");
     }
 
     @Test

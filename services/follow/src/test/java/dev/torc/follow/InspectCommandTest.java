@@ -52,9 +52,9 @@ class InspectCommandTest {
 
     private Printed inspect(String url, String rules, String... more) throws IOException {
         String file = Files.writeString(folder.resolve("rules.yml"), rules).toString();
-        return Printed.by(
-                Stream.concat(Stream.of("inspect", "--database", url, "--server", cache.address(), file), Stream.of(more))
-                        .toArray(String[]::new));
+        return Printed.by(Stream.concat(
+                        Stream.of("inspect", "--database", url, "--server", cache.address(), file), Stream.of(more))
+                .toArray(String[]::new));
     }
 
     @Test
@@ -76,7 +76,8 @@ class InspectCommandTest {
                 """);
         JsonNode report = new JsonMapper().readTree(json.out());
         assertThat(json.exitCode()).isEqualTo(1);
-        assertThat(Stream.of("/too_old", "/rules/0/waited", "/rules/0/examples/0/cache", "/rules/0/examples/0/database"))
+        assertThat(Stream.of(
+                        "/too_old", "/rules/0/waited", "/rules/0/examples/0/cache", "/rules/0/examples/0/database"))
                 .map(path -> report.at(path).asText())
                 .containsExactly("1", "no_figure", "815", "4711");
     }

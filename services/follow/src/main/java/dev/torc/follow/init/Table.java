@@ -54,8 +54,7 @@ public record Table(
      * @param isComparable whether the inspector knows the spellings of its type
      * @param keyPlace its place in the primary key, from 1 on; 0 if it is not in it
      */
-    record Column(
-            String name, String sqlName, String type, boolean isComparable, boolean isGenerated, int keyPlace) {}
+    record Column(String name, String sqlName, String type, boolean isComparable, boolean isGenerated, int keyPlace) {}
 
     /** A foreign key. */
     record Reference(String table, List<String> columns) {}

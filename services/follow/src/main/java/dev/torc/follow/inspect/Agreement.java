@@ -1,6 +1,5 @@
 package dev.torc.follow.inspect;
 
-import java.time.temporal.ChronoField;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -10,6 +9,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
 import java.util.Locale;
 import java.util.Set;
 
@@ -50,7 +50,8 @@ enum Agreement {
         return switch (kind) {
             case TEXT -> isText ? DIFFERENT : differentIf(!isSameNumber(stored, cached));
             case PADDED -> sameIf(stored.stripTrailing().equals(cached.stripTrailing()));
-            case WORD -> cached.matches("[0-9]{1,9}") ? UNKNOWN : sameIf(word(stored).equals(word(cached))); // an ordinal
+            case WORD ->
+                cached.matches("[0-9]{1,9}") ? UNKNOWN : sameIf(word(stored).equals(word(cached))); // an ordinal
             case DECIMAL -> ofDecimals(number(stored), number(cached));
             case FLOAT -> sameIf(number(stored).floatValue() == number(cached).floatValue());
             case DOUBLE -> sameIf(number(stored).doubleValue() == number(cached).doubleValue());

@@ -38,7 +38,8 @@ record Cell(String column, Kind kind, @Nullable String text) {
 
     static Cell read(ResultSet row, int index) throws SQLException {
         ResultSetMetaData columns = row.getMetaData();
-        Kind kind = kind(columns.getColumnType(index), columns.getColumnTypeName(index).toLowerCase(Locale.ROOT));
+        Kind kind = kind(
+                columns.getColumnType(index), columns.getColumnTypeName(index).toLowerCase(Locale.ROOT));
         Object value = switch (kind) {
             case BOOLEAN -> row.getBoolean(index);
             case DATE -> row.getObject(index, LocalDate.class);

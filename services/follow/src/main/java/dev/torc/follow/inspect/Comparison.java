@@ -32,8 +32,8 @@ final class Comparison {
     }
 
     private static Verdict ofNull(List<Cell> cells) {
-        boolean isRight =
-                cells.isEmpty() || cells.size() == 1 && Agreement.of(cells.getFirst(), NullNode.instance) == Agreement.SAME;
+        boolean isRight = cells.isEmpty()
+                || cells.size() == 1 && Agreement.of(cells.getFirst(), NullNode.instance) == Agreement.SAME;
         return isRight ? Verdict.RIGHT : new Verdict.Different("a null is cached, but the row exists", "null", "a row");
     }
 
@@ -65,7 +65,8 @@ final class Comparison {
 
     /** One different column makes a value old, whatever the others are. Only all columns together make it right. */
     private static Verdict ofFields(JsonNode object, RowQuery.Answer answer) {
-        if (answer.columns().stream().allMatch(column -> CachedJson.fields(object, column).isEmpty())) {
+        if (answer.columns().stream()
+                .allMatch(column -> CachedJson.fields(object, column).isEmpty())) {
             return NO_FIELDS;
         }
         if (answer.cells().isEmpty()) {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Compares samples of the cache with the database.
  *
  * <p>It reads a value first, and then its row. A difference is only a suspect, since the invalidation may be on its
- * way. So it waits until the figure has passed the read of the row, and reads both again. The value is too old if nobody
- * has written it meanwhile and the row is still the same.
+ * way. So it waits until the figure has passed the read of the row, and reads both again. The value is too old if
+ * nobody has written it meanwhile and the row is still the same.
  */
 public final class Inspector implements AutoCloseable {
     /**
@@ -29,7 +29,8 @@ public final class Inspector implements AutoCloseable {
      * @param source the name of the figure, if there can be one
      * @param grace how long an invalidation may take if no figure tells it
      */
-    public record Options(int samples, double queriesASecond, @Nullable String source, Duration grace) {}
+    public record Options(
+            int samples, double queriesASecond, @Nullable String source, Duration grace) {}
 
     /** The steps of an inspection. */
     public enum Step {

@@ -35,7 +35,8 @@ sealed interface KeyColumns {
                 .filter(wide -> fitting.stream().noneMatch(other -> covers(wide, other) && !covers(other, wide)))
                 .toList();
         List<Map<String, String>> rows = new ArrayList<>();
-        boolean isAmbiguous = narrowest.stream().map(Template::pattern).distinct().count() > 1;
+        boolean isAmbiguous =
+                narrowest.stream().map(Template::pattern).distinct().count() > 1;
         for (Template template : narrowest) {
             if (rule.keys().contains(template)) {
                 List<Map<String, String>> its = template.rowsOf(key);

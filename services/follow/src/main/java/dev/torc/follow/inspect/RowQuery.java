@@ -24,7 +24,10 @@ final class RowQuery implements AutoCloseable {
      * @param cells empty if there is no row
      * @param problem why the answer cannot be compared
      */
-    record Answer(List<String> columns, List<Cell> cells, @Nullable String problem) {
+    record Answer(
+            List<String> columns,
+            List<Cell> cells,
+            @Nullable String problem) {
         static Answer useless(String problem) {
             return new Answer(List.of(), List.of(), problem);
         }

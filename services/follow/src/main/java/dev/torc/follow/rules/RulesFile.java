@@ -1,11 +1,5 @@
 package dev.torc.follow.rules;
 
-import org.yaml.snakeyaml.reader.ReaderException;
-import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.error.Mark;
-import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
-import java.util.regex.Pattern;
-import java.util.Locale;
 import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
@@ -15,11 +9,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -27,6 +25,8 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.reader.ReaderException;
 
 /** Reads rules from YAML. It makes no objects of the YAML's types, so {@code no} and {@code 010} stay text. */
 public final class RulesFile {
@@ -38,8 +38,7 @@ public final class RulesFile {
     /** Aliases can repeat a long text many times, so the size of the file is no bound. */
     private static final int CHARACTERS_MAX = 4 << 20;
 
-    private static final Pattern SPECIAL_EDGE =
-            Pattern.compile("^[\\p{Pi}\\p{Pf}„‚\\p{Z}\\p{Cf}]|[\\p{Z}\\p{Cf}]\\z");
+    private static final Pattern SPECIAL_EDGE = Pattern.compile("^[\\p{Pi}\\p{Pf}„‚\\p{Z}\\p{Cf}]|[\\p{Z}\\p{Cf}]\\z");
 
     private static final Pattern SEPARATOR = Pattern.compile("[\\s,;]");
     private static final List<String> FIELDS = List.of("keys", "tags", "caches", "spring", "patterns", "query");
@@ -121,13 +120,13 @@ public final class RulesFile {
             throw wrong(node, table + " invalidates nothing (expected: keys, tags, caches or spring)");
         }
         Set<String> tableTags = new LinkedHashSet<>(List.of("table:" + table));
-        cached.forEach(key ->
-                tableTags.add("cache:" + String.valueOf(key.of(_ -> "")).split(":", 2)[0]));
+        cached.forEach(
+                key -> tableTags.add("cache:" + String.valueOf(key.of(_ -> "")).split(":", 2)[0]));
         tags.stream().filter(tag -> tag.columns().isEmpty()).forEach(tag -> tableTags.add(tag.of(_ -> null)));
         List<String> patterns = fields.containsKey("patterns")
                 ? names(fields.get("patterns"), RulesFile::pattern)
                 : patternsOf(plain, node);
-        List<Template> query = list(fields.get("query"), Template::parse);
+        List<Template> query = list(fields.get("query"), RulesFile::query);
         if (query.size() > 1) {
             throw wrong(node, table + " has " + query.size() + " queries (expected: one)");
         }
@@ -166,6 +165,13 @@ public final class RulesFile {
         return text;
     }
 
+    private static Template query(String text) {
+        if (text.matches("(?s)[^'\"\\u00A0]*+\\u00A0.*")) {
+            throw new IllegalArgumentException("the query has a no-break space (expected: plain spaces)");
+        }
+        return Template.parse(text);
+    }
+
     private static Template cacheKey(String text) {
         if (!text.matches("(?s)[^\\s:{}]+:.+")) {
             throw new IllegalArgumentException(
@@ -176,6 +182,7 @@ public final class RulesFile {
 
     /** Reads a list of keys, tags or patterns. YAML makes one text of several names that lack their dashes. */
     private <T> List<T> names(@Nullable NodeTuple field, Function<String, T> parser) throws IOException {
+        List<T> names = list(field, parser); // comes first, since it bounds the text
         for (Node item : items(field)) {
             if (item instanceof ScalarNode scalar
                     && !isQuoted(scalar)
@@ -186,7 +193,7 @@ public final class RulesFile {
                                 + " in \"quotes\", and several as [\"a\", \"b\"])");
             }
         }
-        return list(field, parser);
+        return names;
     }
 
     private static boolean isQuoted(ScalarNode scalar) {

@@ -1,8 +1,8 @@
 package dev.torc.follow.rules;
 
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The form of a key or tag, such as {@code product:{id}}: fixed text, and places for the values of columns. */

@@ -8,8 +8,8 @@ import dev.torc.follow.rules.Template;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.HexFormat;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -134,7 +134,8 @@ class ComparisonTest {
             assertThat(CachedValue.of(Arrays.copyOf(bytes, 1 + random.nextInt(bytes.length))))
                     .isNotInstanceOf(CachedValue.Gone.class);
         }
-        assertThat(verdict("1 a, 2 b", new CachedValue.Text("{\"a\":".repeat(100_000)))).isEqualTo("NotComparable");
+        assertThat(verdict("1 a, 2 b", new CachedValue.Text("{\"a\":".repeat(100_000))))
+                .isEqualTo("NotComparable");
     }
 
     private static CachedValue stored(String hex) {

@@ -1,7 +1,7 @@
 package dev.torc.follow.inspect;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.torc.follow.TestCache;
@@ -174,15 +174,18 @@ class InspectorTest {
                         "  1 not comparable: the key does not fit the query's types (SQL state 22P02)",
                         "  1 not comparable: the key is no UTF-8, or has more than 1024 bytes",
                         "  1 not comparable: the query needs id, which the key lacks");
-        assertThat(report(RULES.replace("id = ", "id >= "))).contains("  1 not comparable: the query returns several rows");
+        assertThat(report(RULES.replace("id = ", "id >= ")))
+                .contains("  1 not comparable: the query returns several rows");
     }
 
     @Test
     void readsAreNoUses() throws Exception {
         cache.call("SET", "price:1", "9");
 
-        inspect(RULES, SHORT_GRACE, meanwhile(() ->
-                assertThat(cache.call("CLIENT", "LIST").text()).containsPattern("flags=\\w*T")));
+        inspect(
+                RULES,
+                SHORT_GRACE,
+                meanwhile(() -> assertThat(cache.call("CLIENT", "LIST").text()).containsPattern("flags=\\w*T")));
     }
 
     @Test
@@ -191,10 +194,12 @@ class InspectorTest {
             String fill = "for i = 1, 20000 do redis.call('SET', 'price:' .. ARGV[1] .. i, 1) end";
             cache.call("EVAL", fill, "0", "a");
             second.call("EVAL", fill, "0", "b");
-            List<Node> shards =
-                    List.of(cache.cluster().nodes().getFirst(), second.cluster().nodes().getFirst());
+            List<Node> shards = List.of(
+                    cache.cluster().nodes().getFirst(), second.cluster().nodes().getFirst());
             Cluster both = new Cluster(
-                    cache.cluster().address(), cache.cluster().access(), (_, _) -> SlotMap.of(slot -> shards.get(slot % 2)));
+                    cache.cluster().address(),
+                    cache.cluster().access(),
+                    (_, _) -> SlotMap.of(slot -> shards.get(slot % 2)));
             try (ClusterClient client = new ClusterClient(both, TestCache.PATIENCE)) {
                 List<String> keys = partialSample(client);
 

@@ -92,6 +92,7 @@ class RulesFileTest {
             t:/  spring: a                      ! 2 ! the method's arguments
             t:/  spring: a(Float x)             ! 2 ! argument 'Float x'
             t:/  keys: a/  query: [b, c]        ! 2 ! 2 queries
+            t:/  keys: a/  query: SELECT\u00a01 ! 3 ! no-break space
             """)
     void errorNamesTheLineAndTheCause(String text, int line, String cause) {
         assertThatIOException()
@@ -117,8 +118,29 @@ class RulesFileTest {
     void damagedFileGivesRulesOrAnError() {
         Random random = new Random(47);
         List<String> pieces = List.of(
-                "", "\n", " ", "\"", "'", "{", "}", "[", ":", "- ", "&a ", "*a", "!", "!%", "|9", "\\", "\"\\UFFFFFFFF\"",
-                "\0", "\uD83D", "? ", "%", "(", ",");
+                "",
+                "\n",
+                " ",
+                "\"",
+                "'",
+                "{",
+                "}",
+                "[",
+                ":",
+                "- ",
+                "&a ",
+                "*a",
+                "!",
+                "!%",
+                "|9",
+                "\\",
+                "\"\\UFFFFFFFF\"",
+                "\0",
+                "\uD83D",
+                "? ",
+                "%",
+                "(",
+                ",");
         int refused = 0;
         for (int i = 0; i < 3_000; i++) {
             StringBuilder text = new StringBuilder(ALL_FIELDS);
@@ -129,7 +151,10 @@ class RulesFileTest {
             try {
                 assertThat(parse(text.toString())).isNotEmpty();
             } catch (IOException e) {
-                assertThat(e.getMessage()).as("%s", text).startsWith("rules.yml").contains("(expected: ");
+                assertThat(e.getMessage())
+                        .as("%s", text)
+                        .startsWith("rules.yml")
+                        .contains("(expected: ");
                 refused++;
             }
         }

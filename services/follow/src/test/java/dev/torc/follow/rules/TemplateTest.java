@@ -79,6 +79,9 @@ class TemplateTest {
 
     private static String text(Random random, List<String> pieces) {
         return String.join(
-                "", random.ints(random.nextInt(6), 0, pieces.size()).mapToObj(pieces::get).toList());
+                "",
+                random.ints(random.nextInt(6), 0, pieces.size())
+                        .mapToObj(pieces::get)
+                        .toList());
     }
 }
