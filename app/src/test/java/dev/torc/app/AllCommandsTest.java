@@ -85,13 +85,15 @@ class AllCommandsTest {
         }
     }
 
-    /** A command that has a password for something reaches a cluster's managers, one server, or two. */
+    /** A command that has a password, other than a database's, reaches a cluster's managers, one server, or two. */
     @Test
     void eachThatNamesAServerTakesTheSameOptions() {
         List<String> naming = new ArrayList<>();
         COMMANDS.forEach((name, command) -> {
             Map<String, OptionSpec> options = command.optionsMap();
-            if (options.containsKey("--managers") || options.keySet().stream().noneMatch(o -> o.contains("password"))) {
+            boolean logsIn =
+                    options.keySet().stream().anyMatch(o -> o.contains("password") && !o.startsWith("--database-"));
+            if (options.containsKey("--managers") || !logsIn) {
                 return;
             }
             naming.add(name);
