@@ -13,7 +13,7 @@ import java.time.temporal.ChronoField;
 import java.util.Locale;
 import java.util.Set;
 
-/** Whether a cached field says the same as a column. Another spelling or a rounding is never a difference. */
+/** Whether a cached field says the same as a column. Another spelling of a value is no difference. */
 enum Agreement {
     SAME,
     DIFFERENT,
