@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param brokers {@code HOST:PORT}, separated by commas
  * @param given properties of Kafka's clients, for TLS and SASL among others
  */
-record KafkaAccess(String brokers, Properties given) {
+public record KafkaAccess(String brokers, Properties given) {
     /** The largest event. Topics are made for it, where the brokers allow that. */
     static final int EVENT_BYTES_MAX = 16 << 20;
 
     private static final int BUFFER_BYTES = 64 << 20;
+    private static final String RELAY = "torc-relay";
 
     /** @param file in the form of Java's properties, with the names of Kafka's clients */
-    static KafkaAccess of(String brokers, @Nullable Path file) throws IOException {
+    public static KafkaAccess of(String brokers, @Nullable Path file) throws IOException {
         Properties given = file == null ? new Properties() : KafkaProperties.read(file);
         if (KafkaProperties.hasSchemeOfTls(brokers) && !given.containsKey(KafkaProperties.PROTOCOL)) {
             throw new IOException("--kafka " + brokers + " would get plain text, since Kafka ignores the scheme"
@@ -38,7 +39,7 @@ record KafkaAccess(String brokers, Properties given) {
 
     private Properties with(Map<String, Object> defaults, Map<String, Object> musts) {
         Properties all = new Properties();
-        all.putAll(Map.of("client.id", "torc-relay", "reconnect.backoff.max.ms", 2_000));
+        all.putAll(Map.of("client.id", RELAY, "reconnect.backoff.max.ms", 2_000));
         all.put("ssl.engine.factory.class", PemStores.class);
         all.putAll(defaults);
         all.putAll(given);
@@ -47,10 +48,19 @@ record KafkaAccess(String brokers, Properties given) {
         return all;
     }
 
-    /** @throws IOException if the brokers' names or the given properties are wrong */
     Admin admin() throws IOException {
+        return admin(RELAY);
+    }
+
+    /**
+     * @param client its id in the brokers' logs and quotas
+     * @throws IOException if the brokers' names or the given properties are wrong
+     */
+    public Admin admin(String client) throws IOException {
         try {
-            return Admin.create(with(Map.of("request.timeout.ms", 10_000, "default.api.timeout.ms", 20_000), Map.of()));
+            return Admin.create(with(
+                    Map.of("client.id", client, "request.timeout.ms", 10_000, "default.api.timeout.ms", 20_000),
+                    Map.of()));
         } catch (KafkaException e) {
             StringBuilder reasons = new StringBuilder("--kafka or --kafka-config");
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
@@ -84,19 +94,21 @@ record KafkaAccess(String brokers, Properties given) {
      * @param reset where to begin in a partition of which the group has read nothing: see {@code auto.offset.reset}
      */
     Consumer<byte[], byte[]> consumer(String group, String reset) {
-        return new KafkaConsumer<>(
-                with(
-                        Map.of(
-                                "session.timeout.ms",
-                                10_000,
-                                "metadata.max.age.ms",
-                                10_000,
-                                "fetch.max.bytes",
-                                32 << 20,
-                                "max.poll.records",
-                                5_000),
-                        Map.of("group.id", group, "enable.auto.commit", false, "auto.offset.reset", reset)),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+        return consumer(
+                Map.of(
+                        "session.timeout.ms",
+                        10_000,
+                        "metadata.max.age.ms",
+                        10_000,
+                        "fetch.max.bytes",
+                        32 << 20,
+                        "max.poll.records",
+                        5_000),
+                Map.of("group.id", group, "enable.auto.commit", false, "auto.offset.reset", reset));
+    }
+
+    /** Creates a consumer. The given properties replace its defaults, but not its musts. */
+    public Consumer<byte[], byte[]> consumer(Map<String, Object> defaults, Map<String, Object> musts) {
+        return new KafkaConsumer<>(with(defaults, musts), new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 }
