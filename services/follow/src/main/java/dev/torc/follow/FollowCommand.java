@@ -3,6 +3,7 @@ package dev.torc.follow;
 import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.Follower;
+import dev.torc.follow.debezium.DebeziumSource;
 import dev.torc.follow.postgres.Database;
 import dev.torc.follow.postgres.PostgresSource;
 import dev.torc.follow.rules.Rule;
@@ -29,8 +30,10 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code torc follow}: invalidates the keys and tags of the rows that change in a database. */
 @Command(
@@ -39,14 +42,20 @@ import picocli.CommandLine.Parameters;
         subcommands = {InitCommand.class, InspectCommand.class, DropCommand.class},
         footer = {
             "",
-            "It has no state of its own. Run two, and the second stands by. docs/database.md has the rules. An example:",
-            "  torc follow --database postgresql://db/shop --server localhost:7000 rules.yml"
+            "It has no state of its own. Run two, and the second stands by. docs/database.md has the rules. Examples:",
+            "  torc follow --database postgresql://db/shop --server localhost:7000 rules.yml",
+            "  torc follow --kafka broker:9092 --topic-prefix shop --server localhost:7000 rules.yml"
         })
 public final class FollowCommand implements Callable<Integer> {
     private static final long LOOK_MS = 100;
     private static final int REPLAY_SECONDS_MAX = 3_600;
     private static final int PORT_MAX = 65_535;
     private static final Pattern ADDRESS = Pattern.compile("(?:\\[?(.+?)]?:)?([1-9][0-9]{0,4})");
+    private static final List<String> OF_POSTGRES =
+            List.of("--database", "--database-password-file", "--publication", "--standby", "--replay-seconds");
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Parameters(arity = "0..1", paramLabel = "RULES", description = "a YAML file with the keys and tags of each table")
     private @Nullable Path rulesFile;
@@ -70,6 +79,9 @@ public final class FollowCommand implements Callable<Integer> {
                     + " ${DEFAULT-VALUE})")
     private int replaySeconds = 10;
 
+    @Mixin
+    private KafkaOptions kafka = new KafkaOptions();
+
     @Option(
             names = "--metrics",
             paramLabel = "[HOST:]PORT",
@@ -91,8 +103,15 @@ public final class FollowCommand implements Callable<Integer> {
             throw terminal.wrongOption(
                     "--replay-seconds " + replaySeconds + " (expected: 0 to " + REPLAY_SECONDS_MAX + ")");
         }
+        requireOneSource();
         try {
             Cluster cluster = server.cluster();
+            if (kafka.isGiven()) {
+                DebeziumSource.Options options = kafka.options(database);
+                List<Rule> rules = RulesFile.read(rulesFile);
+                FollowStatus status = new FollowStatus(options.name());
+                return follow(new DebeziumSource(options, rules, status), rules, cluster, status);
+            }
             Database postgres = database.database();
             List<Rule> rules = RulesFile.read(rulesFile);
             String name = database.name(postgres.name());
@@ -103,6 +122,19 @@ public final class FollowCommand implements Callable<Integer> {
         } catch (IOException e) {
             terminal.fail(e);
             return ExitCode.SOFTWARE;
+        }
+    }
+
+    private void requireOneSource() {
+        for (String option : kafka.isGiven() ? OF_POSTGRES : KafkaOptions.DETAILS) {
+            if (Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption(option)) {
+                throw terminal.wrongOption(option + (kafka.isGiven() ? " with" : " without")
+                        + " --kafka (expected: the options of one source, PostgreSQL or Debezium)");
+            }
+        }
+        if (!kafka.isGiven() && !database.isGiven()) {
+            throw terminal.wrongOption("--database is missing (expected: postgresql://USER@HOST/DATABASE, or --kafka"
+                    + " and --topic-prefix for Debezium's events)");
         }
     }
 

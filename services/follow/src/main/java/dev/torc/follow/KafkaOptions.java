@@ -1,0 +1,64 @@
+package dev.torc.follow;
+
+import dev.torc.follow.debezium.DebeziumSource;
+import dev.torc.relay.KafkaAccess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that name Debezium's topics in Kafka. A picocli mixin. */
+final class KafkaOptions {
+    /** The options that mean nothing without {@code --kafka}. */
+    static final List<String> DETAILS = List.of("--kafka-config", "--topic-prefix", "--settle");
+
+    private static final int SETTLE_MS_MAX = 10_000;
+
+    @Option(
+            names = "--kafka",
+            paramLabel = "HOST:PORT",
+            description = "read Debezium's events instead of --database: some of Kafka's brokers, separated by commas")
+    private @Nullable String brokers;
+
+    @Option(
+            names = "--kafka-config",
+            paramLabel = "FILE",
+            description = "properties of Kafka's clients, for TLS and SASL: security.protocol, sasl.jaas.config …")
+    private @Nullable Path config;
+
+    @Option(
+            names = "--topic-prefix",
+            paramLabel = "PREFIX",
+            description = "the topic.prefix of Debezium's connector. It is also the default of --name")
+    private @Nullable String prefix;
+
+    @Option(
+            names = "--settle",
+            paramLabel = "MS",
+            description = "how long an event waits, until readers of the database see its commit (default:"
+                    + " ${DEFAULT-VALUE})")
+    private int settleMs = 250;
+
+    boolean isGiven() {
+        return brokers != null;
+    }
+
+    /** @throws IllegalArgumentException if an option is missing or wrong */
+    DebeziumSource.Options options(DatabaseOptions names) throws IOException {
+        if (prefix == null) {
+            throw new IllegalArgumentException("--topic-prefix is missing (expected: the connector's topic.prefix)");
+        }
+        if (!prefix.matches("[A-Za-z0-9._-]*[A-Za-z0-9_-]")) {
+            throw new IllegalArgumentException("--topic-prefix '" + prefix
+                    + "' (expected: letters, digits, dots, hyphens and underscores, without a dot at the end)");
+        }
+        if (settleMs < 0 || settleMs > SETTLE_MS_MAX) {
+            throw new IllegalArgumentException("--settle " + settleMs + " (expected: 0 to " + SETTLE_MS_MAX + ")");
+        }
+        KafkaAccess kafka = KafkaAccess.of(Objects.requireNonNull(brokers), config);
+        return new DebeziumSource.Options(kafka, prefix, names.name(prefix), Duration.ofMillis(settleMs));
+    }
+}

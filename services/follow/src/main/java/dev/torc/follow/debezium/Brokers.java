@@ -1,0 +1,151 @@
+package dev.torc.follow.debezium;
+
+import dev.torc.follow.apply.ChangedException;
+import dev.torc.relay.KafkaAccess;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/** Asks Kafka about a connector's topics, and explains its failures. */
+final class Brokers implements AutoCloseable {
+    /** The marks of so many partitions fit into a shard. */
+    private static final int PARTITIONS_MAX = 5_000;
+
+    private static final Duration CLOSING = Duration.ofSeconds(1);
+
+    private final KafkaAccess access;
+    private final String prefix;
+    private @Nullable Admin admin;
+
+    Brokers(KafkaAccess access, String prefix) {
+        this.access = access;
+        this.prefix = prefix;
+    }
+
+    private Admin admin() throws IOException {
+        if (admin == null) {
+            admin = access.admin("torc-follow");
+        }
+        return admin;
+    }
+
+    /** Returns the connector's topics. There is at least one. */
+    TopicLayout layout() throws IOException {
+        List<String> names = await(admin().listTopics().names()).stream()
+                .filter(name -> name.startsWith(prefix + "."))
+                .toList();
+        if (names.isEmpty()) {
+            throw new IOException(this + " shows no topic that begins with '" + prefix + ".' (expected: the"
+                    + " topic.prefix of a connector that has sent an event, and the right to describe its topics)");
+        }
+        SortedMap<String, TopicLayout.Topic> topics = new TreeMap<>();
+        await(admin().describeTopics(names).allTopicNames())
+                .forEach((name, topic) -> topics.put(
+                        name,
+                        new TopicLayout.Topic(
+                                topic.topicId(), topic.partitions().size())));
+        int count =
+                topics.values().stream().mapToInt(TopicLayout.Topic::partitions).sum();
+        if (count > PARTITIONS_MAX) {
+            throw new IOException("the topics of " + prefix + " have " + count + " partitions (expected: at most "
+                    + PARTITIONS_MAX + ")");
+        }
+        return new TopicLayout(prefix, topics);
+    }
+
+    Map<TopicPartition, Long> beginnings(Collection<TopicPartition> partitions) throws IOException {
+        return offsets(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    /** @param level whether the ends lie before or behind the records of open transactions */
+    Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions, IsolationLevel level) throws IOException {
+        return offsets(partitions, OffsetSpec.latest(), level);
+    }
+
+    private Map<TopicPartition, Long> offsets(
+            Collection<TopicPartition> partitions, OffsetSpec which, IsolationLevel level) throws IOException {
+        Map<TopicPartition, OffsetSpec> questions = new HashMap<>();
+        partitions.forEach(partition -> questions.put(partition, which));
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        await(admin().listOffsets(questions, new ListOffsetsOptions(level)).all())
+                .forEach((partition, answer) -> offsets.put(partition, answer.offset()));
+        return offsets;
+    }
+
+    /** Creates a consumer that commits no offsets and makes no topics. */
+    Consumer<byte[], byte[]> consumer(Map<String, Object> defaults, Map<String, Object> musts) {
+        Map<String, Object> all = new HashMap<>(musts);
+        all.putAll(Map.of("enable.auto.commit", false, "allow.auto.create.topics", false));
+        return access.consumer(defaults, all);
+    }
+
+    static void close(Consumer<?, ?> consumer) {
+        try {
+            consumer.close(CloseOptions.timeout(CLOSING));
+        } catch (KafkaException _) {
+            // Its connections are closed all the same.
+        }
+    }
+
+    private <T> T await(KafkaFuture<T> answer) throws IOException {
+        try {
+            return answer.get();
+        } catch (ExecutionException e) {
+            throw failure(e.getCause() == null ? e : e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    IOException failure(Throwable e) {
+        if (e instanceof UnknownTopicOrPartitionException) {
+            return new ChangedException("a topic has just come or gone");
+        }
+        String what = switch (e) {
+            case TimeoutException _ ->
+                " does not answer (expected: running brokers, and their security.protocol in --kafka-config)";
+            case AuthenticationException _ -> " denies the login of --kafka-config: " + e.getMessage();
+            case AuthorizationException _ ->
+                ": " + e.getMessage() + " (expected: the right to read the topics and the follower's group)";
+            default ->
+                ": " + e.getMessage()
+                        + (e.getCause() == null ? "" : ": " + e.getCause().getMessage());
+        };
+        return new IOException(this + what, e);
+    }
+
+    @Override
+    public String toString() {
+        return "Kafka at " + access.brokers();
+    }
+
+    @Override
+    public void close() {
+        if (admin != null) {
+            admin.close(CLOSING);
+            admin = null;
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package dev.torc.follow.debezium;
+
+import dev.torc.follow.apply.ChangeBatch;
+import dev.torc.follow.apply.ChangeSource;
+import dev.torc.follow.apply.ChangedException;
+import dev.torc.follow.apply.FollowStatus;
+import dev.torc.follow.apply.LogName;
+import dev.torc.nodes.Work;
+import dev.torc.store.Marks;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * One pass through a connector's topics, while they stay the same. Topics with a rule are read whole. The others only
+ * tell the time: each pauses after some records, and goes on near its end at the next look.
+ */
+final class DebeziumReading implements ChangeSource.Reading {
+    /** How often the topics and their ends are asked. */
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Map<String, Object> DEFAULTS =
+            Map.of("client.id", "torc-follow-events", "fetch.max.wait.ms", 100, "fetch.max.bytes", 8 << 20);
+    private static final Map<String, Object> MUSTS =
+            Map.of("isolation.level", "read_committed", "auto.offset.reset", "none", "max.poll.records", 1_000);
+
+    private final DebeziumSource source;
+    private final Brokers brokers;
+    private final Routes routes;
+    private final Beginning beginning;
+    private final SettlingRecords settling;
+    private final FollowStatus status;
+    private final Consumer<byte[], byte[]> consumer;
+    private final Figure figure = new Figure(System.currentTimeMillis());
+
+    /** The offsets behind the records that were handed over, in the order of the marks. */
+    private final Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+
+    private long lookedNs = System.nanoTime();
+
+    DebeziumReading(
+            DebeziumSource source,
+            Brokers brokers,
+            Routes routes,
+            Beginning beginning,
+            Duration settle,
+            FollowStatus status) {
+        this.source = source;
+        this.brokers = brokers;
+        this.routes = routes;
+        this.beginning = beginning;
+        this.settling = new SettlingRecords(settle);
+        this.status = status;
+        this.consumer = brokers.consumer(DEFAULTS, MUSTS);
+        consumer.assign(beginning.offsets().keySet());
+        beginning.offsets().forEach(consumer::seek);
+        routes.marked()
+                .forEach(partition -> offsets.put(partition, beginning.offsets().get(partition)));
+    }
+
+    @Override
+    public LogName log() {
+        return beginning.log();
+    }
+
+    @Override
+    public boolean hasGap() {
+        return beginning.hasGap();
+    }
+
+    @Override
+    public void read(ChangeBatch batch) throws IOException {
+        try {
+            if (System.nanoTime() - lookedNs >= LOOK_NS) {
+                look();
+                lookedNs = System.nanoTime();
+            }
+            fetch();
+        } catch (OffsetOutOfRangeException e) {
+            if (e.partitions().stream().anyMatch(routes::hasRule)) {
+                source.lostRecords(true);
+            }
+            throw new ChangedException("Kafka has dropped records of " + e.partitions());
+        } catch (KafkaException e) {
+            throw brokers.failure(e);
+        }
+        while (!batch.isFull() && settling.take(System.nanoTime()) instanceof ConsumerRecords<byte[], byte[]> records) {
+            add(records, batch);
+        }
+        String problem = routes.problem();
+        if (problem == null) {
+            figure.reach(offsets);
+            problem = figure.problem(System.currentTimeMillis());
+        }
+        if (problem != null) {
+            status.stoppedBy(problem);
+        }
+    }
+
+    /** The figure waits for open transactions too. One may be committed, and not yet be marked so in each partition. */
+    private void look() throws IOException {
+        if (!source.isStillChosen()) {
+            throw new ChangedException("another follower takes over");
+        }
+        if (!brokers.layout().equals(routes.layout())) {
+            throw new ChangedException("topics or partitions have come or gone");
+        }
+        Map<TopicPartition, Long> ends = brokers.ends(beginning.offsets().keySet(), IsolationLevel.READ_UNCOMMITTED);
+        figure.aimAt(ends);
+        for (TopicPartition partition : consumer.paused()) {
+            long nearEnd = ends.getOrDefault(partition, 0L) - Beginning.LAST_RECORDS;
+            if (nearEnd > consumer.position(partition)) {
+                consumer.seek(partition, nearEnd);
+            }
+        }
+        consumer.resume(consumer.paused());
+    }
+
+    private void fetch() throws IOException {
+        long waitNs = Math.min(WAIT_NS, settling.waitNs(System.nanoTime()));
+        if (settling.isFull()) {
+            Work.pause(waitNs, TimeUnit.NANOSECONDS);
+            return;
+        }
+        // The consumer counts whole milliseconds.
+        ConsumerRecords<byte[], byte[]> records = consumer.poll(Duration.ofMillis(Math.ceilDiv(waitNs, 1_000_000)));
+        if (!records.nextOffsets().isEmpty()) {
+            settling.add(records, System.nanoTime(), System.currentTimeMillis());
+            consumer.pause(records.partitions().stream()
+                    .filter(partition -> !routes.hasRule(partition))
+                    .toList());
+        }
+    }
+
+    private void add(ConsumerRecords<byte[], byte[]> records, ChangeBatch batch) {
+        long nowMs = System.currentTimeMillis();
+        for (TopicPartition partition : records.partitions()) {
+            List<ConsumerRecord<byte[], byte[]>> all = records.records(partition);
+            int from = routes.hasRule(partition) ? 0 : Math.max(0, all.size() - Beginning.LAST_RECORDS);
+            for (ConsumerRecord<byte[], byte[]> record : all.subList(from, all.size())) {
+                long timeMs = routes.add(record, batch);
+                if (timeMs != 0) {
+                    figure.saw(timeMs, record.timestamp(), nowMs);
+                }
+            }
+        }
+        records.nextOffsets().forEach((partition, next) -> offsets.replace(partition, next.offset()));
+    }
+
+    /** The time needs a mark also while no rule has a topic. */
+    @Override
+    public Marks position() {
+        SortedMap<Integer, Marks.Mark> marks = new TreeMap<>();
+        offsets.values().forEach(offset -> marks.put(marks.size(), new Marks.Mark(offset + 1, figure.timeMs(), false)));
+        marks.putIfAbsent(0, new Marks.Mark(1, figure.timeMs(), false));
+        return new Marks(log().text(), marks.size(), marks);
+    }
+
+    @Override
+    public void stored(Marks position) {
+        source.lostRecords(false);
+    }
+
+    @Override
+    public void close() {
+        Brokers.close(consumer);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.torc.follow.debezium;
+
+import dev.torc.follow.apply.ChangeBatch;
+import dev.torc.follow.debezium.ChangeEvent.Kind;
+import dev.torc.follow.rules.Row;
+import dev.torc.follow.rules.Rule;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the events of one rule's table into invalidations. An event that names no row invalidates the whole table. */
+final class TableEvents {
+    /** From so many changed rows in one transaction on, the whole table is invalidated instead of keys. */
+    static final int HUGE_ROWS = 100_000;
+
+    private final Rule rule;
+    private final List<String> columns;
+    private final long startMs;
+    private String transaction = "";
+    private long rowsOfTransaction;
+    private boolean isInSnapshot;
+    private boolean updatesHaveOldValues;
+    private @Nullable UnusableException unusable;
+    private long unusableMs;
+
+    /** @param startMs an unusable event from before this time is no problem: its cause may be gone */
+    TableEvents(Rule rule, long startMs) {
+        this.rule = rule;
+        this.columns = List.copyOf(rule.columns());
+        this.startMs = startMs;
+    }
+
+    Rule rule() {
+        return rule;
+    }
+
+    /** Forgets that the table was invalidated for a transaction or a snapshot. The shards may have lost that. */
+    void beginAgain() {
+        rowsOfTransaction = 0;
+        isInSnapshot = false;
+    }
+
+    /** Returns what to change, from an unusable event until a usable one. */
+    @Nullable String problem() {
+        return unusable == null ? null : "an event of " + rule.table() + " " + unusable.getMessage();
+    }
+
+    /** @param writtenMs the time stamp of the event's record */
+    void add(ChangeEvent event, long writtenMs, ChangeBatch batch) {
+        try {
+            switch (event.kind()) {
+                case INSERT, UPDATE, DELETE, SNAPSHOT -> {
+                    addRow(event, batch);
+                    noteUsable(event, writtenMs);
+                }
+                case TRUNCATE -> batch.addTable(rule);
+                case TOMBSTONE, MESSAGE, NOTICE -> {}
+                case UNKNOWN ->
+                    throw new UnusableException("lacks op or source (expected: Debezium's whole event, without"
+                            + " a transformation such as ExtractNewRecordState)");
+                case NOT_JSON ->
+                    throw new UnusableException(
+                            "is no JSON object (expected: value.converter=org.apache.kafka.connect.json.JsonConverter)");
+            }
+        } catch (UnusableException e) {
+            addUnusable(e, writtenMs, batch);
+        }
+    }
+
+    void addUnusable(UnusableException why, long writtenMs, ChangeBatch batch) {
+        batch.addTable(rule);
+        if (writtenMs >= startMs) {
+            unusable = why;
+            unusableMs = Math.min(writtenMs, System.currentTimeMillis());
+        }
+    }
+
+    /** Partitions are not read in step, so an event that comes later may be older. */
+    private void noteUsable(ChangeEvent event, long writtenMs) {
+        if (unusable != null
+                && writtenMs >= unusableMs
+                && (event.kind() == Kind.UPDATE || !unusable.lacksOldValues())) {
+            unusable = null;
+        }
+    }
+
+    private void addRow(ChangeEvent event, ChangeBatch batch) throws UnusableException {
+        Kind kind = event.kind();
+        batch.countRow();
+        followSnapshot(event, batch);
+        followTransaction(kind == Kind.SNAPSHOT ? "" : event.transaction(), batch);
+        if (kind == Kind.UPDATE) {
+            updatesHaveOldValues = event.hasBefore();
+        }
+        if (kind != Kind.DELETE) {
+            addNames(event.newRow(columns), batch);
+        }
+        if (kind == Kind.UPDATE || kind == Kind.DELETE) {
+            addNames(event.oldRow(columns), batch);
+        }
+        if (kind == Kind.DELETE && !updatesHaveOldValues && event.mayHaveFillers(columns)) {
+            batch.addTable(rule);
+        }
+    }
+
+    /**
+     * A snapshot follows a time in which Debezium saw no changes, and it shows neither deleted rows nor old values. So
+     * it invalidates the table once. An incremental snapshot runs beside the changes, and misses none.
+     */
+    private void followSnapshot(ChangeEvent event, ChangeBatch batch) {
+        String place = event.snapshot();
+        boolean isSnapshot = event.kind() == Kind.SNAPSHOT && !place.equals("incremental");
+        if (isSnapshot && (!isInSnapshot || place.startsWith("first"))) {
+            batch.addTable(rule);
+        }
+        isInSnapshot = isSnapshot && !place.startsWith("last");
+    }
+
+    /** Debezium sends a transaction after its commit, so one invalidation of the table covers the rows to come. */
+    private void followTransaction(String id, ChangeBatch batch) {
+        rowsOfTransaction = !id.isEmpty() && id.equals(transaction) ? rowsOfTransaction + 1 : 1;
+        transaction = id;
+        if (rowsOfTransaction == HUGE_ROWS) {
+            batch.addTable(rule);
+        }
+    }
+
+    /** The rows of a huge transaction still get their tags, since tagged values may lack the table's tag. */
+    private void addNames(Row row, ChangeBatch batch) {
+        batch.addTags(rule, row);
+        if (rowsOfTransaction < HUGE_ROWS) {
+            batch.addKeys(rule, row);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.torc.follow.debezium;
+
+import dev.torc.follow.rules.Rule;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * A connector's topics at one moment. Behind the prefix, a table's topic is named {@code SCHEMA.TABLE} for PostgreSQL
+ * and Oracle, {@code DATABASE.TABLE} for MySQL, and {@code DATABASE.SCHEMA.TABLE} for SQL Server.
+ */
+record TopicLayout(String prefix, SortedMap<String, Topic> topics) {
+    /** @param id is another one when the topic is made anew */
+    record Topic(Uuid id, int partitions) {}
+
+    /** Whether a topic has a rule's rows. {@code PREFIX.transaction} and {@code PREFIX.message} are of no table. */
+    boolean isOf(String topic, Rule rule) {
+        return topic.indexOf('.', prefix.length() + 1) > 0 && endsWith(topic, inTopic(rule.table()));
+    }
+
+    /** Returns a name as Debezium writes it into a topic's. */
+    static String inTopic(String name) {
+        return name.replaceAll("[^A-Za-z0-9._-]", "_");
+    }
+
+    /** Whether the last parts of a name with dots are a rule's table. */
+    static boolean endsWith(String name, String table) {
+        int at = name.length() - table.length();
+        return name.regionMatches(true, at, table, 0, table.length()) && (at == 0 || name.charAt(at - 1) == '.');
+    }
+
+    /** Returns all partitions, sorted. */
+    List<TopicPartition> partitions() {
+        return topics.entrySet().stream()
+                .flatMap(topic -> IntStream.range(0, topic.getValue().partitions)
+                        .mapToObj(partition -> new TopicPartition(topic.getKey(), partition)))
+                .toList();
+    }
+
+    /** Returns a text that changes whenever the offsets of some topics would mean something else. */
+    String origin(List<String> names) {
+        StringBuilder origin = new StringBuilder(prefix);
+        topics.forEach((name, topic) -> {
+            if (names.contains(name)) {
+                origin.append(' ').append(topic.id).append('/').append(topic.partitions);
+            }
+        });
+        return origin.toString();
+    }
+}
