@@ -3,6 +3,7 @@ package dev.torc.app;
 import dev.torc.app.cache.CacheCommand;
 import dev.torc.app.cluster.ClusterCommand;
 import dev.torc.app.console.ConsoleCommand;
+import dev.torc.app.follow.FollowTryCommand;
 import dev.torc.app.kubernetes.KubernetesCommand;
 import dev.torc.app.process.ArgumentFiles;
 import dev.torc.app.process.Version;
@@ -22,6 +23,7 @@ import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Problem;
 import dev.torc.warm.WarmCommand;
 import java.io.IOException;
+import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.OptionSpec;
@@ -64,6 +66,8 @@ final class TorcCommand extends CommandGroup {
     /** Returns the parser of all commands. Each of them has {@code --help}. */
     static CommandLine line() {
         CommandLine line = new CommandLine(new TorcCommand());
+        // The trial runs a server as this module does, so the follower's module cannot name it.
+        Objects.requireNonNull(line.getSubcommands().get("follow")).addSubcommand(new FollowTryCommand());
         addHelp(line);
         return WrongArguments.explainedBy(line).setExpandAtFiles(false);
     }

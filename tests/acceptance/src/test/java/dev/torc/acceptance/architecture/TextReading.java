@@ -22,6 +22,7 @@ final class TextReading {
             entry("dev.torc.text.TextFile", "the reader itself"),
             entry("dev.torc.app.ServerCommand", "hands standard input to TextFile"),
             entry("dev.torc.sql.SqlCommand", "hands standard input to TextFile"),
+            entry("dev.torc.app.follow.TryPrompt", "hands standard input to TextStream"),
             entry("dev.torc.replay.trace.TraceLines", "unpacks gzip, and hands the text to TextStream"),
             entry("dev.torc.relay.KafkaProperties", "parses the lines of a TextFile"),
             entry("dev.torc.server.FileRewrite", "bytes that it puts back if the disk is full"),

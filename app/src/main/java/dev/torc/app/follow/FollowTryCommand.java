@@ -1,0 +1,143 @@
+package dev.torc.app.follow;
+
+import dev.torc.app.cluster.TryPlan;
+import dev.torc.app.logging.Logging;
+import dev.torc.app.process.ReplicatedServer;
+import dev.torc.app.process.Signals;
+import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.follow.apply.FollowStatus;
+import dev.torc.follow.apply.Follower;
+import dev.torc.follow.postgres.LocalPostgres;
+import dev.torc.follow.postgres.PostgresSource;
+import dev.torc.follow.rules.Rule;
+import dev.torc.follow.rules.RulesFile;
+import dev.torc.nodes.Cluster;
+import dev.torc.server.TorcServer;
+import dev.torc.settings.Settings;
+import dev.torc.terminal.Terminal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code torc follow try}: runs PostgreSQL, a server and a follower until its input ends, or until Ctrl-C. */
+@Command(
+        name = "try",
+        description = "Start PostgreSQL, a server and a follower on this machine. Type an UPDATE, and see its keys go.",
+        footer = {
+            "",
+            "It needs an installed PostgreSQL, version 14 or later. It leaves no files. Statements may come from a pipe:",
+            "  echo 'UPDATE products SET price = 450 WHERE id = 1' | torc follow try"
+        })
+public final class FollowTryCommand implements Callable<Integer> {
+    private static final String HOST = "127.0.0.1";
+    private static final int PORT_MAX = 65_535;
+    private static final String NAME = "shop";
+
+    /** A terminal's Ctrl-C reaches PostgreSQL too. Its end may be noticed by so much earlier than the signal. */
+    private static final Duration SIGNAL_DELAY = Duration.ofMillis(300);
+
+    @Option(names = "--port", paramLabel = "N", description = "of the Torc server (default: a free one)")
+    private int port;
+
+    @Option(names = "--database-port", paramLabel = "N", description = "of PostgreSQL (default: a free one)")
+    private int databasePort;
+
+    @Mixin
+    private Terminal terminal = new Terminal();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        checkPort("--port", port);
+        checkPort("--database-port", databasePort);
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        for (String signal : List.of("INT", "TERM", "HUP")) {
+            Signals.on(signal, () -> end.complete(true));
+        }
+        Logging.setLevel("nothing"); // the prompt tells of the follower's problems
+        try {
+            Path folder = Files.createTempDirectory("torc-follow-");
+            try {
+                run(folder, end);
+            } finally {
+                TryPlan.delete(folder);
+            }
+        } catch (IOException | SQLException e) {
+            Thread.sleep(SIGNAL_DELAY);
+            if (!end.isDone()) {
+                terminal.fail(e);
+                return ExitCode.SOFTWARE;
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private void checkPort(String option, int value) {
+        if (value < 0 || value > PORT_MAX) {
+            throw terminal.wrongOption(option + " " + value + " (expected: 1 to " + PORT_MAX + ")");
+        }
+    }
+
+    private void run(Path folder, CompletableFuture<?> end) throws IOException, SQLException, InterruptedException {
+        PrintWriter out = new PrintWriter(terminal.out(), true);
+        out.println("Starting PostgreSQL, a Torc server and a follower");
+        try (LocalPostgres postgres = LocalPostgres.start(orFree(databasePort));
+                TorcServer server = server(folder)) {
+            server.start();
+            String slot = PostgresSource.slotOf(NAME);
+            postgres.run(TryShop.TABLE, "CREATE PUBLICATION " + slot + " FOR TABLE products");
+            Cluster cluster = Cluster.at(HOST + ":" + server.port());
+            List<Rule> rules = RulesFile.parse("rules.yml", TryShop.RULES);
+            FollowStatus status = new FollowStatus(NAME);
+            PostgresSource source = new PostgresSource(
+                    new PostgresSource.Options(postgres.database(), List.of(), slot, slot, Duration.ZERO),
+                    rules,
+                    status);
+            try (Follower _ = Follower.start(source, rules, cluster, status);
+                    TryShop shop = new TryShop(postgres.database(), cluster)) {
+                new TryPrompt(shop, status, out, end).run(postgres.database(), welcome(postgres, server.port()));
+            }
+        }
+    }
+
+    private TorcServer server(Path folder) throws IOException {
+        Settings settings = new Settings(folder.toString());
+        String lines = "bind " + HOST + "\nport " + orFree(port) + "\nsave \"\"\nevent-loops 1\nmaxmemory 100mb";
+        settings.load(lines, _ -> "", _ -> true);
+        return new TorcServer(settings, CommandFamilies.all(), new ReplicatedServer());
+    }
+
+    private static int orFree(int given) throws IOException {
+        if (given != 0) {
+            return given;
+        }
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+            return socket.getLocalPort();
+        }
+    }
+
+    private static String welcome(LocalPostgres postgres, int serversPort) {
+        return """
+
+                The table is products (id, name, category, price). The follower's rules:
+                %s
+                The cache has a key for each product, a page for each category, and a home page. In another window:
+                  psql %s
+                  redis-cli -p %d get product:1
+
+                Type SQL, one statement a line. Ctrl-D or Ctrl-C ends all of it. Try:
+                  UPDATE products SET price = 450 WHERE id = 1;
+                """.formatted(TryShop.RULES.indent(2), postgres.url(), serversPort);
+    }
+}
