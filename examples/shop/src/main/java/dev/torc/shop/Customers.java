@@ -10,6 +10,8 @@ import org.HdrHistogram.Histogram;
 
 /** Many customers who look at one product after the other. A third of them want the product of the day. */
 final class Customers {
+    static final int PRODUCT_OF_THE_DAY = 0;
+
     private static final int PAUSE_MS = 40;
     private static final int LONGEST_MS = 60_000;
 
@@ -35,8 +37,8 @@ final class Customers {
     }
 
     private void look(Products shop, SplittableRandom random, long end) {
-        while (System.nanoTime() < end) {
-            int product = random.nextInt(3) == 0 ? 0 : random.nextInt(Database.PRODUCTS);
+        do {
+            int product = random.nextInt(3) == 0 ? PRODUCT_OF_THE_DAY : random.nextInt(Database.PRODUCTS);
             long start = System.nanoTime();
             try {
                 if (shop.get(product).id() != product) {
@@ -52,6 +54,6 @@ final class Customers {
                 Thread.currentThread().interrupt();
                 return;
             }
-        }
+        } while (System.nanoTime() < end);
     }
 }

@@ -38,16 +38,29 @@ final class Database implements Products {
     record Load(long queries, int atOnce, int sameAtOnce) {}
 
     Database() throws IOException, SQLException {
-        postgres = EmbeddedPostgres.start();
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        postgres = EmbeddedPostgres.builder()
+                .setServerConfig("wal_level", "logical")
+                .setServerConfig("max_slot_wal_keep_size", "1GB")
+                .setServerConfig("synchronous_commit", "on") // PostgreSQL's default; this library would turn it off
+                .start();
+        try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE product (id int PRIMARY KEY, name text, cents int)");
             statement.execute("INSERT INTO product SELECT id, 'product ' || id, 100 + id FROM generate_series(0, "
                     + (PRODUCTS - 1) + ") id");
+            statement.execute("CREATE PUBLICATION torc_shop FOR TABLE product");
         }
         for (int i = 0; i < CONNECTIONS; i++) {
-            free.add(postgres.getPostgresDatabase().getConnection());
+            free.add(connect());
         }
+    }
+
+    Connection connect() throws SQLException {
+        return postgres.getPostgresDatabase().getConnection();
+    }
+
+    String url() {
+        return "postgresql://postgres@127.0.0.1:" + postgres.getPort() + "/postgres";
     }
 
     @Override

@@ -37,7 +37,10 @@ final class Main {
                 }
             }
         }
-        print(run(Duration.ofSeconds(seconds), customers));
+        List<Result> loads = run(Duration.ofSeconds(seconds), customers);
+        List<OldPrices.Result> prices = changePrices(EXPIRY, Duration.ofSeconds(seconds), customers);
+        print(loads);
+        print(prices.get(0), prices.get(1));
     }
 
     /** Plain cache-aside first, then Torc's client, each with a cluster of its own. */
@@ -67,6 +70,16 @@ final class Main {
         }
     }
 
+    /** Torc's client while a job changes prices: with a TTL alone first, then with {@code torc follow} too. */
+    static List<OldPrices.Result> changePrices(Duration expiry, Duration time, int customers) throws Exception {
+        System.out.println("Starting PostgreSQL for the price job");
+        try (Database database = new Database()) {
+            return List.of(
+                    OldPrices.count(database, false, expiry, time, customers),
+                    OldPrices.count(database, true, expiry, time, customers));
+        }
+    }
+
     private static void print(List<Result> results) {
         System.out.println();
         System.out.printf(ROW, "", "plain cache-aside", "Torc's client");
@@ -85,7 +98,22 @@ final class Main {
         row("errors that customers saw", seen[0].failures(), seen[1].failures());
     }
 
-    private static void row(String what, long plain, long torc) {
-        System.out.printf(ROW, what, String.format(Locale.ROOT, "%,d", plain), String.format(Locale.ROOT, "%,d", torc));
+    private static void print(OldPrices.Result ttl, OldPrices.Result follow) {
+        System.out.println();
+        System.out.println("A job changed prices with plain SQL. A price is old if the commit that replaced it had");
+        System.out.println("returned before the page was asked for. Both shops use Torc's client with its near cache.");
+        System.out.println();
+        System.out.printf(ROW, "", "a TTL of " + EXPIRY.toSeconds() + " s alone", "with torc follow");
+        System.out.printf(ROW, "---", "---:", "---:");
+        row("prices changed", ttl.changes(), follow.changes());
+        row("pages seen", ttl.pages(), follow.pages());
+        row("pages with an old price", ttl.old(), follow.old());
+        row("of them more than " + OldPrices.LATE.toMillis() + " ms after the commit", ttl.late(), follow.late());
+        row("oldest price, ms after the commit", ttl.oldestMs(), follow.oldestMs());
+        row("old prices left in the cache after the job", ttl.left(), follow.left());
+    }
+
+    private static void row(String what, long left, long right) {
+        System.out.printf(ROW, what, String.format(Locale.ROOT, "%,d", left), String.format(Locale.ROOT, "%,d", right));
     }
 }

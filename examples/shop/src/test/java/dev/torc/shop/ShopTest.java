@@ -19,4 +19,17 @@ class ShopTest {
         assertThat(torc.database().queries()).isPositive();
         assertThat(torc.database().sameAtOnce()).isLessThan(plain.database().sameAtOnce());
     }
+
+    @Test
+    void oldPricesOutliveTheJobOnlyWithoutAFollower() throws Exception {
+        List<OldPrices.Result> results = Main.changePrices(Duration.ofHours(1), Duration.ofSeconds(1), 20);
+
+        OldPrices.Result ttl = results.get(0);
+        OldPrices.Result follow = results.get(1);
+        assertThat(ttl.old()).isPositive();
+        assertThat(ttl.left()).isPositive();
+        assertThat(follow.changes()).isPositive();
+        assertThat(follow.pages()).isPositive();
+        assertThat(follow.left()).isZero();
+    }
 }
