@@ -89,7 +89,9 @@ class Postgres:
         words += ["taskset", "-c", cores] if cores else []
         settings = [f"--{name}={value}" for name, value in (SETTINGS | {"port": self.port}).items()]
         try:
-            self._launch([*words, initdb, "-D", "data", "-U", "postgres", "-A", "trust", "--locale=C", "-N"])
+            self._launch(
+                [*words, initdb, "-D", "data", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C", "-N"]
+            )
             self.process.wait()
             self._launch([*words, postgres, "-D", "data", *settings])
             self._await_start()
