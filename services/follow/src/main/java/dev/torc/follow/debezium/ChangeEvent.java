@@ -166,13 +166,16 @@ final class ChangeEvent {
 
     /**
      * Whether old values may be made up. Without REPLICA IDENTITY FULL, a delete in PostgreSQL still has all columns.
-     * Those outside the key are null, zero or empty then.
+     * Those outside the key are null, zero, empty or the column's default then.
      */
     boolean mayHaveFillers(Collection<String> columns) {
         return text(source.get("connector")).equals("postgresql")
-                && columns.stream()
-                        .anyMatch(column ->
-                                BLANKS.contains(text(find(before(), column))) && isMissing(find(key(), column)));
+                && columns.stream().anyMatch(column -> looksLikeFiller(column) && isMissing(find(key(), column)));
+    }
+
+    private boolean looksLikeFiller(String column) {
+        String old = text(find(before(), column));
+        return BLANKS.contains(old) || old.equals(text(value.schemaOf(column).get("default")));
     }
 
     private @Nullable Object oldValue(String column) {
@@ -211,7 +214,7 @@ final class ChangeEvent {
 
     /** Refuses encoded values, since no application has them in its keys. Most can be told only by the schema. */
     private @Nullable String textOf(String column, @Nullable Object found) throws UnusableException {
-        String type = value.typeOf("after", column);
+        String type = text(value.schemaOf(column).get("name"));
         if (found instanceof Map || found instanceof List || (found instanceof String && type.equals(DECIMAL))) {
             throw new UnusableException("has " + column + " in an encoded form (expected: text, a number or a boolean;"
                     + " for decimals decimal.handling.mode=string)");

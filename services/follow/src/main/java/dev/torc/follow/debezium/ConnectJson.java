@@ -106,9 +106,9 @@ record ConnectJson(Map<?, ?> schema, Map<?, ?> payload) {
         };
     }
 
-    /** Returns the name of the type of a field's field in the schema, or an empty text. */
-    String typeOf(String struct, String field) {
-        return text(field(field(schema, struct), field).get("name"));
+    /** Returns the schema of a column of the event's row, or an empty one. */
+    Map<?, ?> schemaOf(String column) {
+        return field(field(schema, "after"), column);
     }
 
     private static Map<?, ?> field(Map<?, ?> struct, String name) {

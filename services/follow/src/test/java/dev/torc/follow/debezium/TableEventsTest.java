@@ -149,6 +149,8 @@ class TableEventsTest {
     void blanksInADeleteAreBelievedOnlyWhenUpdatesHaveOldValues() {
         String delete = event("d", "{'id':1,'category':0}", "null", SOURCE);
         assertThat(names(delete)).contains(TABLE);
+        String withDefault = withSchema(event("d", ROW, "null", SOURCE), "category", "','default':10,'doc':'");
+        assertThat(names(withDefault)).contains(TABLE);
         assertThat(names(delete.replace("postgresql", "mysql"))).containsExactly("p:1", "c:0");
         names(event("u", ROW, ROW, SOURCE));
         assertThat(names(delete)).containsExactly("p:1", "c:0");
