@@ -79,7 +79,7 @@ final class KafkaProperties {
         if (protocol == null && (property.mayMeanProtocol() || property.asksForSecurity())) {
             throw property.line.problem(property.name
                     + (property.isKnown() ? " is about security" : " is unknown to Kafka's clients")
-                    + ", and the relay would speak plain text (expected: a line " + PROTOCOL
+                    + ", and Kafka's client would speak plain text (expected: a line " + PROTOCOL
                     + "= with SSL, SASL_SSL, SASL_PLAINTEXT or PLAINTEXT)");
         }
         if (!property.isKnown()) {

@@ -11,6 +11,9 @@ import java.util.Set;
 
 /** What some changes invalidate, each name once. A source fills it, and the follower empties it. */
 public final class ChangeBatch {
+    /** From so many changed rows of a table in one transaction on, the whole table is invalidated instead of keys. */
+    public static final int HUGE_ROWS = 100_000;
+
     private static final int NAMES_MAX = 10_000;
     private static final long CHARACTERS_MAX = 4 << 20;
 

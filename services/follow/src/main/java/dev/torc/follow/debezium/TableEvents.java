@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the events of one rule's table into invalidations. An event that names no row invalidates the whole table. */
 final class TableEvents {
-    /** From so many changed rows in one transaction on, the whole table is invalidated instead of keys. */
-    static final int HUGE_ROWS = 100_000;
-
     private final Rule rule;
     private final List<String> columns;
     private final long startMs;
@@ -119,7 +116,7 @@ final class TableEvents {
     private void followTransaction(String id, ChangeBatch batch) {
         rowsOfTransaction = !id.isEmpty() && id.equals(transaction) ? rowsOfTransaction + 1 : 1;
         transaction = id;
-        if (rowsOfTransaction == HUGE_ROWS) {
+        if (rowsOfTransaction == ChangeBatch.HUGE_ROWS) {
             batch.addTable(rule);
         }
     }
@@ -127,7 +124,7 @@ final class TableEvents {
     /** The rows of a huge transaction still get their tags, since tagged values may lack the table's tag. */
     private void addNames(Row row, ChangeBatch batch) {
         batch.addTags(rule, row);
-        if (rowsOfTransaction < HUGE_ROWS) {
+        if (rowsOfTransaction < ChangeBatch.HUGE_ROWS) {
             batch.addKeys(rule, row);
         }
     }

@@ -49,8 +49,9 @@ public final class LocalPostgres implements AutoCloseable {
     private LocalPostgres(int port) throws IOException {
         Path found = programs();
         if (found == null) {
-            throw new IOException("PostgreSQL is not installed (expected: initdb and postgres on the PATH, as"
-                    + " `apt install postgresql` or `brew install postgresql` leave them)");
+            throw new IOException(
+                    "PostgreSQL 14 or later is not installed. On Debian: apt install postgresql. Elsewhere,"
+                            + " put the folder with initdb and postgres on the PATH");
         }
         // The PATH may have links to only some of the programs.
         this.programs =
@@ -72,6 +73,7 @@ public final class LocalPostgres implements AutoCloseable {
         return Stream.concat(
                         Arrays.stream(path.split(File.pathSeparator, -1)).map(Path::of),
                         Arrays.stream(versions)
+                                .filter(version -> version.getName().matches("1[4-9]|[2-9][0-9]"))
                                 .sorted(Comparator.reverseOrder())
                                 .map(v -> v.toPath().resolve("bin")))
                 .filter(bin -> Files.isExecutable(bin.resolve("initdb")) && Files.isExecutable(bin.resolve("postgres")))

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * after its commit. So a row can be invalidated before the rest has come, and nothing is kept of earlier rows.
  */
 final class PgOutput {
-    /** From so many changed rows of a table in one transaction on, the whole table is invalidated instead of keys. */
-    static final int HUGE_ROWS = 100_000;
-
     private static final int BOOLEAN = 16;
     private static final int BEAT_BYTES_MAX = 100;
 
@@ -46,6 +43,7 @@ final class PgOutput {
     private final Map<Integer, Layout> layouts = new HashMap<>();
     private final Map<String, Long> rowsByTable = new HashMap<>();
     private final Set<Integer> transactions = new HashSet<>();
+    private final Set<Integer> booleans = new HashSet<>(Set.of(BOOLEAN));
     private int transaction;
     private long commit;
     private long lastNeededCommit;
@@ -89,7 +87,8 @@ final class PgOutput {
                 case 'I', 'U', 'D' -> change(message, batch);
                 case 'T' -> truncate(message, batch);
                 case 'M' -> message(message);
-                case 'Y', 'O' -> {} // the names of types and of origins do not matter
+                case 'Y' -> type(message);
+                case 'O' -> {} // a transaction's origin does not matter
                 default -> throw new IOException("a message of the kind " + kind + " (expected: one of pgoutput)");
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
@@ -101,6 +100,14 @@ final class PgOutput {
         commit = message.getLong();
         transaction = skip(message, Long.BYTES).getInt();
         rowsByTable.clear();
+    }
+
+    /** A domain comes with the name of its base type. Built-in types have no schema. */
+    private void type(ByteBuffer message) {
+        int type = message.getInt();
+        if (name(message).isEmpty() && name(message).equals("bool")) {
+            booleans.add(type);
+        }
     }
 
     private void relation(ByteBuffer message) {
@@ -163,14 +170,14 @@ final class PgOutput {
     /** The rows of a huge transaction still get their tags, since tagged values may lack the table's tag. */
     private static void add(Rule rule, Row row, long rowsSoFar, ChangeBatch batch) {
         batch.addTags(rule, row);
-        if (rowsSoFar < HUGE_ROWS) {
+        if (rowsSoFar < ChangeBatch.HUGE_ROWS) {
             batch.addKeys(rule, row);
-        } else if (rowsSoFar == HUGE_ROWS) {
+        } else if (rowsSoFar == ChangeBatch.HUGE_ROWS) {
             batch.addTable(rule);
         }
     }
 
-    private static @Nullable Object[] values(ByteBuffer message, Layout layout) throws IOException {
+    private @Nullable Object[] values(ByteBuffer message, Layout layout) throws IOException {
         @Nullable Object[] values = new Object[Short.toUnsignedInt(message.getShort())];
         if (values.length != layout.types.length) {
             throw new IOException("a row has " + values.length + " columns (expected: " + layout.types.length + ")");
@@ -183,7 +190,7 @@ final class PgOutput {
                 skip(message, message.getInt());
             } else if (kind != 'n') {
                 String text = text(message, message.getInt());
-                values[place] = layout.types[place] == BOOLEAN ? String.valueOf(text.equals("t")) : text;
+                values[place] = booleans.contains(layout.types[place]) ? String.valueOf(text.equals("t")) : text;
             }
         }
         return values;

@@ -172,7 +172,7 @@ class TableEventsTest {
     void aHugeTransactionInvalidatesTheTableInsteadOfKeys() {
         ChangeEvent insert = parsed(event("c", "null", ROW, SOURCE));
         ChangeBatch batch = new ChangeBatch();
-        for (int row = 1; row < TableEvents.HUGE_ROWS; row++) {
+        for (int row = 1; row < ChangeBatch.HUGE_ROWS; row++) {
             table.add(insert, writtenMs, batch);
         }
         assertThat(batch.tables()).isEmpty();

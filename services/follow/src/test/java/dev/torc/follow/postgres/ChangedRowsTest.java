@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
+import dev.torc.follow.apply.ChangeBatch;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -22,7 +23,7 @@ class ChangedRowsTest {
               tags: ["category:{category}"]
               caches: ["products:{id}"]
             words:
-              keys: ["word:{word}", "flag:{{{flag}}}"]
+              keys: ["word:{word}", "flag:{{{flag}}}", "raw:{raw}"]
               tags: ["{word}"]
             public.events:
               keys: ["event[{id}]"]
@@ -39,7 +40,8 @@ class ChangedRowsTest {
                 "CREATE TABLE products (id int PRIMARY KEY, category int, price int)",
                 "ALTER TABLE products REPLICA IDENTITY FULL",
                 "INSERT INTO products VALUES (1, 10, 0), (2, 20, 0)",
-                "CREATE TABLE words (word text, flag bool, uses int)",
+                "CREATE DOMAIN answer AS bool",
+                "CREATE TABLE words (word text, flag answer, uses int, raw bool DEFAULT false)",
                 "ALTER TABLE words REPLICA IDENTITY FULL, ALTER word SET STORAGE EXTERNAL",
                 "CREATE TABLE events (id int PRIMARY KEY, note text) PARTITION BY RANGE (id)",
                 "CREATE TABLE early PARTITION OF events FOR VALUES FROM (0) TO (100)",
@@ -101,6 +103,7 @@ class ChangedRowsTest {
     void aRowsTextStaysText() throws IOException {
         String command = "a\r\nFLUSHALL\r\n{word} é😀";
         cache.set("word:*", "word:other", "word:" + command, "flag:{true}", "flag:{false}", "word:");
+        cache.set("raw:false");
         cache.setTagged("star", "*");
         cache.setTagged("option", "REGIONS");
         cache.setTagged("kept", "other");
@@ -108,7 +111,7 @@ class ChangedRowsTest {
                 "INSERT INTO words VALUES ('*', true), ('" + command + "', true), ('', true), ('REGIONS', NULL)");
         assertThat(cache.existing("word:*", "word:other", "word:" + command, "flag:{true}", "flag:{false}", "word:"))
                 .containsExactly("word:other", "flag:{false}");
-        assertThat(cache.existing("star", "option", "kept")).containsExactly("kept");
+        assertThat(cache.existing("raw:false", "star", "option", "kept")).containsExactly("kept");
     }
 
     @Test
@@ -132,7 +135,7 @@ class ChangedRowsTest {
 
     @Test
     void aHugeTransactionEndsItsTableInsteadOfEachKey() throws IOException {
-        int rows = PgOutput.HUGE_ROWS + 1_000;
+        int rows = ChangeBatch.HUGE_ROWS + 1_000;
         cache.set("event[" + rows + "]", "event[999999]", "eventful", "product:1");
         following.commit("INSERT INTO events SELECT generate_series(200, " + rows + ")");
         assertThat(cache.existing("event[" + rows + "]", "event[999999]", "eventful", "product:1"))
