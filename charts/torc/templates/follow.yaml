@@ -1,6 +1,9 @@
 {{- if include "torc.follows" . }}
 {{- $follow := .Values.follow }}
 {{- $name := printf "%s-follow" (include "torc.name" .) }}
+{{- if and $follow.kafka (not $follow.database) (or ($follow.password).secret ($follow.ca).secret) }}
+{{- fail "follow.password and follow.ca are for follow.database (expected: Kafka's login and TLS in its properties)" }}
+{{- end }}
 {{- if and $follow.database $follow.kafka }}
 {{- fail "follow.database and follow.kafka (expected: one of them)" }}
 {{- end }}

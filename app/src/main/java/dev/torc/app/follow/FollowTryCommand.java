@@ -92,7 +92,7 @@ public final class FollowTryCommand implements Callable<Integer> {
     private void run(Path folder, CompletableFuture<?> end) throws IOException, SQLException, InterruptedException {
         PrintWriter out = new PrintWriter(terminal.out(), true);
         out.println("Starting PostgreSQL, a Torc server and a follower");
-        try (LocalPostgres postgres = LocalPostgres.start(orFree(databasePort));
+        try (LocalPostgres postgres = LocalPostgres.startWithPassword(orFree(databasePort));
                 TorcServer server = server(folder)) {
             server.start();
             String slot = PostgresSource.slotOf(NAME);

@@ -2,6 +2,7 @@ package dev.torc.app.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.app.Main;
@@ -84,7 +85,9 @@ class FollowTryCommandTest {
 
         assertEndsWell();
 
-        assertThat(said()).contains("keys: [\"product:{id}\"]", "psql " + url(), "redis-cli -p " + port);
+        assertThat(said())
+                .contains(
+                        "keys: [\"product:{id}\"]", "@127.0.0.1:" + databasePort + "/postgres", "redis-cli -p " + port);
         assertThat(answerTo(price)).containsPattern("page:tea +gone after \\d+ ms +tag category:tea");
         assertThat(gone(answerTo(price))).containsExactlyInAnyOrder("product:1", "page:tea");
         assertThat(answerTo("UPDAT")).contains("syntax error");
@@ -97,6 +100,8 @@ class FollowTryCommandTest {
     void showsChangesFromElsewhereAndEndsAtASignalDuringAStatement() throws Exception {
         awaitOutput("Type SQL");
         List<ProcessHandle> postgres = process.descendants().toList();
+        Database guessed = Database.at(url(), "guess");
+        assertThatThrownBy(guessed::connect).hasMessageContaining("password authentication failed");
         try (Connection connection = Database.at(url(), null).connect();
                 Statement statement = connection.createStatement();
                 RespConnection cache = new RespConnection("127.0.0.1", port, (int) PATIENCE.toMillis())) {
@@ -129,8 +134,9 @@ class FollowTryCommandTest {
         assertThat(said()).contains(words);
     }
 
-    private String url() {
-        return "postgresql://postgres@127.0.0.1:" + databasePort + "/postgres";
+    /** Returns the address that the command has printed for psql. */
+    private String url() throws IOException {
+        return said().replaceFirst("(?s).*psql (\\S+).*", "$1");
     }
 
     private String said() throws IOException {

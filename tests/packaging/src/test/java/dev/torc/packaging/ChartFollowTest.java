@@ -98,6 +98,7 @@ class ChartFollowTest {
             follow.database=postgresql://db/shop,follow.kafka=k,follow.rules=a | expected: one of them
             follow.database=postgresql://ann:secret@db/shop,follow.rules=a   | /follow/database
             follow.kafka=k,follow.rules=a                                    | follow.topicPrefix
+            follow.kafka=k,follow.topicPrefix=p,follow.rules=a,follow.password.secret=s | are for follow.database
             """)
     void wrongValuesAreRefused(String setting, String said) throws Exception {
         assertThat(Chart.refusal(setting)).contains(said);

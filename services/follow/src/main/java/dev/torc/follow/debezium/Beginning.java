@@ -49,7 +49,9 @@ record Beginning(LogName log, Map<TopicPartition, Long> offsets, boolean hasGap)
         marked.forEach(partition -> offsets.put(partition, of(ends, partition)));
         Work.pause(settle.toMillis(), TimeUnit.MILLISECONDS); // the skipped changes must be visible too
         // Another log with as many partitions has a topic that was made anew. Otherwise tables have come or gone.
-        return new Beginning(log, offsets, isSameLog || heard.partitions() == marked.size());
+        boolean hadTopics = !LogName.of(routes.layout().origin(List.of()), List.of(), _ -> "")
+                .hasOriginOf(heard.log());
+        return new Beginning(log, offsets, isSameLog || hadTopics && heard.partitions() == marked.size());
     }
 
     private static long of(Map<TopicPartition, Long> offsets, TopicPartition partition) {

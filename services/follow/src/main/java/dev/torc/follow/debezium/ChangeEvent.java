@@ -215,9 +215,11 @@ final class ChangeEvent {
     /** Refuses encoded values, since no application has them in its keys. Most can be told only by the schema. */
     private @Nullable String textOf(String column, @Nullable Object found) throws UnusableException {
         String type = text(value.schemaOf(column).get("name"));
-        if (found instanceof Map || found instanceof List || (found instanceof String && type.equals(DECIMAL))) {
+        boolean isBase64 =
+                type.equals(DECIMAL) || "bytes".equals(value.schemaOf(column).get("type"));
+        if (found instanceof Map || found instanceof List || (found instanceof String && isBase64)) {
             throw new UnusableException("has " + column + " in an encoded form (expected: text, a number or a boolean;"
-                    + " for decimals decimal.handling.mode=string)");
+                    + " set decimal.handling.mode=string and binary.handling.mode=hex)");
         }
         if (found instanceof ConnectJson.Numeral && TIME.matcher(type).matches()) {
             throw new UnusableException("has the date or time " + column

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param text null for SQL's NULL; times are in ISO 8601
  */
 record Cell(String column, Kind kind, @Nullable String text) {
+    /** Drivers report enums as text too, under names of their own. */
+    private static final String TEXT_TYPES =
+            "(n|long|tiny|medium|ci|var)*(char(acter)?|text|clob|string)( varying|2)?|name";
+
     /** How the values of a type are compared. */
     enum Kind {
         TEXT,
@@ -69,7 +73,7 @@ record Cell(String column, Kind kind, @Nullable String text) {
                     case Types.TIMESTAMP_WITH_TIMEZONE -> Kind.INSTANT;
                     case Types.CHAR, Types.NCHAR -> Kind.PADDED;
                     case Types.VARCHAR, Types.NVARCHAR, Types.LONGVARCHAR, Types.LONGNVARCHAR, Types.CLOB ->
-                        name.matches(".*(char|text|clob|string).*|name") ? Kind.TEXT : Kind.WORD;
+                        name.matches(TEXT_TYPES) ? Kind.TEXT : Kind.WORD;
                     default -> Kind.OTHER;
                 };
         };

@@ -48,7 +48,11 @@ final class Comparison {
         }
         boolean isWhole = cells.size() == 1
                 && cells.getFirst().kind() == Cell.Kind.JSON
-                && CachedJson.fields(json, cells.getFirst().column()).isEmpty();
+                && CachedJson.fields(json, cells.getFirst().column()).isEmpty()
+                && sharesAField(
+                        json,
+                        CachedJson.parse(
+                                Objects.requireNonNullElse(cells.getFirst().text(), "null")));
         if (json.isObject() && !isWhole) {
             return ofFields(json, answer);
         }
@@ -61,6 +65,11 @@ final class Comparison {
                     : rowIsGone(text);
         }
         return ofCell(cells.getFirst(), json.isMissingNode() ? new TextNode(text) : json);
+    }
+
+    /** An object that has none of a document's fields may hold the document somewhere within. */
+    private static boolean sharesAField(JsonNode cached, JsonNode document) {
+        return document.properties().stream().anyMatch(field -> cached.has(field.getKey()));
     }
 
     /** One different column makes a value old, whatever the others are. Only all columns together make it right. */

@@ -7,6 +7,7 @@ import dev.torc.nodes.RateLimit;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,12 @@ public final class Inspector implements AutoCloseable {
             Options options,
             Consumer<Progress> progress)
             throws SQLException {
+        if (isPostgres) {
+            try (Statement statement = database.createStatement()) {
+                // Also after a COMMIT in a query. A policy that would hide rows makes the query fail instead.
+                statement.execute("SET default_transaction_read_only = on; SET row_security = off");
+            }
+        }
         database.setReadOnly(true);
         database.setAutoCommit(false);
         this.database = database;

@@ -19,6 +19,9 @@ final class Settling {
     private static final long LOOK_MS = 20;
     private static final long LAG_NS_MAX = Duration.ofMinutes(1).toNanos();
 
+    /** A figure that rises takes a step at least so often, also behind Debezium with its heartbeat. */
+    private static final long STEP_NS_MAX = Duration.ofSeconds(5).toNanos();
+
     /** The clocks of the follower and a node may differ by so much. */
     private static final long SKEW_MS = 100;
 
@@ -65,7 +68,8 @@ final class Settling {
                 movedNs = behindMs < lastBehindMs ? nowNs : movedNs;
                 lastBehindMs = behindMs;
             }
-            if (nowNs - movedNs >= graceNs || nowNs - beginNs >= Math.max(graceNs, LAG_NS_MAX)) {
+            if (nowNs - movedNs >= (hasFigure ? Math.max(graceNs, STEP_NS_MAX) : graceNs)
+                    || nowNs - beginNs >= Math.max(graceNs, LAG_NS_MAX)) {
                 return hasFigure ? End.STALLED_FIGURE : End.NO_FIGURE;
             }
             progress.run();

@@ -15,13 +15,14 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL of this machine's installation, for trials and tests. It listens on 127.0.0.1, trusts every login, and
- * is ready to be followed. Its files are temporary.
+ * A PostgreSQL of this machine's installation, for trials and tests. It listens on 127.0.0.1, and is ready to be
+ * followed. Its files are temporary.
  */
 public final class LocalPostgres implements AutoCloseable {
     private static final long START_NS = TimeUnit.SECONDS.toNanos(120);
@@ -44,6 +45,8 @@ public final class LocalPostgres implements AutoCloseable {
     private final Path folder;
     private final int port;
     private final Thread cleanUp = new Thread(this::end);
+    private final String password = UUID.randomUUID().toString();
+    private boolean isGuarded;
     private volatile @Nullable Process server;
 
     private LocalPostgres(int port) throws IOException {
@@ -82,16 +85,40 @@ public final class LocalPostgres implements AutoCloseable {
     }
 
     /**
-     * Starts a new database. Its user and its name are {@code postgres}.
+     * Starts a new database that trusts every login. Its user and its name are {@code postgres}.
      *
      * @param settings such as {@code wal_level=replica}. ALTER SYSTEM can change them
      */
     public static LocalPostgres start(int port, String... settings) throws IOException {
+        return new LocalPostgres(port).initialize("--auth=trust", settings);
+    }
+
+    /** Starts a new database with a random password, which its {@link #url} has. Other users cannot log in. */
+    public static LocalPostgres startWithPassword(int port) throws IOException {
         LocalPostgres postgres = new LocalPostgres(port);
+        postgres.isGuarded = true;
+        return postgres.initialize("--auth=scram-sha-256");
+    }
+
+    private LocalPostgres initialize(String authentication, String... settings) throws IOException {
+        Path file = Files.writeString(folder.resolve("password"), password);
+        if (IS_ROOT) {
+            Files.setOwner(file, Files.getOwner(folder));
+        }
         List<String> lines = Stream.concat(SETTINGS.stream(), Stream.of(settings))
                 .map(setting -> setting.replaceFirst("=(.*)", " = '$1'"))
                 .toList();
-        return postgres.make(lines, "initdb", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C", "-N");
+        return make(
+                lines,
+                "initdb",
+                "-U",
+                "postgres",
+                authentication,
+                "--pwfile=" + file,
+                "-E",
+                "UTF8",
+                "--locale=C",
+                "-N");
     }
 
     /** Starts a standby of this database. */
@@ -159,7 +186,7 @@ public final class LocalPostgres implements AutoCloseable {
     }
 
     public String url() {
-        return "postgresql://postgres@127.0.0.1:" + port + "/postgres";
+        return "postgresql://postgres" + (isGuarded ? ":" + password : "") + "@127.0.0.1:" + port + "/postgres";
     }
 
     public Database database() {

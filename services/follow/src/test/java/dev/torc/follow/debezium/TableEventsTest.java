@@ -133,6 +133,15 @@ class TableEventsTest {
     }
 
     @Test
+    void bytesInBase64NameNoKey() {
+        writtenMs = START_MS + 1;
+        String insert = event("c", "null", ROW, SOURCE).replace("10", "'Cg=='");
+        assertThat(names(withSchema(insert, "category", "BYTES").replace("'name':'BYTES'", "'type':'bytes'")))
+                .containsExactly(TABLE);
+        assertThat(table.problem()).contains("binary.handling.mode");
+    }
+
+    @Test
     void onlyALaterUpdateShowsThatOldValuesComeAgain() {
         writtenMs = START_MS + 1;
         assertThat(names(event("u", "null", ROW, SOURCE))).contains(TABLE);

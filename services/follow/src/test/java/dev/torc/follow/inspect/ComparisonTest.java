@@ -31,6 +31,7 @@ class ComparisonTest {
     static void connect() throws Exception {
         database = TestPostgres.empty().database().connect();
         try (Statement statement = database.createStatement()) {
+            statement.execute("CREATE TYPE charge_status AS ENUM ('paid')");
             statement.execute("CREATE TYPE state AS ENUM ('in stock', 'sold')");
         }
         database.setAutoCommit(false);
@@ -90,6 +91,9 @@ class ComparisonTest {
             jsonb '{"x":1.0,"y":[2]}' a     | {"y":[2],"x":1}                                | Right
             jsonb '{"x":1}' a, 2 b          | {"a":"{\\"x\\":1}","b":2}                      | Right
             jsonb '{"x":1}' a               | {"a":{"x":2}}                                  | Different
+            jsonb '{"x":1}' a               | {"x":2}                                        | Different
+            jsonb '{"x":1}' a               | {"id":1,"data":{"x":1}}                        | NotComparable
+            'paid'::charge_status a         | PAID                                           | Right
             ARRAY[1, 2] a                   | {"a":[1,2]}                                    | NotComparable
             17 a                            | ["java.lang.Long",17]                          | Right
             1.5 price, 'tea' AS name        | {"@class":"x.P","name":"tea","price":["java.math.BigDecimal",1.50]} | Right

@@ -1,6 +1,7 @@
 package dev.torc.follow.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -99,6 +100,13 @@ class InspectorTest {
                 .contains(
                         "prices: 6 sampled, 0 right, 1 too old, 5 changed meanwhile, 0 not comparable",
                         "  too old: price:6: price differs");
+    }
+
+    @Test
+    void queryCannotWriteAfterACommitOfItsOwn() throws Exception {
+        cache.call("SET", "price:1", "10");
+        catchThrowable(() -> report(RULES.replace("{id}\"\n", "{id}; COMMIT; DELETE FROM prices; COMMIT\"\n")));
+        assertThat(TestPostgres.ask(postgres, "SELECT count(*) FROM prices")).containsExactly("9");
     }
 
     @Test
