@@ -135,9 +135,9 @@ class TableEventsTest {
     @Test
     void bytesInBase64NameNoKey() {
         writtenMs = START_MS + 1;
-        String insert = event("c", "null", ROW, SOURCE).replace("10", "'Cg=='");
-        assertThat(names(withSchema(insert, "category", "BYTES").replace("'name':'BYTES'", "'type':'bytes'")))
-                .containsExactly(TABLE);
+        String insert = event("c", "null", "{'id':1,'category':'Cg=='}", SOURCE);
+        String schema = "{'fields':[{'field':'after','fields':[{'field':'category','type':'bytes'}]}]}";
+        assertThat(names("{'schema':" + schema + ",'payload':" + insert + "}")).containsExactly(TABLE);
         assertThat(table.problem()).contains("binary.handling.mode");
     }
 
