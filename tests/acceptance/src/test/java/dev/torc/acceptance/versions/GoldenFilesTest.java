@@ -20,8 +20,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Everything that a release has written opens whole. {@link GoldenFilesWriter} had the real builds write the files. */
 class GoldenFilesTest {
+    /** The golden events keep their stamps as years pass. By default a server forgets stamps after a day. */
     private static final String[] REGION_US = {
-        "regions \"eu=1 us=2\"", "region us", "region-replicate shared:*", "region-homes \"shared:list eu\""
+        "regions \"eu=1 us=2\"",
+        "region us",
+        "region-deletes-seconds 1000000000",
+        "region-replicate shared:*",
+        "region-homes \"shared:list eu\""
     };
 
     @TempDir
