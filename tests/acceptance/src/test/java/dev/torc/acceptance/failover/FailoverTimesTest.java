@@ -30,8 +30,9 @@ class FailoverTimesTest {
             ./torc test -pl tests/acceptance -am -Dtest=FailoverTimesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtorc.failovers=%d -Dtorc.seconds=%d
             ```
 
-            One manager, one shard and its replicas run on one machine, each in a process of its own. Four connections write all the time, each time to a new key.
-            The pause is the longest time without an acknowledged write, from the fault on. Afterwards every acknowledged key is read again.
+            One manager, one shard and its replicas run on one machine, each in a process of its own. Four connections
+            write all the time, each time to a new key. The pause is the longest time without an acknowledged write, from
+            the fault on. Afterwards every acknowledged key is read again.
 
             | fault | runs | median pause | longest pause | errors | outcome unknown | acknowledged | lost | lost within |
             |---|---|---|---|---|---|---|---|---|
@@ -39,9 +40,10 @@ class FailoverTimesTest {
 
             - *Errors* are replies other than redirects. Redirects (MOVED) are followed by every cluster client.
             - *Outcome unknown*: the connection ended before the reply came, or the server said that it cannot tell.
-            - *Lost within*: the longest span of time from which one failover lost acknowledged writes, as far as the client can tell. The promise is 1,000 ms, and 0 writes where replies wait for a replica.
+            - *Lost within*: the longest span of time from which one failover lost acknowledged writes, as far as the
+              client can tell. The promise is 1,000 ms, and 0 writes where replies wait for a replica.
 
-            The machine had %d cores. During the runs %.1f to %.1f processes wanted them (load average), the cluster's own among them%s.
+            Machine: %d cores, with %.1f to %.1f runnable processes, the cluster's own among them%s.
             """;
 
     private interface Fault {

@@ -30,10 +30,15 @@ class RandomFaultsTest {
             ./torc test -pl tests/acceptance -am -Dtest=RandomFaultsTest -Dsurefire.failIfNoSpecifiedTests=false -Dtorc.faults=%d
             ```
 
-            A cluster of two shards with a replica each, every node and manager a process, has each of these faults alone, then random pairs of them: %s.
-            A fault lasts up to six seconds, twice the lease. Six clients read, write and delete the same 12 keys meanwhile, each value once, and a seventh sends FLUSHALL.
-            Afterwards all copies of a shard must have the same digest. What the clients saw is checked for each key: with waiting replicas it must be linearizable.
-            By default a failover may lose what was acknowledged within one second.
+            A cluster of two shards with a replica each, every node and manager a process, has each of these faults alone,
+            then random pairs of them:
+
+            %s
+
+            A fault lasts up to six seconds, twice the lease. Six clients read, write and delete the same 12 keys
+            meanwhile, each value once, and a seventh sends FLUSHALL. Afterwards all copies of a shard must have the same
+            digest. What the clients saw is checked for each key: with waiting replicas it must be linearizable. By
+            default a failover may lose what was acknowledged within one second.
 
             | mode | rounds | commands | histories too hard to check | histories that are wrong |
             |---|---|---|---|---|
@@ -58,7 +63,8 @@ class RandomFaultsTest {
             }
         }
         if (PAIRS > 0) {
-            String faults = Arrays.stream(Fault.values()).map(Fault::toString).collect(Collectors.joining(", "));
+            String faults =
+                    Arrays.stream(Fault.values()).map(fault -> "- " + fault).collect(Collectors.joining("\n"));
             String text =
                     String.format(Locale.ROOT, TEXT, LocalDate.now(), seed, PAIRS, faults, String.join("\n", rows));
             Report.write("Random faults", text);
