@@ -50,7 +50,7 @@ class BenchReportTest {
     @Test
     void theScriptsOfThePageExistAndKnowTheirOptions() throws Exception {
         List<String> commands = Commands.run(
-                        Commands.ROOT.resolve("bench/report").toString(), "--list")
+                        Commands.ROOT.resolve("bench/report").toString(), "--all", "--list")
                 .lines()
                 .toList();
 
@@ -60,6 +60,22 @@ class BenchReportTest {
             String help = Commands.run(Commands.ROOT.resolve(words.getFirst()).toString(), "--help");
             assertThat(words).filteredOn(word -> word.startsWith("--")).allMatch(help::contains, "in " + help);
         }
+    }
+
+    @Test
+    void furtherFiguresAreMeasuredOnlyOnDemand() throws Exception {
+        Path page = Files.writeString(
+                folder.resolve("page.md"), block("first", "a") + "\n## Further figures\n\n" + block("second", "b"));
+        String report = Commands.ROOT.resolve("bench/report").toString();
+
+        assertThat(Commands.run(report, "--page", page.toString(), "--list").lines())
+                .containsExactly("first");
+        assertThat(Commands.run(report, "--page", page.toString(), "--list", "--all")
+                        .lines())
+                .containsExactly("first", "second");
+        assertThat(Commands.run(report, "--page", page.toString(), "--list", "sec")
+                        .lines())
+                .containsExactly("second");
     }
 
     private String script(String name, String line) throws Exception {
