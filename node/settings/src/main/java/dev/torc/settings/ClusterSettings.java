@@ -1,6 +1,5 @@
 package dev.torc.settings;
 
-import static dev.torc.settings.Spec.newer;
 import static dev.torc.settings.Spec.notNeeded;
 import static dev.torc.settings.Spec.notYet;
 import static dev.torc.settings.Spec.own;
@@ -69,7 +68,7 @@ public final class ClusterSettings extends SettingGroup {
                 "nodes.conf",
                 TextSetting.Rule.ANY);
         databases = number(
-                newer("cluster-databases", "Databases of a cluster, the same on all nodes")
+                used("cluster-databases", "Databases of a cluster, the same on all nodes")
                         .asImmutable(),
                 1,
                 1,

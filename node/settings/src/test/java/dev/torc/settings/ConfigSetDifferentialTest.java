@@ -45,8 +45,13 @@ class ConfigSetDifferentialTest {
             "cluster-announce-tls-port");
 
     /** How the names of the settings begin that Torc follows, and that this test's Redis 7.0 does not have yet. */
-    private static final List<String> NEWER_BUT_USED =
-            List.of("set-max-listpack-", "slowlog-entry-max-", "commandlog-", "stream-idmp-", "cluster-slot-stats-");
+    private static final List<String> NEWER_BUT_USED = List.of(
+            "set-max-listpack-",
+            "slowlog-entry-max-",
+            "commandlog-",
+            "stream-idmp-",
+            "cluster-slot-stats-",
+            "cluster-databases");
 
     /** Settings with more values than in Redis 7.0. The differential scripts compare them with Redis 8.8. */
     private static final Set<String> WITH_NEWER_VALUES =
