@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -158,6 +159,35 @@ class ConnectionLimitsTest {
             String line = monitor.line();
             assertThat(line).contains("\"SET\" \"k\" \"vvvv").matches("(?s).*v\\.\\.\\. \\(\\d+ more bytes\\)\"");
             assertThat(line.length()).isLessThan(1_100_000);
+        }
+    }
+
+    @Test
+    void aKeyThatNoRecordCanHoldIsRefused() throws IOException {
+        start();
+        String megabyte = "k".repeat(1 << 20);
+        control.send("*3\r\n$3\r\nSET\r\n$" + (256 << 20) + "\r\n");
+        for (int i = 0; i < 256; i++) {
+            control.send(megabyte);
+        }
+        control.send("\r\n$1\r\nv\r\n");
+        assertThat(control.reply()).isEqualTo("-ERR key too long (expected: less than 256 MB)");
+        assertThat(control.ask("DBSIZE")).isEqualTo(":0");
+    }
+
+    @Test
+    void tablesOfHotAndLargeKeysLeaveOutLongNames() throws IOException {
+        start();
+        String longest = "k".repeat(4096);
+        String tooLong = "x".repeat(4097);
+        for (int i = 0; i < 1_000; i++) {
+            control.ask("SET " + longest + " v");
+            control.ask("SET " + tooLong + " v");
+        }
+        for (String table : List.of("TORC BIGKEYS", "TORC HOTKEYS")) {
+            try (TestClient reader = running.connect()) {
+                assertThat(reader.ask(table)).as(table).isEqualTo("*1");
+            }
         }
     }
 

@@ -35,6 +35,7 @@ import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.ReadAhead;
+import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import java.util.List;
 import java.util.Objects;
@@ -215,9 +216,13 @@ final class Execution {
         long mark = reply.mark();
         call.locked(locking != Locking.NONE);
         try {
-            lockAndRun(spec, handler, locking, hash);
-            if (call.hasRest()) {
-                call.doRest(() -> runAgain(spec, handler, locking, hash));
+            if (call.requestBytes() > Record.KEY_MAX && namesTooLongKey(spec)) {
+                reply.error(Errors.KEY_TOO_LONG);
+            } else {
+                lockAndRun(spec, handler, locking, hash);
+                if (call.hasRest()) {
+                    call.doRest(() -> runAgain(spec, handler, locking, hash));
+                }
             }
         } catch (MemoryExhaustedException e) {
             reply.truncate(mark);
@@ -271,6 +276,17 @@ final class Execution {
             stats.ranInBatch(spec, failed);
         }
         timedAlone = timed;
+    }
+
+    /** Whether one of the call's keys is longer than a record's header can say. */
+    private boolean namesTooLongKey(CommandSpec spec) {
+        KeyPositions keys = call.keys(spec);
+        for (int i = 0; i < keys.count(); i++) {
+            if (call.length(keys.position(i)) > Record.KEY_MAX) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Tells HOTKEYS and CLUSTER SLOT-STATS what the call's command has cost. */

@@ -50,6 +50,8 @@ public final class Errors {
     public static final ErrorReply ARGUMENTS_TOO_LONG =
             ErrorReply.of("ERR arguments too long (expected: at most 16 MB together)");
 
+    public static final ErrorReply KEY_TOO_LONG = ErrorReply.of("ERR key too long (expected: less than 256 MB)");
+
     public static final ErrorReply LOADING = ErrorReply.of("LOADING Redis is loading the dataset in memory");
     public static final ErrorReply READ_ONLY = ErrorReply.of("READONLY You can't write against a read only replica.");
     public static final ErrorReply NO_REPLICAS = ErrorReply.of("NOREPLICAS Not enough good replicas to write.");

@@ -58,7 +58,7 @@ public final class BigKeys {
 
     /** Adds an entry that was found, if it is large enough. */
     void add(long id, int db, long key, int length, long bytes) {
-        if (bytes >= worthTelling) {
+        if (bytes >= worthTelling && length <= KeySampler.NAME_BYTES_MAX) {
             put(id, db, key, length, bytes);
         }
     }

@@ -15,6 +15,9 @@ public final class KeySampler {
     /** Requests of at least this size are always checked for large values. */
     public static final long LARGE_REQUEST = 4096;
 
+    /** The tables of hot and of large keys are on the Java heap, so they leave out keys with longer names. */
+    static final int NAME_BYTES_MAX = 4096;
+
     private static final long DATABASE_MIX = 0x9E3779B97F4A7C15L;
 
     private final HotKeys hotKeys = new HotKeys();
@@ -49,7 +52,9 @@ public final class KeySampler {
     /** Records a sampled key. The next one follows in about {@value #PERIOD} keys. */
     public void used(int db, long hash, int slot, long key, int length) {
         keysToGo += 1 + choose(2 * PERIOD - 1);
-        hotKeys.add(id(db, hash), db, key, length);
+        if (length <= NAME_BYTES_MAX) {
+            hotKeys.add(id(db, hash), db, key, length);
+        }
         bySlot[slot]++;
         byDatabase[db]++;
     }
