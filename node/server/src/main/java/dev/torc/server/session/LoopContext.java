@@ -37,9 +37,6 @@ final class LoopContext {
 
     private static final int REPLY_BYTES = 256 << 10;
 
-    /** How often the wall clock is read. In between the loop's monotonic clock is added. */
-    private static final long CLOCK_INTERVAL_NS = 50_000_000;
-
     final EventLoop loop;
     final ServerState server;
     final NetworkSettings network;
@@ -62,9 +59,7 @@ final class LoopContext {
     final Mailbox mailbox;
     final Attendance attendance;
 
-    private long clockReadNs;
-    private long wallMs;
-    private boolean clockRead;
+    private final LoopClock clock;
     final LoopLog log;
     final HeldReplies held;
     private RequestLimits limits = RequestLimits.DEFAULT;
@@ -82,6 +77,7 @@ final class LoopContext {
         this.attendance = attendance;
         this.loop = loop;
         this.server = server;
+        this.clock = new LoopClock(server::wallMs, System::nanoTime);
         this.network = server.settings().network;
         this.memory = new NetworkMemory(pages, budget);
         this.budget = budget;
@@ -102,14 +98,7 @@ final class LoopContext {
 
     /** Returns Unix milliseconds as of this turn. */
     long nowMs() {
-        long turn = loop.turnStartNs();
-        if (!clockRead || turn - clockReadNs >= CLOCK_INTERVAL_NS) {
-            wallMs = server.wallMs();
-            // The turn may have begun long ago. Counted from its start, later turns would run ahead.
-            clockReadNs = System.nanoTime();
-            clockRead = true;
-        }
-        return wallMs + Math.max(0, turn - clockReadNs) / 1_000_000;
+        return clock.nowMs(loop.turnStartNs());
     }
 
     /** Returns this loop's runner of memcached's requests. */
