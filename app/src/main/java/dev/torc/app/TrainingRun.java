@@ -1,5 +1,6 @@
 package dev.torc.app;
 
+import dev.torc.app.process.LocalPorts;
 import dev.torc.app.warmup.Rehearsal;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -70,7 +70,7 @@ public final class TrainingRun {
 
     public static void main(String[] args) throws IOException {
         TorcCommand.line().getUsageMessage(); // puts help and the tools into the cache too
-        int port = freePort();
+        int port = LocalPorts.anyFree();
         startDaemon("training-client", new TrainingRun(port)::visit);
         startDaemon("training-limit", () -> {
             sleepMillis(TimeUnit.SECONDS.toMillis(TIME_LIMIT_SECONDS));
@@ -145,12 +145,6 @@ public final class TrainingRun {
     private static void awaitSaves(RespClient client) throws IOException {
         while (SAVING.matcher(client.call("INFO", "persistence").text()).find()) {
             sleepMillis(5);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

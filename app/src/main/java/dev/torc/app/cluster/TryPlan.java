@@ -1,9 +1,8 @@
 package dev.torc.app.cluster;
 
+import dev.torc.app.process.LocalPorts;
 import dev.torc.coordination.Managers;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,9 +91,8 @@ public record TryPlan(int shards, int replicas, int nodes, int port, Path direct
                 IntStream.range(0, 3 * MANAGERS).map(i -> manager + i / MANAGERS * KINDS_DISTANCE + i % MANAGERS);
         for (int each : IntStream.concat(IntStream.range(port, port + nodes), ofManagers)
                 .toArray()) {
-            try (Socket probe = new Socket()) { // does not listen, because a child process could inherit it
-                probe.setReuseAddress(true);
-                probe.bind(new InetSocketAddress("127.0.0.1", each));
+            try {
+                LocalPorts.requireFree(each);
             } catch (IOException e) {
                 throw new IOException("port " + each + " is taken (another --port may be free): " + e.getMessage(), e);
             }

@@ -2,6 +2,7 @@ package dev.torc.app.follow;
 
 import dev.torc.app.cluster.TryPlan;
 import dev.torc.app.logging.Logging;
+import dev.torc.app.process.LocalPorts;
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.app.process.Signals;
 import dev.torc.commands.execution.CommandFamilies;
@@ -17,8 +18,6 @@ import dev.torc.settings.Settings;
 import dev.torc.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -119,12 +118,7 @@ public final class FollowTryCommand implements Callable<Integer> {
     }
 
     private static int orFree(int given) throws IOException {
-        if (given != 0) {
-            return given;
-        }
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            return socket.getLocalPort();
-        }
+        return given != 0 ? given : LocalPorts.anyFree();
     }
 
     private static String welcome(LocalPostgres postgres, int serversPort) {

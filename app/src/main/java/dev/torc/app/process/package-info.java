@@ -1,4 +1,4 @@
-/** Parts that several of Torc's processes share: their version, signals, and a server with replication and cluster. */
+/** Parts that several of Torc's processes share: version, signals, free ports, and a replicated server. */
 @NullMarked
 package dev.torc.app.process;
 
