@@ -47,6 +47,9 @@ final class Attribute {
     private static final String CALL = "FCALL_RO f% 0; FUNCTION LIST LIBRARYNAME % WITHCODE";
     private static final String USER = "ACL SETUSER % on >secret '~a:*' &news +@read -keys '(+set ~b:*)'";
 
+    /** What {@code torc follow} leaves in a shard. The time lies in the future, so the figure is always fresh. */
+    private static final String MARKS = "REGION MARKS database:% RAISE " + Client.TOKEN + " 'log/0 1 0:17:" + FAR + "'";
+
     static final Attribute NONE = ofKeys("none").twice();
 
     static final List<Attribute> ALL = List.of(
@@ -107,7 +110,8 @@ final class Attribute {
             ofServers("function deleted meanwhile", CALL).then(library(1)).meanwhile("FUNCTION DELETE %"),
             ofServers("user", "ACL GETUSER %").then(USER),
             ofServers("user changed meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL SETUSER % off +del"),
-            ofServers("user deleted meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL DELUSER %"));
+            ofServers("user deleted meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL DELUSER %"),
+            ofServers("marks", "REGION FRESH 0 database:%").then(MARKS).proof("REGION MARKS database:%"));
 
     final String name;
 
@@ -174,7 +178,7 @@ final class Attribute {
         return this;
     }
 
-    /** Adds a step after the path that shows the attribute by deleting the key. */
+    /** Adds a step after the path that shows the attribute at the primary, such as by deleting the key. */
     private Attribute proof(String step) {
         proof.add(step);
         return this;

@@ -139,6 +139,7 @@ final class ClusterPaths {
         Server primary = play.fill(isFirst ? first : second);
         Server replica = isFirst ? second : first;
         play.write(primary, 0.4);
+        play.client.expectFailoverTo(replica);
         Tool failover = cluster.torc("failover shard-1");
         play.write(primary, 0.7);
         failover.finish();

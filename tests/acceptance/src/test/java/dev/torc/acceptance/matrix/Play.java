@@ -40,6 +40,7 @@ final class Play {
     private final Set<Row> done = new HashSet<>();
 
     private final Map<Attribute, Outcome> outcomes = new ConcurrentHashMap<>();
+    private final Set<Server> sources = ConcurrentHashMap.newKeySet();
     private int written;
 
     Play(Story story, DataPath path, boolean hasSsd, Path home) {
@@ -84,6 +85,7 @@ final class Play {
     }
 
     Server fill(Server source, Predicate<Row> rows) {
+        sources.add(source);
         check(
                 "before the path",
                 source,
@@ -102,7 +104,14 @@ final class Play {
     synchronized void write(Server to, double share) {
         int until = story.meanwhile.size() * (int) (Math.min(1, share) * BURSTS) / BURSTS;
         if (until > written) {
-            check("during the path", to, story.meanwhile.subList(written, until));
+            // A row that is left behind gets no writes at the target, since they could create it there.
+            check(
+                    "during the path",
+                    to,
+                    story.meanwhile.subList(written, until).stream()
+                            .filter(turn ->
+                                    sources.contains(to) || outcome(turn.row()).mayArrive())
+                            .toList());
             written = until;
             Story.awaitShortTimes(); // a key that expired between two commands of a path would get errors there
         }

@@ -37,9 +37,10 @@ record Replies(List<String> lines) {
 
     private static String line(String command, RespReply reply, String key) {
         if (reply.isError()) {
-            return text(reply, key);
+            return text(reply, key).replaceFirst("missing for \\d+ ms", "missing");
         }
         return switch (command) {
+            case "REGION" -> reply.isAggregate() ? reply.items().getLast().text() : reply.text(); // no token, no slots
             case "SMEMBERS" ->
                 reply.items().stream()
                         .map(item -> text(item, key))

@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The life of one key, function or user: its steps before, during and after a path. */
+/** The life of one key, function, user or source's marks: its steps before, during and after a path. */
 final class Row {
     /** The type, or null for an attribute of servers. */
     final @Nullable Type type;
