@@ -1,10 +1,6 @@
 package dev.torc.follow.apply;
 
 import dev.torc.follow.rules.Rule;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +28,7 @@ public record LogName(String text, Map<String, String> byTable) {
     public static LogName of(String origin, List<Rule> rules, Function<Rule, String> facts) {
         Map<String, String> byTable = new HashMap<>();
         rules.forEach(rule -> byTable.put(rule.table(), rule.meaning() + facts.apply(rule)));
-        StringBuilder text = new StringBuilder(digest(origin, ORIGIN_LENGTH));
+        StringBuilder text = new StringBuilder(Digest.of(origin).text(ORIGIN_LENGTH));
         for (int i = 0; i < GROUPS; i++) {
             int group = i;
             List<String> tables = rules.stream()
@@ -40,22 +36,13 @@ public record LogName(String text, Map<String, String> byTable) {
                     .map(rule -> byTable.getOrDefault(rule.table(), ""))
                     .sorted()
                     .toList();
-            text.append(digest(tables.toString(), GROUP_LENGTH));
+            text.append(Digest.of(tables.toString()).text(GROUP_LENGTH));
         }
         return new LogName(text.toString(), byTable);
     }
 
     private static int groupOf(Rule rule) {
         return Math.floorMod(rule.table().hashCode(), GROUPS);
-    }
-
-    private static String digest(String text, int length) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return Base64.getUrlEncoder().encodeToString(digest).substring(0, length);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Whether the offsets of another log count in this one. */

@@ -1,5 +1,6 @@
 package dev.torc.follow.inspect;
 
+import dev.torc.follow.apply.Digest;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.torc.follow.inspect;
 
+import dev.torc.follow.apply.Digest;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.Template;
 import dev.torc.nodes.Cluster;
@@ -69,7 +70,7 @@ public final class Inspector implements AutoCloseable {
             throws SQLException {
         if (isPostgres) {
             try (Statement statement = database.createStatement()) {
-                // Also after a COMMIT in a query. A policy that would hide rows makes the query fail instead.
+                // The address may make the driver ignore setReadOnly. A policy that hides rows makes a query fail.
                 statement.execute("SET default_transaction_read_only = on; SET row_security = off");
             }
         }

@@ -1,5 +1,6 @@
 package dev.torc.follow.inspect;
 
+import dev.torc.follow.apply.Digest;
 import dev.torc.follow.rules.Template;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.KeyScan;

@@ -1,7 +1,7 @@
 package dev.torc.follow.inspect;
 
+import dev.torc.follow.apply.Digest;
 import dev.torc.follow.rules.Template;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
 
 /** A rule's query. A key's values are its parameters, and each run is a transaction that is rolled back. */
 final class RowQuery implements AutoCloseable {
@@ -33,7 +34,7 @@ final class RowQuery implements AutoCloseable {
         }
 
         Digest digest() {
-            return Digest.of(List.of(toString().getBytes(StandardCharsets.UTF_8)));
+            return Digest.of(toString());
         }
     }
 
@@ -47,11 +48,25 @@ final class RowQuery implements AutoCloseable {
         this.connection = connection;
         this.isPostgres = isPostgres;
         this.parameters = query.columns();
-        this.statement = connection.prepareStatement(query.parts().stream()
+        String sql = query.parts().stream()
                 .map(part -> part instanceof Template.Fixed fixed ? fixed.text() : "?")
-                .collect(Collectors.joining()));
+                .collect(Collectors.joining());
+        if (isPostgres && hasSeveralStatements(connection, sql)) {
+            throw new SQLException("it has several statements (expected: one)");
+        }
+        this.statement = connection.prepareStatement(sql);
         statement.setMaxRows(2);
         statement.setQueryTimeout(SECONDS_MAX);
+    }
+
+    /** A second statement could end the read-only transaction, and write. The driver knows where statements end. */
+    private static boolean hasSeveralStatements(Connection connection, String sql) throws SQLException {
+        return connection
+                        .unwrap(BaseConnection.class)
+                        .createQuery(sql, true, true)
+                        .query
+                        .getSubqueries()
+                != null;
     }
 
     /** Lets PostgreSQL check the query without running it. Not all other drivers can do that. */

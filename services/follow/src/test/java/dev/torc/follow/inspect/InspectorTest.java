@@ -1,6 +1,7 @@
 package dev.torc.follow.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which keys the inspector samples, and when it calls a difference too old. */
 class InspectorTest {
@@ -102,11 +105,34 @@ class InspectorTest {
                         "  too old: price:6: price differs");
     }
 
-    @Test
-    void queryCannotWriteAfterACommitOfItsOwn() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"COMMIT", "COMMIT; BEGIN READ WRITE"})
+    void queryCannotWriteAfterACommitOfItsOwn(String commit) throws Exception {
         cache.call("SET", "price:1", "10");
-        catchThrowable(() -> report(RULES.replace("{id}\"\n", "{id}; COMMIT; DELETE FROM prices; COMMIT\"\n")));
+
+        Throwable refusal = catchThrowable(
+                () -> report(RULES.replace("{id}\"\n", "{id}; " + commit + "; DELETE FROM prices; COMMIT\"\n")));
+
         assertThat(TestPostgres.ask(postgres, "SELECT count(*) FROM prices")).containsExactly("9");
+        assertThat(refusal).hasMessage("the query of prices: it has several statements (expected: one)");
+    }
+
+    /** A rollback would not take a sequence's step back. */
+    @Test
+    void queryCannotWriteWhatOutlivesARollback() throws Exception {
+        postgres.run("CREATE SEQUENCE numbers");
+        cache.call("SET", "price:1", "10");
+
+        assertThatThrownBy(() -> report(RULES.replace("SELECT price", "SELECT nextval('numbers')")))
+                .hasMessageContaining("cannot execute nextval() in a read-only transaction");
+    }
+
+    @Test
+    void semicolonsInTextsAndAtTheEndMakeNoSecondStatement() throws Exception {
+        cache.call("SET", "price:1", "10");
+
+        assertThat(report(RULES.replace("{id}\"\n", "{id} AND price::text <> '; x'; \"\n")))
+                .contains("prices: 1 sampled, 1 right, 0 too old, 0 changed meanwhile, 0 not comparable");
     }
 
     @Test
