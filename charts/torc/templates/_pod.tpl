@@ -94,7 +94,7 @@ topologySpreadConstraints:
 {{- with $account }}
 serviceAccountName: {{ quote . }}
 {{- end }}
-{{- if or $tls $users }}
+{{- if $users }}
 initContainers:
   - name: prepare
     {{- include "torc.image" $root | nindent 4 }}
@@ -102,24 +102,14 @@ initContainers:
       - kubernetes
       - prepare
       - --to=/etc/torc/prepared
-      {{- if $tls }}
-      - --tls=/etc/torc/tls
-      {{- end }}
-      {{- if $users }}
       - --users=/etc/torc/config/users
       - --secrets=/etc/torc/users
-      {{- end }}
     resources: {{- include "torc.resources" . | nindent 6 }}
     volumeMounts:
       - {name: tmp, mountPath: /tmp}
       - {name: prepared, mountPath: /etc/torc/prepared}
-      {{- if $tls }}
-      - {name: tls, mountPath: /etc/torc/tls, readOnly: true}
-      {{- end }}
-      {{- if $users }}
       - {name: config, mountPath: /etc/torc/config, readOnly: true}
       - {name: users, mountPath: /etc/torc/users, readOnly: true}
-      {{- end }}
 {{- end }}
 volumes:
   - name: config
@@ -136,7 +126,7 @@ volumes:
       {{- end }}
   - name: tmp
     emptyDir: {}
-  {{- if or $tls $users }}
+  {{- if $users }}
   - name: prepared
     emptyDir: {medium: Memory}
   {{- end }}
@@ -212,7 +202,7 @@ volumeMounts:
   {{- if ($root.Values.tls).enabled }}
   - {name: tls, mountPath: /etc/torc/tls, readOnly: true}
   {{- end }}
-  {{- if or ($root.Values.tls).enabled (and $root.Values.users (eq $part "nodes")) }}
+  {{- if and $root.Values.users (eq $part "nodes") }}
   - {name: prepared, mountPath: /etc/torc/prepared, readOnly: true}
   {{- end }}
   {{- with $values.extraVolumeMounts }}

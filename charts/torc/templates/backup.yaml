@@ -29,6 +29,6 @@ spec:
                 - {{ .Values.backup.keep | quote }}
                 {{- if (.Values.tls).enabled }}
                 - --tls-trusted=/etc/torc/tls/ca.crt
-                - --tls-keys=/etc/torc/prepared/keys.pem
+                - --tls-keys=/etc/torc/tls
                 {{- end }}
 {{- end }}

@@ -16,7 +16,7 @@ data:
     tls-ca-cert-file /etc/torc/tls/ca.crt
     tls-auth-clients {{ if .Values.tls.authClients }}yes{{ else }}no{{ end }}
     tls-replication yes
-    cluster-tls-keys /etc/torc/prepared/keys.pem
+    cluster-tls-keys /etc/torc/tls
     cluster-tls-trusted /etc/torc/tls/ca.crt
     cluster-preferred-endpoint-type hostname
     {{- end }}
@@ -40,6 +40,6 @@ data:
     --password-file /etc/torc/secret/cluster-password
     --node-password-file /etc/torc/secret/password
     {{- if (.Values.tls).enabled }}
-    --tls-keys /etc/torc/prepared/keys.pem
+    --tls-keys /etc/torc/tls
     --tls-trusted /etc/torc/tls/ca.crt
     {{- end }}

@@ -41,7 +41,7 @@ spec:
             {{- end }}
             {{- if (.Values.tls).enabled }}
             - --tls-trusted=/etc/torc/tls/ca.crt
-            - --tls-keys=/etc/torc/prepared/keys.pem
+            - --tls-keys=/etc/torc/tls
             {{- end }}
           ports:
             - {name: http, containerPort: 8080}

@@ -73,7 +73,7 @@ spec:
             - --password-file=/etc/torc/secret/password
             {{- if (.Values.tls).enabled }}
             - --tls-trusted=/etc/torc/tls/ca.crt
-            - --tls-keys=/etc/torc/prepared/keys.pem
+            - --tls-keys=/etc/torc/tls
             {{- end }}
             {{- range $follow.args }}
             - {{ quote . }}

@@ -50,7 +50,7 @@ spec:
             - --tls-auth-clients
             {{- end }}
             - --node-tls
-            - --cluster-tls-keys=/etc/torc/prepared/keys.pem
+            - --cluster-tls-keys=/etc/torc/tls
             - --cluster-tls-trusted=/etc/torc/tls/ca.crt
             {{- else }}
             - --port

@@ -26,7 +26,7 @@ spec:
             - /etc/torc/secret/password
             {{- if (.Values.tls).enabled }}
             - --tls-trusted=/etc/torc/tls/ca.crt
-            - --tls-keys=/etc/torc/prepared/keys.pem
+            - --tls-keys=/etc/torc/tls
             {{- end }}
             {{- range .Values.relay.args }}
             - {{ quote . }}

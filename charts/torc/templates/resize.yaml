@@ -26,9 +26,6 @@ spec:
                 echo "There is no cluster yet."
                 exit 0
               fi
-              if [ -e /etc/torc/tls/tls.key ]; then
-                torc kubernetes prepare --to=/etc/torc/prepared --tls=/etc/torc/tls
-              fi
               torc cluster resize --shards {{ int .Values.nodes.shards }} --replicas {{ int .Values.nodes.replicas }} \
                 --keep-nodes {{ include "torc.nodes" . }} {{ if .Values.nodes.evictToShrink }}--evict {{ end }}@$config/cluster.options && exit 0
               # An upgrade that keeps the size deletes no pod for good, and may be the one that mends the managers.
@@ -44,7 +41,6 @@ spec:
             - {name: config, mountPath: /etc/torc/config, readOnly: true}
             - {name: secret, mountPath: /etc/torc/secret, readOnly: true}
             - {name: tls, mountPath: /etc/torc/tls, readOnly: true}
-            - {name: prepared, mountPath: /etc/torc/prepared}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: config
@@ -53,7 +49,5 @@ spec:
           secret: {secretName: {{ include "torc.secret" . | quote }}, optional: true}
         - name: tls
           secret: {secretName: {{ (.Values.tls).secret | default (printf "%s-tls" $name) | quote }}, optional: true}
-        - name: prepared
-          emptyDir: {medium: Memory}
         - name: tmp
           emptyDir: {}

@@ -8,7 +8,7 @@ import dev.torc.terminal.Json;
 import dev.torc.terminal.Problem;
 import dev.torc.terminal.Terminal;
 import dev.torc.text.TextFile;
-import dev.torc.transport.netty.Pem;
+import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -64,7 +64,7 @@ final class PasswordsCommand implements Callable<Integer> {
             throw terminal.wrongOption("--secret " + secret + " (expected: an address that begins with https://)");
         }
         try (HttpClient client = HttpClient.newBuilder()
-                .sslContext(Pem.trusting(account.resolve("ca.crt")))
+                .sslContext(TlsClient.trusting(account.resolve("ca.crt")))
                 .build()) {
             Map<?, ?> found = send(client, HttpRequest.newBuilder());
             Map<String, String> added = missing(object(found.get("data")));

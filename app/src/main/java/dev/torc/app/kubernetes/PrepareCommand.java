@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.terminal.Terminal;
 import dev.torc.text.TextFile;
-import dev.torc.transport.TlsConfig;
-import dev.torc.transport.netty.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,23 +12,23 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code torc kubernetes prepare}: runs before a pod's own command, and turns secrets into the files that it reads. */
-@Command(name = "prepare", description = "Write the files that Torc reads, from secrets as Kubernetes mounts them.")
+/** {@code torc kubernetes prepare}: runs before a node, and turns the secrets of users into its settings. */
+@Command(name = "prepare", description = "Write the settings of users, from secrets as Kubernetes mounts them.")
 final class PrepareCommand implements Callable<Integer> {
-    @Option(names = "--to", required = true, paramLabel = "DIR", description = "gets keys.pem and users.conf")
+    @Option(names = "--to", required = true, paramLabel = "DIR", description = "gets users.conf")
     private Path to = Path.of("");
 
-    @Option(names = "--tls", paramLabel = "DIR", description = "has tls.crt, tls.key and ca.crt")
-    private @Nullable Path tls;
-
-    @Option(names = "--users", paramLabel = "FILE", description = "has a line for each user: its name, then its rules")
-    private @Nullable Path users;
+    @Option(
+            names = "--users",
+            required = true,
+            paramLabel = "FILE",
+            description = "has a line for each user: its name, then its rules")
+    private Path users = Path.of("");
 
     @Option(names = "--secrets", paramLabel = "DIR", description = "has a file for each user, with its password")
     private Path passwords = Path.of("");
@@ -41,27 +39,12 @@ final class PrepareCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            if (tls != null) {
-                Files.writeString(to.resolve("keys.pem"), keys(tls));
-            }
-            if (users != null) {
-                Files.writeString(to.resolve("users.conf"), settings(users), ISO_8859_1);
-            }
+            Files.writeString(to.resolve("users.conf"), settings(users), ISO_8859_1);
             return ExitCode.OK;
         } catch (IOException e) {
             terminal.fail(e);
             return ExitCode.SOFTWARE;
         }
-    }
-
-    /** ZooKeeper wants key and certificate in one file, and cannot read the form of keys that cert-manager writes. */
-    private static String keys(Path folder) throws IOException {
-        Path authority = folder.resolve("ca.crt");
-        if (!Files.exists(authority) || Files.size(authority) == 0) {
-            throw new IOException("the secret for TLS has no ca.crt (expected: the certificate of the authority that"
-                    + " has signed tls.crt; managers and nodes know each other by it)");
-        }
-        return Pem.keys(TlsConfig.of(folder.resolve("tls.crt"), folder.resolve("tls.key")));
     }
 
     private String settings(Path file) throws IOException {

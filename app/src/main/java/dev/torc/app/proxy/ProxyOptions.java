@@ -450,13 +450,10 @@ final class ProxyOptions {
             throw new IllegalArgumentException(
                     "--node-tls-trusted is missing (expected: for TLS, it or --tls-ca-cert-file, to know the nodes by)");
         }
-        Path shown = nodeKeys != null ? nodeKeys : certificate;
-        Path itsKey = nodeKeys != null ? nodeKeys : key;
-        if (shown == null || itsKey == null) {
-            shown = Path.of("");
-            itsKey = Path.of("");
-        }
-        return TlsConfig.of(shown, itsKey).withClients(TlsConfig.ClientCertificates.NO, trusted);
+        TlsConfig shown = nodeKeys == null && certificate != null && key != null
+                ? TlsConfig.of(certificate, key)
+                : TlsConfig.ofKeys(nodeKeys != null ? nodeKeys : Path.of(""));
+        return shown.withClients(TlsConfig.ClientCertificates.NO, trusted);
     }
 
     /**

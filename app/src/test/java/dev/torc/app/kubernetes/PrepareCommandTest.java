@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Secrets that would give a pod a user without password, or no authority. ChartPodsTest plays the good ones. */
+/** Secrets that would give a pod a user without password. ChartPodsTest plays the good ones. */
 class PrepareCommandTest {
     @Test
     void anEmptyPasswordStopsThePod(@TempDir Path folder) throws IOException {
@@ -22,13 +22,5 @@ class PrepareCommandTest {
         assertThat(run.exitCode()).isOne();
         assertThat(run.err()).contains("the password of shop is empty");
         assertThat(folder.resolve("users.conf")).doesNotExist();
-    }
-
-    @Test
-    void aCertificateWithoutItsAuthorityStopsThePod(@TempDir Path folder) {
-        CommandRunner run = CommandRunner.run(new PrepareCommand(), "--to=" + folder, "--tls=" + folder);
-
-        assertThat(run.exitCode()).isOne();
-        assertThat(run.err()).contains("has no ca.crt (expected: the certificate of the authority");
     }
 }

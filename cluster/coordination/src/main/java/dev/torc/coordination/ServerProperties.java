@@ -49,6 +49,7 @@ final class ServerProperties {
         listen(properties, managers.get(id), tls != null);
         // ZooKeeper stores these as system properties, which all servers of a process share.
         put(properties, "admin.enableServer", false);
+        put(properties, "authProvider.x509", ZooKeeperTls.CheckedClients.class.getName());
         put(properties, "preAllocSize", KILOBYTES_AHEAD);
         put(properties, "leaderConnectDelayDuringRetryMs", RETRY_MILLIS);
         properties.put(
@@ -58,10 +59,8 @@ final class ServerProperties {
             put(properties, "sslQuorum", true);
             // The caller checks the other manager's name. A certificate cannot name the address that a pod calls from.
             put(properties, "ssl.quorum.clientHostnameVerification", false);
-            put(properties, "sslQuorumReloadCertFiles", true);
-            put(properties, "client.certReload", true); // also reload the certificates for clients
-            properties.putAll(tls.properties("ssl."));
-            properties.putAll(tls.properties("ssl.quorum."));
+            put(properties, "ssl." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(tls));
+            put(properties, "ssl.quorum." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(tls));
         }
         return properties;
     }

@@ -1,21 +1,20 @@
 package dev.torc.coordination;
 
+import dev.torc.transport.TlsConfig;
+import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.stream.Collectors;
-import org.apache.zookeeper.common.ClientX509Util;
-import org.apache.zookeeper.common.X509Exception;
-import org.apache.zookeeper.common.ZKConfig;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Certificates for connections to ZooKeeper's servers and between them. Both sides show one.
  *
- * @param keys PEM file with this process's certificate and its key
+ * @param keys this process's certificate and its key, as {@link TlsConfig#ofKeys} takes them
  * @param trusted PEM file with the certificates that have signed the other side's
+ * @param context gives each new connection the current content of these files
  */
-public record TlsFiles(Path keys, Path trusted) {
+public record TlsFiles(Path keys, Path trusted, SSLContext context) {
     /**
      * Reads a pair of options. Returns null if both are missing.
      *
@@ -30,40 +29,27 @@ public record TlsFiles(Path keys, Path trusted) {
         return keys == null || trusted == null ? null : of(keys, trusted);
     }
 
-    /** @throws IOException if the files do not contain that; ZooKeeper would repeat the error at each connection */
+    /** @throws IOException if a file is invalid */
     public static TlsFiles of(Path keys, Path trusted) throws IOException {
-        TlsFiles files = new TlsFiles(keys, trusted);
-        ZKConfig configuration = new ZKConfig();
-        files.properties("zookeeper.ssl.").forEach(configuration::setProperty);
-        try (ClientX509Util reader = new ClientX509Util()) {
-            reader.createSSLContext(configuration);
-            return files;
-        } catch (X509Exception e) {
-            Throwable reason = e;
-            while (reason.getCause() != null) {
-                reason = reason.getCause();
-            }
+        try {
+            TlsConfig settings = TlsConfig.ofKeys(keys).withClients(TlsConfig.ClientCertificates.YES, trusted);
+            return new TlsFiles(keys, trusted, TlsClient.context(settings));
+        } catch (IOException e) {
             throw new IOException(
                     "TLS files " + keys + " (expected: PEM, a certificate and its key) and " + trusted
-                            + " (expected: PEM, certificates to trust): " + reason.getMessage(),
+                            + " (expected: PEM, certificates to trust): " + e.getMessage(),
                     e);
         }
     }
 
-    /**
-     * Returns the files under ZooKeeper's names. The prefix is {@code ssl.} for clients and {@code ssl.quorum.} between
-     * servers.
-     */
-    Map<String, String> properties(String prefix) {
-        Map<String, String> byName = Map.of(
-                "keyStore.location",
-                keys.toString(),
-                "keyStore.type",
-                "PEM",
-                "trustStore.location",
-                trusted.toString(),
-                "trustStore.type",
-                "PEM");
-        return byName.entrySet().stream().collect(Collectors.toMap(e -> prefix + e.getKey(), Map.Entry::getValue));
+    /** Whether the paths are the same. Each reading has a context of its own. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof TlsFiles files && keys.equals(files.keys) && trusted.equals(files.trusted);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * keys.hashCode() + trusted.hashCode();
     }
 }

@@ -69,7 +69,7 @@ final class ZooKeeperSession implements Watcher {
             configuration.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
             configuration.setProperty(
                     ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
-            settings.tls().properties("zookeeper.ssl.").forEach(configuration::setProperty);
+            configuration.setProperty("zookeeper.ssl." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(settings.tls()));
         }
         return configuration;
     }

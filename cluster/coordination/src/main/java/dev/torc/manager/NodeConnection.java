@@ -18,6 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,7 @@ final class NodeConnection implements AutoCloseable {
     private static final int WAITING_MAX = 4;
 
     private final NodePasswords passwords;
-    private final @Nullable NodeTls tls;
+    private final @Nullable SSLSocketFactory tls;
     private final Executor owner;
     private final ThreadPoolExecutor asking;
     private volatile long askedNanos;
@@ -58,7 +59,7 @@ final class NodeConnection implements AutoCloseable {
      * @param tls for nodes that have a port for TLS; null if such ports are not used
      * @param owner runs the answers
      */
-    NodeConnection(NodePasswords passwords, @Nullable NodeTls tls, Executor owner) {
+    NodeConnection(NodePasswords passwords, @Nullable SSLSocketFactory tls, Executor owner) {
         this.passwords = passwords;
         this.tls = tls;
         this.owner = owner;

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,7 @@ final class NodeConnections implements Peers, AutoCloseable {
     private static final long IDLE_NANOS = 60_000_000_000L;
 
     private final NodePasswords passwords;
-    private final @Nullable NodeTls tls;
+    private final @Nullable SSLSocketFactory tls;
     private final Executor owner;
     private final Map<String, NodeConnection> connections = new HashMap<>();
     private long tidiedNanos = System.nanoTime();
@@ -31,11 +32,10 @@ final class NodeConnections implements Peers, AutoCloseable {
     /**
      * @param files certificates for TLS, or null if the nodes' ports for TLS are not used
      * @param owner runs the answers
-     * @throws IOException if a file is invalid
      */
-    NodeConnections(NodePasswords passwords, @Nullable TlsFiles files, Executor owner) throws IOException {
+    NodeConnections(NodePasswords passwords, @Nullable TlsFiles files, Executor owner) {
         this.passwords = passwords;
-        this.tls = files == null ? null : new NodeTls(files);
+        this.tls = files == null ? null : files.context().getSocketFactory();
         this.owner = owner;
     }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to a node. Commands are answered one after the other with short texts. */
@@ -30,13 +31,8 @@ final class NodeLink implements AutoCloseable {
      * @param tls null if the port is not encrypted
      * @throws java.net.ConnectException if the address refuses
      */
-    NodeLink(InetSocketAddress address, @Nullable NodeTls tls, NodePasswords passwords) throws IOException {
-        socket = ClientSockets.connect(
-                address.getHostString(),
-                address.getPort(),
-                tls == null ? null : tls.sockets(),
-                TIMEOUT_MILLIS,
-                TIMEOUT_MILLIS);
+    NodeLink(InetSocketAddress address, @Nullable SSLSocketFactory tls, NodePasswords passwords) throws IOException {
+        socket = ClientSockets.connect(address.getHostString(), address.getPort(), tls, TIMEOUT_MILLIS, TIMEOUT_MILLIS);
         try {
             client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, REPLY_MAX);
             logIn(passwords);

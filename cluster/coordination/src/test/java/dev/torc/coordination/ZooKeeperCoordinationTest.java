@@ -7,9 +7,13 @@ import dev.torc.peers.FreePort;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
+import dev.torc.transport.MountedSecret;
 import dev.torc.transport.TestCertificates;
+import dev.torc.transport.TlsConfig;
+import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,6 +31,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.zookeeper.KeeperException;
@@ -202,6 +207,61 @@ class ZooKeeperCoordinationTest {
             Awaitility.await()
                     .atMost(60, TimeUnit.SECONDS)
                     .until(() -> shown(secure).equals(all.get("renewed").certificate()));
+        }
+    }
+
+    /** With {@code -Dtorc.tls.servers=2}, a server that returns needs the other one's new certificate, too. */
+    @Test
+    void aSwappedSecretIsTakenUpWithItsAuthority(@TempDir Path directory) throws Exception {
+        MountedSecret secret = new MountedSecret(directory.resolve("tls"), "server", "ca");
+        TlsFiles tls = TlsFiles.of(directory.resolve("tls"), secret.authority());
+        int servers = Integer.getInteger("torc.tls.servers", 1);
+        try (Ensemble secure = new Ensemble(servers, directory, tls)) {
+            CoordinationSettings settings =
+                    new CoordinationSettings(secure.servers(), "shop", "secret", tls, Blocking.SESSION_MILLIS);
+            try (ZooKeeperCoordination before = Blocking.connect(settings, Runnable::run)) {
+                secret.update("of another ca", "another ca");
+                Certificate renewed =
+                        TestCertificates.shared().get("of another ca").certificate();
+                Awaitility.await()
+                        .atMost(60, TimeUnit.SECONDS)
+                        .until(() -> shown(secure).equals(renewed));
+                assertThat(Blocking.commit(before, Blocking.create("/a", "1"))).isEqualTo(Outcome.DONE);
+            }
+            if (servers > 1) {
+                secure.stop(servers);
+                secure.start(servers);
+            }
+            try (ZooKeeperCoordination after = Blocking.connect(settings, Runnable::run)) {
+                assertThat(Blocking.read(after, "/a")).isEqualTo("1");
+            }
+
+            assertThat(isAnswered(secure, "of another ca", directory)).isTrue();
+            assertThat(isAnswered(secure, "client", directory))
+                    .as("of the former authority")
+                    .isFalse();
+            assertThat(isAnswered(secure, null, directory))
+                    .as("without a certificate")
+                    .isFalse();
+        }
+    }
+
+    /** Whether the server answers a client that trusts it and shows this certificate. */
+    private static boolean isAnswered(Ensemble ensemble, @Nullable String name, Path directory) throws IOException {
+        Path keys = Path.of("");
+        if (name != null) {
+            keys = directory.resolve("client.pem");
+            write(TestCertificates.shared().get(name), keys);
+        }
+        TlsConfig shown =
+                TlsConfig.ofKeys(keys).withClients(TlsConfig.ClientCertificates.NO, directory.resolve("tls/ca.crt"));
+        SSLSocketFactory sockets = TlsClient.sockets(shown);
+        Managers.Address address = ensemble.managers().get(1);
+        try (Socket socket = sockets.createSocket(address.host(), address.clientPort())) {
+            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+            return socket.getInputStream().read() >= 0;
+        } catch (IOException refused) {
+            return false;
         }
     }
 

@@ -2,14 +2,18 @@ package dev.torc.links;
 
 import dev.torc.server.TorcServer;
 import dev.torc.transport.ClientSockets;
+import dev.torc.transport.TlsConfig;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.net.Socket;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Connects as the server's settings say: encrypted with {@code tls-replication}. */
 public final class SocketConnector implements Connector {
     private final TorcServer server;
+    private @Nullable TlsConfig settings;
+    private @Nullable SSLSocketFactory sockets;
 
     public SocketConnector(TorcServer server) {
         this.server = server;
@@ -17,8 +21,17 @@ public final class SocketConnector implements Connector {
 
     @Override
     public Socket connect(String host, int port) throws IOException {
-        SSLSocketFactory tls =
-                server.state().settings().tls.replication.isOn() ? TlsClient.sockets(server.outgoingTls()) : null;
+        SSLSocketFactory tls = server.state().settings().tls.replication.isOn() ? sockets() : null;
         return ClientSockets.connect(host, port, tls, CONNECT_MS, CONNECT_MS);
+    }
+
+    /** Keeps the factory while the settings stay, because it has the last valid files while new ones are written. */
+    private synchronized SSLSocketFactory sockets() throws IOException {
+        TlsConfig now = server.outgoingTls();
+        if (sockets == null || !now.equals(settings)) {
+            sockets = TlsClient.sockets(now);
+            settings = now;
+        }
+        return sockets;
     }
 }

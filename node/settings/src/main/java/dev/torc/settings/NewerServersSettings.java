@@ -71,7 +71,7 @@ public final class NewerServersSettings extends SettingGroup {
         tuning("rdma-completion-vector", "-1", "A queue of the network card");
         tuning("rdma-rx-size", "1048576", "Buffer of such a client");
         only("rdma-port", "0", "Port for such clients: there is none");
-        only("tls-auto-reload-interval", "0", "Seconds until certificates are read again: CONFIG SET does it here");
+        only("tls-auto-reload-interval", "0", "Seconds until certificates are read again: changed ones always are");
         only("import-mode", "no", "Whether expired keys stay while data is imported");
         only("tls-auth-clients-user", "off", "Whether a certificate's name logs its client in");
     }

@@ -53,7 +53,7 @@ class ChartFollowTest {
                         "--server=shop-torc-nodes:6379",
                         "--password-file=/etc/torc/secret/password",
                         "--tls-trusted=/etc/torc/tls/ca.crt",
-                        "--tls-keys=/etc/torc/prepared/keys.pem",
+                        "--tls-keys=/etc/torc/tls",
                         "--publication=cache",
                         "/etc/torc/follow/rules.yml");
         Object rules = new Yaml()
@@ -69,7 +69,7 @@ class ChartFollowTest {
                         "name=jars");
         assertThat(maps(chart.container(FOLLOW).get("volumeMounts")))
                 .extracting(mount -> mount.get("mountPath"))
-                .contains("/etc/torc/follow", "/etc/torc/prepared", "/etc/torc/plugins");
+                .contains("/etc/torc/follow", "/etc/torc/tls", "/etc/torc/plugins");
         assertThat(maps(chart.container(FOLLOW).get("ports")))
                 .containsExactly(Map.of("name", "admin", "containerPort", 9121));
         assertThat(chart.object("PrometheusRule shop-torc").toString())

@@ -76,8 +76,15 @@ class ChartPodsTest {
                 .as("clients get names that the certificate has")
                 .containsPattern("16383\nshop-torc-nodes-\\d\\.shop-torc-nodes\\.default\\.svc\n");
 
+        chart.withSecret("shop-torc-tls", issue(chart)); // of another authority, so that no pod can keep the old files
+        for (Pod pod : pods) {
+            pod.update(chart, "Deployment shop-torc-proxy"); // has the volumes that all pods have
+        }
         cluster.stopped.start(chart.withSecret("of-shop", Map.of("cache", "new")), NODES);
         awaitReady(cluster.stopped);
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(ask(cluster.stopped, "ROLE")).contains("\nconnected\n"));
+        assertThat(ask(cluster.proxy, "GET", "a")).isEqualTo("1");
         assertThat(askAs(cluster.stopped, "shop", "new", "ACL", "WHOAMI")).isEqualTo("shop");
         assertThat(askAs(cluster.stopped, "shop", SHOPS_PASSWORD, "PING")).contains("WRONGPASS");
     }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
 import dev.torc.terminal.Json;
-import dev.torc.transport.netty.Pem;
+import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -54,7 +54,9 @@ final class ControlPlane implements AutoCloseable {
                 contexts: [{name: test, context: {cluster: test, user: test}}]
                 current-context: test
                 """.formatted(address, certificate, token));
-        client = HttpClient.newBuilder().sslContext(Pem.trusting(certificate)).build();
+        client = HttpClient.newBuilder()
+                .sslContext(TlsClient.trusting(certificate))
+                .build();
     }
 
     void start() throws IOException {

@@ -42,7 +42,7 @@ public record NodeAccess(
      * @throws IOException if a file is invalid
      */
     public static NodeAccess of(@Nullable String password, @Nullable TlsFiles files) throws IOException {
-        return new NodeAccess(password, files == null ? null : sockets(files.keys(), files.trusted()));
+        return new NodeAccess(password, files == null ? null : files.context().getSocketFactory());
     }
 
     /**
@@ -68,7 +68,7 @@ public record NodeAccess(
     /** @param trusted null to trust the JVM's authorities, and to check the host's name */
     static SSLContext context(@Nullable Path keys, @Nullable Path trusted) throws IOException {
         Path own = keys == null ? Path.of("") : keys;
-        return TlsClient.context(TlsConfig.of(own, own).withClients(TlsConfig.ClientCertificates.NO, trusted));
+        return TlsClient.context(TlsConfig.ofKeys(own).withClients(TlsConfig.ClientCertificates.NO, trusted));
     }
 
     /**

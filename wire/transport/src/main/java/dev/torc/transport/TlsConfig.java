@@ -1,5 +1,6 @@
 package dev.torc.transport;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,17 @@ public record TlsConfig(
                 false,
                 20_480,
                 300);
+    }
+
+    /**
+     * Returns the defaults for {@code --tls-keys}.
+     *
+     * @param keys a file with a certificate and its key, or a folder with {@code tls.crt} and {@code tls.key}, as
+     *     Kubernetes mounts a secret; the empty path for none
+     */
+    public static TlsConfig ofKeys(Path keys) {
+        boolean isFolder = !keys.toString().isEmpty() && Files.isDirectory(keys);
+        return isFolder ? of(keys.resolve("tls.crt"), keys.resolve("tls.key")) : of(keys, keys);
     }
 
     /**

@@ -5,7 +5,8 @@ import java.io.IOException;
 /** A transport that also serves endpoints with TLS. */
 public interface TlsTransport extends Transport {
     /**
-     * Sets or replaces certificate, key and rules for new connections. Open connections keep theirs.
+     * Sets or replaces certificate, key and rules for new connections. Open connections keep theirs. Files that change
+     * later are read again without a call.
      *
      * @throws IOException if a file cannot be read or a setting is invalid; the message says why, and the former
      *     settings stay

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Certificates for the tests, made anew for each run: an authority ({@code ca}), what it has signed ({@code server},
- * {@code renewed}, {@code client}), and a {@code stranger}. Written by hand, because the JDK's own tool takes seconds
- * and its classes are closed.
+ * {@code renewed}, {@code client}), a {@code stranger}, and {@code another ca} with {@code of another ca}. Written by
+ * hand, because the JDK's own tool takes seconds and its classes are closed.
  */
 public final class TestCertificates {
     private static final char[] PASSWORD = "changeit".toCharArray();
@@ -46,6 +46,8 @@ public final class TestCertificates {
         make("renewed", "RSA", "ca");
         make("client", "EC", "ca");
         make("stranger", "EC", "stranger");
+        make("another ca", "EC", "another ca");
+        make("of another ca", "EC", "another ca");
     }
 
     public static synchronized TestCertificates shared() throws IOException {

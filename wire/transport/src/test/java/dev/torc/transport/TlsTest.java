@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.transport.TlsConfig.ClientCertificates;
 import dev.torc.transport.netty.NettySockets;
 import dev.torc.transport.netty.NettyTransport;
+import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import javax.crypto.Cipher;
@@ -25,6 +27,8 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,14 +122,18 @@ class TlsTest {
     /** Asks one question; fails if the handshake does. */
     private SSLSession ask(@Nullable String client) throws IOException {
         try (SSLSocket socket = connect(client)) {
-            socket.getOutputStream().write('?');
-            byte[] answer = socket.getInputStream().readNBytes(7);
-            if (answer.length < 7) {
-                throw new IOException("ended");
-            }
-            assertThat(new String(answer, StandardCharsets.US_ASCII)).isEqualTo("secret\n");
-            return socket.getSession();
+            return askOver(socket);
         }
+    }
+
+    private static SSLSession askOver(SSLSocket socket) throws IOException {
+        socket.getOutputStream().write('?');
+        byte[] answer = socket.getInputStream().readNBytes(7);
+        if (answer.length < 7) {
+            throw new IOException("ended");
+        }
+        assertThat(new String(answer, StandardCharsets.US_ASCII)).isEqualTo("secret\n");
+        return socket.getSession();
     }
 
     private static String name(SSLSession session) throws IOException {
@@ -152,6 +160,27 @@ class TlsTest {
             before.getOutputStream().write('?');
             assertThat(before.getInputStream().readNBytes(7)).asString().isEqualTo("secret\n");
             assertThat(name(before.getSession())).isEqualTo("CN=server");
+        }
+    }
+
+    @Test
+    void bothSidesTakeUpASecretThatKubernetesHasSwapped(@TempDir Path folder) throws IOException {
+        MountedSecret secret = new MountedSecret(folder, "server", "ca");
+        transport.tls(secret.settings());
+        SSLSocketFactory client = TlsClient.sockets(secret.settings());
+        try (SSLSocket before = (SSLSocket) client.createSocket("127.0.0.1", listener.port())) {
+            before.startHandshake();
+            assertThat(name(ask("client"))).isEqualTo("CN=server");
+
+            secret.update("stranger", "stranger");
+
+            Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> {
+                try (SSLSocket after = (SSLSocket) client.createSocket("127.0.0.1", listener.port())) {
+                    assertThat(name(askOver(after))).isEqualTo("CN=stranger");
+                }
+            });
+            assertThatThrownBy(() -> ask("client")).isInstanceOf(IOException.class);
+            assertThat(name(askOver(before))).isEqualTo("CN=server");
         }
     }
 

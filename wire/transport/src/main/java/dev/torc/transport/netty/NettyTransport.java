@@ -45,7 +45,7 @@ public final class NettyTransport implements TlsTransport {
     private final NettyLoop acceptor;
 
     private final List<NettyListener> listeners = new CopyOnWriteArrayList<>();
-    private volatile @Nullable TlsContext tls;
+    private volatile @Nullable Renewed<TlsContext> tls;
     private volatile @Nullable SSLContext outgoingTls;
     private @Nullable AttendedInput attended;
     private volatile boolean started;
@@ -147,7 +147,7 @@ public final class NettyTransport implements TlsTransport {
 
     @Override
     public void tls(TlsConfig settings) throws IOException {
-        tls = TlsContext.of(settings);
+        tls = new Renewed<>(settings, TlsContext::of, System::nanoTime);
     }
 
     @Override
@@ -166,11 +166,11 @@ public final class NettyTransport implements TlsTransport {
     }
 
     TlsHandler newTls(ByteBufAllocator buffers) {
-        TlsContext context = tls;
+        Renewed<TlsContext> context = tls;
         if (context == null) {
             throw new IllegalStateException("no TLS settings");
         }
-        return context.newHandler(buffers);
+        return context.get().newHandler(buffers);
     }
 
     long tlsConnectionsMax() {

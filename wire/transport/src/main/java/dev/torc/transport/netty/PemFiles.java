@@ -159,8 +159,25 @@ final class PemFiles {
         return ((PKCS8EncodedKeySpec) spec).getEncoded();
     }
 
-    /** Fails if key and certificate do not belong together. Else only the first handshake would show it. */
-    static void checkPair(TlsConfig settings, X509Certificate certificate, PrivateKey key) throws IOException {
+    /** Returns the certificate of the settings, followed by the intermediate ones. */
+    static List<X509Certificate> chain(TlsConfig settings) throws IOException {
+        List<X509Certificate> chain = certificates(settings.certificate());
+        if (chain.isEmpty()) {
+            throw new IOException("tls-cert-file, " + settings.certificate() + " (expected: a certificate in PEM)");
+        }
+        return chain;
+    }
+
+    /**
+     * Returns the key of the settings. Fails if it is another certificate's, which else only a handshake would show.
+     */
+    static PrivateKey keyOf(X509Certificate certificate, TlsConfig settings) throws IOException {
+        PrivateKey key = privateKey(settings.key(), settings.keyPassword());
+        checkPair(settings, certificate, key);
+        return key;
+    }
+
+    private static void checkPair(TlsConfig settings, X509Certificate certificate, PrivateKey key) throws IOException {
         try {
             Algorithm algorithm = ALGORITHMS.get(Pkcs8.algorithm(key.getEncoded()));
             String signature = algorithm == null ? null : algorithm.signature;

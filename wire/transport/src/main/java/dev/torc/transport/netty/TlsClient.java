@@ -2,8 +2,10 @@ package dev.torc.transport.netty;
 
 import dev.torc.transport.TlsConfig;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
@@ -22,7 +24,7 @@ public final class TlsClient {
     private TlsClient() {}
 
     /**
-     * Returns a factory of TLS sockets. Reads the files anew on each call.
+     * Returns a factory of TLS sockets. Each socket gets the current content of the files.
      *
      * @throws IOException if a file is invalid; the message has its name and the reason
      */
@@ -32,20 +34,27 @@ public final class TlsClient {
 
     /**
      * Returns the TLS context for outgoing connections on any kind of socket. It shows a certificate only if the
-     * settings name one.
+     * settings name one. Files that change are read again.
      */
     public static SSLContext context(TlsConfig settings) throws IOException {
+        return new RenewedContext(new Renewed<>(settings, TlsClient::read, System::nanoTime));
+    }
+
+    /** Returns a context that trusts the authorities of one PEM file, and shows no certificate. */
+    public static SSLContext trusting(Path authorities) throws IOException {
+        return context(TlsConfig.ofKeys(Path.of("")).withClients(TlsConfig.ClientCertificates.NO, authorities));
+    }
+
+    private static SSLContext read(TlsConfig settings) throws IOException {
         boolean named = !settings.certificate().toString().isEmpty();
         char[] password = new char[0];
         try {
             TrustManager[] trust = trust(settings);
             KeyStore own = empty();
             if (named) {
-                own.setKeyEntry(
-                        "own",
-                        PemFiles.privateKey(settings.key(), settings.keyPassword()),
-                        password,
-                        PemFiles.certificates(settings.certificate()).toArray(X509Certificate[]::new));
+                List<X509Certificate> chain = PemFiles.chain(settings);
+                PrivateKey key = PemFiles.keyOf(chain.getFirst(), settings);
+                own.setKeyEntry("own", key, password, chain.toArray(X509Certificate[]::new));
             }
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, password);

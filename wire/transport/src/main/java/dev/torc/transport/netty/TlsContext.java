@@ -44,12 +44,8 @@ final class TlsContext {
                 || settings.key().toString().isEmpty()) {
             throw new IOException("TLS needs tls-cert-file and tls-key-file");
         }
-        List<X509Certificate> chain = PemFiles.certificates(settings.certificate());
-        if (chain.isEmpty()) {
-            throw new IOException("tls-cert-file, " + settings.certificate() + " (expected: a certificate in PEM)");
-        }
-        PrivateKey key = PemFiles.privateKey(settings.key(), settings.keyPassword());
-        PemFiles.checkPair(settings, chain.getFirst(), key);
+        List<X509Certificate> chain = PemFiles.chain(settings);
+        PrivateKey key = PemFiles.keyOf(chain.getFirst(), settings);
         if (settings.dhParameters() != null) {
             PemFiles.checkDhParameters(settings.dhParameters());
         }
