@@ -74,7 +74,7 @@ public final class ShellApi {
             node = at != null
                     ? named(commands, at)
                     : key != null
-                            ? commands.primaryOf(key)
+                            ? commands.currentPrimaryOf(key)
                             : commands.primaries().getFirst();
             LocalOnly.check(user, node, info, words);
             reply = commands.alone(node, sent);

@@ -8,6 +8,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.ReplyMemory;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
@@ -60,9 +61,18 @@ public final class Commands {
         return cluster().access();
     }
 
-    /** Returns the primaries of all slots. */
+    /** Returns the primaries of all slots, as they are now. */
     public List<Node> primaries() throws IOException {
-        return cluster().map().primaries();
+        return owners().primaries();
+    }
+
+    /**
+     * Asks a cluster who has which slot now. Commands without a key need that: an old primary answers them without
+     * MOVED, and nothing tells of a new shard.
+     */
+    private SlotMap owners() throws IOException {
+        SlotMap known = cluster().map();
+        return known.isCluster() ? cluster().now() : known;
     }
 
     /** Returns the cluster with this user's login. */
@@ -70,9 +80,14 @@ public final class Commands {
         return nodes.cluster();
     }
 
-    /** Returns the node that has a key. */
+    /** Returns the node that has a key, by the map that was asked for last. */
     public Node primaryOf(byte[] key) throws IOException {
         return cluster().map().primary(cluster().database(), Slots.of(key));
+    }
+
+    /** Returns the node that has a key now, for a command that does not follow MOVED. */
+    public Node currentPrimaryOf(byte[] key) throws IOException {
+        return owners().primary(cluster().database(), Slots.of(key));
     }
 
     /**
