@@ -211,6 +211,17 @@ class ApiTest {
         assertThat(kinds.get("*")).extracting(kind -> (Object) kind.get("keys")).isEqualTo(999L);
     }
 
+    @Test
+    void anEstimateIsOfAKindAndNeverOfOneKey() throws Exception {
+        for (char name = 'a'; name <= 'z'; name++) {
+            console.ask("MSET", name + ":1", "v", name + ":2", "v");
+        }
+        assertThat(kinds("?samples=20").values()).isNotEmpty().allSatisfy(kind -> {
+            assertThat(String.valueOf(kind.get("pattern"))).matches("[a-z]:\\*");
+            assertThat(kind.get("children")).isNull();
+        });
+    }
+
     /** Returns the kinds of keys at the top, by name. */
     private Map<Object, Map<?, ?>> kinds(String query) throws Exception {
         Map<Object, Map<?, ?>> kinds = new HashMap<>();

@@ -56,7 +56,7 @@ final class PrefixTree {
 
     /** @param part number of the part that the groups differ in */
     private List<Map<String, Object>> children(List<Sample> samples, String pattern, int part, int depth) {
-        Map<String, List<Sample>> byName = byName(samples, part);
+        Map<String, List<Sample>> byName = byName(samples, pattern, part);
         List<Map<String, Object>> groups = new ArrayList<>();
         byName.forEach((name, of) -> {
             String below = pattern + (name.startsWith("*") ? name : Glob.quoted(name));
@@ -84,7 +84,7 @@ final class PrefixTree {
     }
 
     /** Groups keys by one part of their names. Identifiers share the name {@code *}. */
-    private Map<String, List<Sample>> byName(List<Sample> samples, int part) {
+    private Map<String, List<Sample>> byName(List<Sample> samples, String pattern, int part) {
         Map<String, List<Sample>> byName = samples.stream()
                 .filter(sample -> !name(sample.key, part).isEmpty())
                 .collect(Collectors.groupingBy(
@@ -92,6 +92,11 @@ final class PrefixTree {
         if (byName.keySet().stream().filter(IDENTIFIER.asPredicate()).count() > IDENTIFIERS_FEW) {
             merge(byName, IDENTIFIER.asPredicate());
         }
+        // A drawn key stands for keys with other names, so its own name would claim too many.
+        merge(
+                byName,
+                name -> byName.getOrDefault(name, List.of()).stream()
+                        .allMatch(one -> one.weight > 1 && Glob.quoted(one.key).equals(pattern + Glob.quoted(name))));
         if (byName.size() > CHILDREN_MAX) {
             double small = memory(samples) * NOTABLE_SHARE;
             merge(byName, name -> {
