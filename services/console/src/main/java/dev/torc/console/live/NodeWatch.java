@@ -25,8 +25,13 @@ final class NodeWatch implements AutoCloseable {
     private static final byte[][] INFO =
             words("INFO", "server", "clients", "memory", "stats", "replication", "keyspace", "objectives", "regions");
 
-    /** @param key as JSON, see {@link Bytes} */
-    record HotKey(Object key, long perSecond) {}
+    /**
+     * A key that is used much.
+     *
+     * @param key as JSON, see {@link Bytes}
+     * @param part of the node's recent operations
+     */
+    record HotKey(Object key, long perSecond, double part) {}
 
     private final Node node;
 
@@ -34,6 +39,7 @@ final class NodeWatch implements AutoCloseable {
     private final ReentrantLock asking = new ReentrantLock();
 
     private @Nullable NodeClient client;
+    private FadingRate operations = FadingRate.UNKNOWN;
     private volatile @Nullable Counters last;
     private volatile List<HotKey> hotKeys = List.of();
     private volatile String problem = "";
@@ -78,9 +84,13 @@ final class NodeWatch implements AutoCloseable {
             long nanos = System.nanoTime();
             RespValue info = open.answer();
             Counters now = Counters.read(nanos, info, open.receive());
-            hotKeys = isPrimary ? hotKeys(open.receive()) : List.of();
             Counters before = last;
-            newest = Figures.between(before == null ? now : before, now, System.currentTimeMillis());
+            Figures figures = Figures.between(before == null ? now : before, now, System.currentTimeMillis());
+            operations = before == null
+                    ? FadingRate.UNKNOWN
+                    : operations.after((nanos - before.nanos()) / 1e9, figures.operations());
+            hotKeys = isPrimary ? hotKeys(open.receive()) : List.of();
+            newest = figures;
             last = now;
             problem = "";
             return true;
@@ -93,14 +103,14 @@ final class NodeWatch implements AutoCloseable {
         }
     }
 
-    private static List<HotKey> hotKeys(RespValue reply) throws IOException {
+    private List<HotKey> hotKeys(RespValue reply) throws IOException {
         List<HotKey> keys = new ArrayList<>();
         for (RespValue entry : reply.isError() ? List.<RespValue>of() : reply.items()) {
             RespValue key = entry.get("key");
             RespValue uses = entry.get("uses-per-second");
             byte[] name = key == null ? null : key.bytes();
             if (name != null && uses != null) {
-                keys.add(new HotKey(Bytes.toJson(name), uses.integer()));
+                keys.add(new HotKey(Bytes.toJson(name), uses.integer(), operations.partOf(uses.integer())));
             }
         }
         return keys;

@@ -144,9 +144,15 @@ final class Picture {
             return;
         }
         HotKey hottest = primary.hotKeys().getFirst();
-        double part = figures.operations() <= 0 ? 0 : Math.min(1, hottest.perSecond() / figures.operations());
-        if (hottest.perSecond() >= CAUSE_MIN && part >= CAUSE_PART && showsKeys.test(node)) {
-            data.put("busiestKey", Map.of("key", hottest.key(), "usesPerSecond", hottest.perSecond(), "part", part));
+        if (hottest.perSecond() < CAUSE_MIN || hottest.part() < CAUSE_PART) {
+            return;
+        }
+        if (showsKeys.test(node)) {
+            data.put(
+                    "busiestKey",
+                    Map.of("key", hottest.key(), "usesPerSecond", hottest.perSecond(), "part", hottest.part()));
+        } else {
+            data.put("hasHiddenCause", true);
         }
     }
 

@@ -111,8 +111,9 @@ function hotNotice(shard, state, session) {
           ? `It has ${times.toFixed(1)} times the load of the others. ` : 'It has nearly all of the load. ',
       key
           ? h('span', {}, 'The cause: ', keyLink(key.key),
-              `, with ${percent(key.part)} of its operations.`)
-          : 'Many keys are used there.'),
+              `, with ${percent(key.part)} of its recent operations.`)
+          : shard.hasHiddenCause ? 'One key is the cause. Your user may not see which (TORC HOTKEYS).'
+              : 'Many keys are used there.'),
   helpFor(shard, state, session));
 }
 
