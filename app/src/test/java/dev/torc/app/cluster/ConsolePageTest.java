@@ -147,6 +147,14 @@ class ConsolePageTest {
             browser.press("End the copies");
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("0"));
+
+            logInAsNew("viewer", "~*", "+@all", "-@write", "-@admin");
+            browser.until("document.querySelector('.notice.hot')?.textContent.includes('One key is the cause')");
+            assertThat(texts("main")).doesNotContain("page:home");
+            assertThat(texts("#top .badge")).isEqualTo("read only");
+            browser.open(page("keys"));
+            browser.until("document.querySelector('.found a.key')");
+            assertThat(texts("main button")).doesNotContain("New key", "Invalidate");
         } finally {
             isOver.set(true);
             load.join();
@@ -230,6 +238,10 @@ class ConsolePageTest {
 
     @Test
     void aShardFailsOverByAButtonThatSaysWhatHappens() throws Exception {
+        ask("{a}", "SET", "left:{a}", "1");
+        ask("{b}", "SET", "right:{b}", "1");
+        browser.open(page("keys"));
+        browser.until("document.querySelector('.tree .row')");
         browser.open(page("overview"));
         String before = primaryAddress();
         browser.click("tr[data-shard=shard-1] .menu button");
@@ -250,6 +262,10 @@ class ConsolePageTest {
         browser.evaluate("document.querySelector('.plot').focus()");
         browser.key("End", 35);
         browser.until("/shard-2[0-9.,]+\\/s/.test(document.querySelector('.tip:not([hidden])')?.textContent)");
+
+        browser.open(page("keys"));
+        browser.until("document.querySelector('.tree .row')");
+        assertThat(texts(".tree .name")).as("the kinds of both shards").contains("left:", "right:");
     }
 
     private String texts(String selector) throws Exception {
@@ -260,18 +276,8 @@ class ConsolePageTest {
     @Test
     void aUserWhoMayOnlyReadLandsOnTheKeysAndSeesNothingThatFails() throws Exception {
         ask("doc", "SET", "doc", "{}");
-        ask("doc", "ACL", "SETUSER", "reports", "on", ">secret", "%R~*", "+@read");
-        for (Node node : owners.nodes()) {
-            await().atMost(Duration.ofMinutes(2))
-                    .ignoreExceptions()
-                    .until(() -> LocalServers.ask(node, "ACL", "DRYRUN", "reports", "GET", "doc")
-                            .equals("OK"));
-        }
         browser.open(page("overview"));
-        browser.press("default");
-        browser.type("input[name=user]", "reports");
-        browser.type("input[name=password]", "secret");
-        browser.press("Log in");
+        logInAsNew("reports", "%R~*", "+@read");
         browser.until("location.hash === '#/keys' && document.querySelector('.found a.key')");
         assertThat(texts("nav a")).startsWith("Keys").doesNotContain("Overview", "Activity", "SQL");
         assertThat(texts("#top .badge")).isEqualTo("read only");
@@ -281,6 +287,21 @@ class ConsolePageTest {
         assertThat(texts("main button")).doesNotContain("Save", "Delete", "Set", "Add tag");
         assertThat(status("v1/command", "{\"command\": [\"STRLEN\", \"doc\"]}")).isEqualTo(200L);
         assertThat(texts(".toast")).isEmpty();
+    }
+
+    /** Creates a user who may run GET, waits until all nodes know it, and logs in on the open page. */
+    private void logInAsNew(String user, String... rights) throws Exception {
+        ask("any", ("ACL SETUSER " + user + " on >secret " + String.join(" ", rights)).split(" ", -1));
+        for (Node node : owners.nodes()) {
+            await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .until(() -> LocalServers.ask(node, "ACL", "DRYRUN", user, "GET", "any")
+                            .equals("OK"));
+        }
+        browser.press("default");
+        browser.type("input[name=user]", user);
+        browser.type("input[name=password]", "secret");
+        browser.press("Log in");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.torc.console.users;
 import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.reply.Errors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Rehearsal {
     private static final byte[] ANY_KEY = "torc-console".getBytes(StandardCharsets.US_ASCII);
     private static final String KEY = "key";
+    private static final String UNLINK = "UNLINK key";
     private static final List<String> READS = List.of("TYPE key", "SCAN 0");
     private static final List<String> CHANGES = List.of(
             "SET key x",
@@ -25,7 +27,7 @@ public final class Rehearsal {
             "SADD key x",
             "ZADD key 0 x",
             "XADD key * x x",
-            "UNLINK key",
+            UNLINK,
             "PEXPIRE key 1",
             "TAG key x",
             "INVALIDATE TAG x",
@@ -51,7 +53,10 @@ public final class Rehearsal {
         boolean hasPatterns = key == null && isAboutKey(replies.getFirst());
         List<String> allowed = new ArrayList<>(queued.getFirst().isError() ? List.of() : List.of("MULTI"));
         for (int i = 0; i < lines.size(); i++) {
-            if (!isRefused(replies.get(i)) || hasPatterns && isAboutKey(replies.get(i))) {
+            // A cluster queues no INVALIDATE, whatever the user's rights. UNLINK has the same categories, and stands
+            // in.
+            RespValue reply = replies.get(isNeverQueued(replies.get(i)) ? lines.indexOf(UNLINK) : i);
+            if (!isRefused(reply) || hasPatterns && isAboutKey(reply)) {
                 allowed.add(lines.get(i).split(" ", 2)[0]);
             }
         }
@@ -79,6 +84,10 @@ public final class Rehearsal {
 
     private static boolean isRefused(RespValue reply) throws IOException {
         return reply.isError() && reply.text().matches("(?s)(NOPERM|READONLY|ERR unknown).*");
+    }
+
+    private static boolean isNeverQueued(RespValue reply) throws IOException {
+        return reply.isError() && reply.text().equals(Errors.NOT_INSIDE_MULTI.text());
     }
 
     private static boolean isAboutKey(RespValue reply) throws IOException {
