@@ -48,14 +48,17 @@ class ConsolePictureTest {
             TryClusterTest.awaitComplete(observer);
             for (int node = 1; node <= plan.nodes(); node++) {
                 Node each = new Node("any", 1, "127.0.0.1", plan.port(node), 0, "", "");
-                LocalServers.ask(each, "CONFIG", "SET", "maxmemory", "16mb", "maxmemory-policy", "allkeys-lfu");
+                LocalServers.ask(each, "CONFIG", "SET", "maxmemory", "10mb", "maxmemory-policy", "allkeys-lfu");
             }
             Console console = new Console(new Console.Options(
                     nodes, Set.of(), false, () -> Trusted.THIS_MACHINE, "", ConsoleControl::open, ""));
             try (ConsoleServer server = new ConsoleServer("127.0.0.1", 0, console)) {
-                play(nodes, 5, false);
-                console.watchFromNow();
-                play(nodes, 26, false);
+                // The window is narrow, since the README shows the picture smaller.
+                browser.resize(1_280, 944);
+                play(nodes, 10, false);
+                browser.open("http://127.0.0.1:" + server.port() + "/");
+                browser.press("5 min");
+                play(nodes, 40, false);
                 Node lost = nodes.now().primaries().get(1);
                 try (NodeClient client = LocalServers.ACCESS.connect(lost)) {
                     client.send(words("SHUTDOWN", "NOSAVE", "NOW"));
@@ -65,10 +68,8 @@ class ConsolePictureTest {
                 }
                 play(nodes, 12, false);
                 try (TryPart _ = TryPart.start(plan, "node-" + (lost.port() - plan.port() + 1))) {
-                    play(nodes, 16, false);
-                    browser.resize(1400, 960);
-                    browser.open("http://127.0.0.1:" + server.port() + "/");
-                    play(nodes, 24, true);
+                    play(nodes, 20, false);
+                    play(nodes, 36, true);
                     browser.until("document.querySelector('.notice.hot') && document.querySelector('.operations')");
                     byte[] picture = browser.screenshot();
                     Files.write(Path.of("../docs/console.png"), picture);
@@ -81,12 +82,13 @@ class ConsolePictureTest {
     /** Reads popular keys more often than others, and stores those that miss. */
     private void play(Cluster nodes, int seconds, boolean hasHotKey) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        for (long next = System.nanoTime(); System.nanoTime() < endNanos; next += TimeUnit.MILLISECONDS.toNanos(100)) {
+        for (long next = System.nanoTime(); System.nanoTime() < endNanos; ) {
             TimeUnit.NANOSECONDS.sleep(next - System.nanoTime());
+            next = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200);
             List<String> keys = new ArrayList<>();
-            for (int i = 0; i < 1_500; i++) {
+            for (int i = 0; i < 2_000; i++) {
                 keys.add("product:" + (int) Math.pow(KEYS, random.nextDouble()));
-                if (hasHotKey && i < 1_000) {
+                if (hasHotKey && i < 1_400) {
                     keys.add(HOT);
                 }
             }

@@ -28,13 +28,13 @@ const CHARTS = [
     lines: [{field: 'operationsPerSecond', name: 'Operations'}], isByShard: true},
   {name: 'Hit ratio', unit: UNITS.share, detail: () => 'reads that find their key', empty: 'No reads',
     lines: [{field: 'hitRatio', name: 'Hit ratio'}]},
-  {name: 'Latency', unit: UNITS.micros, detail: () => '99 % are faster; dashed: 50 %', empty: 'No commands',
+  {name: 'Latency', unit: UNITS.micros, detail: () => 'p99; dashed: p50', empty: 'No commands',
     lines: [{field: 'p99Micros', name: '99 % are faster'}, {field: 'p50Micros', name: '50 % are faster'}]},
   {name: 'Memory', unit: UNITS.bytes, lines: [{field: 'usedBytes', name: 'Used'}],
     detail: now => now.maxBytes ? `${percent(now.usedBytes / now.maxBytes)} of ${bytes(now.maxBytes)}` : 'no limit'},
   {name: 'Keys', unit: UNITS.count, detail: now => `${UNITS.rate.text(now.expiredPerSecond)} expire`,
     lines: [{field: 'keys', name: 'Keys'}]},
-  {name: 'Evictions', unit: UNITS.rate, detail: () => 'keys removed to make room',
+  {name: 'Evictions', unit: UNITS.rate, detail: () => 'to make room',
     lines: [{field: 'evictedPerSecond', name: 'Evicted'}]},
 ];
 
