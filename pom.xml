@@ -3,9 +3,12 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.torc</groupId>
   <artifactId>torc</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version> <!-- set in .mvn/maven.config -->
   <packaging>pom</packaging>
   <name>Torc</name>
+  <licenses>
+    <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0.txt</url></license>
+  </licenses>
 
   <modules>
     <module>tests/peers</module>
@@ -128,6 +131,7 @@
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -175,6 +179,26 @@
             <phase>validate</phase>
             <goals><goal>check</goal></goals>
           </execution>
+        </executions>
+      </plugin>
+      <!-- An installed POM names its version and has no parent, so it works outside these sources. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <configuration>
+          <flattenMode>ossrh</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions><execution><id>flatten</id><phase>install</phase><goals><goal>flatten</goal></goals></execution></executions>
+      </plugin>
+      <!-- Maven's own execution would run before the POM is flattened. -->
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution><id>default-install</id><phase>none</phase></execution>
+          <execution><id>flattened</id><phase>install</phase><goals><goal>install</goal></goals></execution>
         </executions>
       </plugin>
     </plugins>

@@ -10,8 +10,8 @@ work=$home/.torc # logs and the lock of a build
 # Whether there is nothing to run, or a source is newer than it. Folders count too: a deleted file touches its folder.
 stale() {
     [ -f "$runtime/stamp" ] || return 0
-    [ -n "$(find "$home/pom.xml" "$home"/*/pom.xml "$home"/*/*/pom.xml "$home"/*/src/main \
-        "$home"/*/*/src/main -newer "$runtime/stamp" -print -quit)" ]
+    [ -n "$(find "$home/.mvn/maven.config" "$home/pom.xml" "$home"/*/pom.xml "$home"/*/*/pom.xml \
+        "$home"/*/src/main "$home"/*/*/src/main -newer "$runtime/stamp" -print -quit)" ]
 }
 
 # How far Maven is, by its log: ", part 16 of 21". Modules are built side by side, so their lines may be out of order.
@@ -101,6 +101,8 @@ find_maven() {
 # nothing from the JVM's slower compiler.
 compile() {
     export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1}"
+    # Maven would leave the jars of earlier versions there.
+    rm -rf "$home/app/target/unchecked/lib" "$home/app/target/unchecked/torc-app.jar"
     cd "$home" && exec "$maven" -B -ntp -T1C -pl app -am -Dtorc.unchecked -Dmaven.test.skip=true package
 }
 

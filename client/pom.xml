@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>${revision}</version></parent>
   <artifactId>torc-clients</artifactId>
   <packaging>pom</packaging>
   <name>Torc clients</name>
@@ -33,7 +33,7 @@
         <module>spring-boot-versions/4.2</module>
       </modules>
     </profile>
-    <!-- On for builds that begin in this folder (see .mvn/maven.config): jars with sources and Javadoc, and nothing
+    <!-- On for builds that begin in this folder (see .mvn/jvm.config): jars with sources and Javadoc, and nothing
          that needs the server or JDK 25. -->
     <profile>
       <id>library</id>
@@ -75,23 +75,6 @@
               <detectOfflineLinks>false</detectOfflineLinks>
             </configuration>
             <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
-          </plugin>
-          <plugin>
-            <!-- The parent of this folder's parent: whoever uses the jars needs it too. -->
-            <artifactId>maven-install-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>parent</id>
-                <phase>install</phase>
-                <goals><goal>install-file</goal></goals>
-                <configuration>
-                  <file>${project.basedir}/../pom.xml</file>
-                  <pomFile>${project.basedir}/../pom.xml</pomFile>
-                  <packaging>pom</packaging>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

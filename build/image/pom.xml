@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.torc</groupId>
   <artifactId>torc-image</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <description>The class path of WriteImage.java. It is no module of the build, so only those who make an image fetch Jib.</description>
 

@@ -1,10 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Without the parent: whoever imports it wants these versions and no others. -->
-  <groupId>dev.torc</groupId>
+  <parent><groupId>dev.torc</groupId><artifactId>torc-clients</artifactId><version>${revision}</version></parent>
   <artifactId>torc-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Torc BOM</name>
   <description>The versions of Torc's libraries for applications, which fit each other.</description>
@@ -22,9 +20,14 @@
 
   <build>
     <plugins>
-      <!-- It has nothing to format here. Maven finds "spotless:apply" for the whole project only if each module knows
-           the plug-in. -->
-      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version></plugin>
+      <!-- Whoever imports the installed POM gets the versions above, and none of the parent's. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <pomElements><dependencyManagement>interpolate</dependencyManagement><dependencies>remove</dependencies></pomElements>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

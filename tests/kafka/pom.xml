@@ -5,7 +5,7 @@
        It has no parent, as Torc's versions of libraries are not its own. -->
   <groupId>dev.torc</groupId>
   <artifactId>torc-kafka-broker</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Kafka broker for tests</name>
   <dependencies>

@@ -5,7 +5,7 @@
   <parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>4.2.0</version><relativePath/></parent>
   <groupId>dev.torc</groupId>
   <artifactId>torc-spring-redis-test</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <name>Torc with Spring Data Redis</name>
   <description>What Spring applications do with Redis, on Torc: ShedLock, and a consumer group that listens to a stream.</description>
 

@@ -5,7 +5,7 @@
   <parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>3.5.16</version><relativePath/></parent>
   <groupId>dev.torc</groupId>
   <artifactId>torc-spring-boot-3.5-test</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <name>Torc with Spring Boot 3.5</name>
   <description>Starts an application with the starter on this version. All versions share the tests beside it.</description>
 

@@ -5,7 +5,7 @@
   <parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>4.1.3</version><relativePath/></parent>
   <groupId>dev.torc</groupId>
   <artifactId>torc-spring-boot-4.1-test</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <name>Torc with Spring Boot 4.1</name>
   <description>Starts an application with the starter on this version. All versions share the tests beside it.</description>
 
