@@ -35,7 +35,8 @@ strictly() {
 
 copy_torc() {
     mkdir -p "$1/runtime" "$1/.mvn"
-    cp -R "$home/torc" "$home/torc.conf" "$home/LICENSE" "$home/docs" "$home"/app/src/main/archive/* "$1"
+    cp -R "$home/torc" "$home/torc.conf" "$home/LICENSE" "$home/THIRD-PARTY.md" "$home/docs" \
+        "$home"/app/src/main/archive/* "$1"
     rm "$1/docs/benchmarks.md" # it is about scripts among the sources
     cp "$home/mvnw" "$1"       # torc regions try fetches Kafka by Maven
     cp -R "$home/.mvn/wrapper" "$1/.mvn"
@@ -88,7 +89,7 @@ write_deb() {
             >"usr/lib/systemd/system/$unit"
     done
     install -m 640 usr/lib/torc/torc.conf "$home"/build/debian/*.options etc/torc
-    mv usr/lib/torc/docs usr/share/doc/torc
+    mv usr/lib/torc/docs usr/lib/torc/THIRD-PARTY.md usr/share/doc/torc
     mv usr/lib/torc/LICENSE usr/share/doc/torc/copyright
     rm usr/lib/torc/*.service usr/lib/torc/torc.conf usr/lib/torc/README.md
 

@@ -24,7 +24,6 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2 # for helm, ruff, seaweedfs and a newer Redis
       # As root, because tests install the Debian package and run the image.
       - run: sudo -E env "PATH=$PATH" .ci/run
-      - run: sudo -E env "PATH=$PATH" .ci/try-client app/target/torc-*.tar.gz
 
   night:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

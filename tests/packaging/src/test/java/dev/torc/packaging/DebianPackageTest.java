@@ -37,6 +37,7 @@ class DebianPackageTest {
     @Test
     void settingsAndDataSurviveAnUpgradeAndDataSurvivesAPurge() throws Exception {
         assertThat(dpkg("--install", deb)).contains("systemctl enable --now torc");
+        assertThat(root.resolve("usr/share/doc/torc/THIRD-PARTY.md")).isNotEmptyFile();
         Path settings = root.resolve("etc/torc/torc.conf");
         assertThat(Files.getPosixFilePermissions(settings)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
         assertThat(unit("torc-manager", "ExecStart"))

@@ -40,6 +40,11 @@ class ImageTest {
     }
 
     @Test
+    void theImageListsItsLibrariesLicences() {
+        assertThat(container.root.resolve("opt/torc/THIRD-PARTY.md")).isNotEmptyFile();
+    }
+
+    @Test
     void maxmemoryFollowsTheContainersLimit() throws Exception {
         try (InstalledServer server = new InstalledServer(container.defaultCommand(), folder)) {
             String bytes = server.ask("INFO", "memory").replaceFirst("(?s).*\nmaxmemory:(\\d+).*", "$1");

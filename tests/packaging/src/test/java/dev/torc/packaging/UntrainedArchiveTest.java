@@ -27,7 +27,7 @@ class UntrainedArchiveTest {
         String files =
                 Commands.run("tar", "-xvzf", archive.toString(), "-C", folder.toString(), "--strip-components=1");
         Files.delete(archive); // nobody should take it for a release's
-        assertThat(files).contains("runtime/torc.jar").doesNotContain("torc.aot");
+        assertThat(files).contains("runtime/torc.jar", "THIRD-PARTY.md").doesNotContain("torc.aot");
         assertThat(Commands.run(folder.resolve("torc").toString(), "--version")).startsWith("torc ");
     }
 }
