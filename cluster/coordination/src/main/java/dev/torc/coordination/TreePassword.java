@@ -28,10 +28,7 @@ public final class TreePassword {
      * @throws IOException if ZooKeeper does not answer or refuses the password
      */
     public static void set(CoordinationSettings settings, List<String> passwords) throws IOException {
-        List<ACL> access = new ArrayList<>();
-        for (String password : passwords) {
-            access.add(new ACL(Perms.ALL, new Id("digest", digest(password))));
-        }
+        List<ACL> access = accessBy(passwords);
         ServerList servers = new ServerList(settings.addresses());
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             ZooKeeperSession session = new ZooKeeperSession(settings, servers.next(), path -> {});
@@ -55,6 +52,17 @@ public final class TreePassword {
             }
         }
         throw new IOException("no majority of the managers answers at " + settings.servers());
+    }
+
+    /**
+     * Returns the access list that admits these passwords. ZooKeeper's list for a creator admits its certificate too.
+     */
+    static List<ACL> accessBy(List<String> passwords) {
+        List<ACL> access = new ArrayList<>();
+        for (String password : passwords) {
+            access.add(new ACL(Perms.ALL, new Id("digest", digest(password))));
+        }
+        return access;
     }
 
     private static String digest(String password) {

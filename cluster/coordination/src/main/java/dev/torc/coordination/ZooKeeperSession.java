@@ -54,11 +54,12 @@ final class ZooKeeperSession implements Watcher {
             throws IOException {
         this.changes = changes;
         server = new OneServer(address, this::end);
-        access = settings.password() == null ? Ids.OPEN_ACL_UNSAFE : Ids.CREATOR_ALL_ACL;
+        String password = settings.password();
+        access = password == null ? Ids.OPEN_ACL_UNSAFE : TreePassword.accessBy(List.of(password));
         client = new ZooKeeper(
                 settings.addresses(), settings.timeoutMillis(), this, false, server, configuration(settings));
-        if (settings.password() != null) {
-            client.addAuthInfo("digest", (USER + settings.password()).getBytes(StandardCharsets.UTF_8));
+        if (password != null) {
+            client.addAuthInfo("digest", (USER + password).getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -210,6 +210,25 @@ class ZooKeeperCoordinationTest {
         }
     }
 
+    @Test
+    void theCertificateOfTheClustersFounderDoesNotReplaceThePassword(@TempDir Path directory) throws Exception {
+        MountedSecret secret = new MountedSecret(directory.resolve("tls"), "server", "ca");
+        TlsFiles tls = TlsFiles.of(directory.resolve("tls"), secret.authority());
+        try (Ensemble secure = new Ensemble(1, directory, tls);
+                ZooKeeperCoordination founder = Blocking.connect(
+                        new CoordinationSettings(secure.servers(), "shop", "secret", tls, Blocking.SESSION_MILLIS),
+                        Runnable::run);
+                ZooKeeperCoordination stranger = new ZooKeeperCoordination(
+                        new CoordinationSettings(secure.servers(), "shop", "guess", tls, Blocking.SESSION_MILLIS),
+                        Runnable::run)) {
+            assertThat(Blocking.commit(founder, Blocking.create("/a", "1"))).isEqualTo(Outcome.DONE);
+
+            Awaitility.await()
+                    .atMost(60, TimeUnit.SECONDS)
+                    .untilAsserted(() -> assertThat(stranger.problem()).startsWith("ZooKeeper refuses the password"));
+        }
+    }
+
     /** With {@code -Dtorc.tls.servers=2}, a server that returns needs the other one's new certificate, too. */
     @Test
     void aSwappedSecretIsTakenUpWithItsAuthority(@TempDir Path directory) throws Exception {
