@@ -27,7 +27,7 @@ public record RequestLimits(boolean authenticated, int maxBulkLength, int maxArg
         }
     }
 
-    /** Redis's own defaults, with as many arguments as Redis allowed before 7.0. */
+    /** Redis's default length of an argument, and Torc's own limit on their number. */
     public static final RequestLimits DEFAULT = new RequestLimits(true, 512 << 20, 4 << 20);
 
     /** Returns the lower limits for clients that have not logged in. */
