@@ -45,7 +45,8 @@ public final class MemoryApi {
                 .toList()) {
             String address = NodeAccess.address(answer.member.node());
             if (answer.curve == null) {
-                problems.add(address + " is left out: " + answer.problem);
+                String prefix = answer.problem.contains(address) ? "" : address + ": ";
+                problems.add("A node is left out. " + prefix + answer.problem);
             } else {
                 curves.add(answer.curve);
                 Map<String, Object> node = new LinkedHashMap<>();
