@@ -211,6 +211,25 @@ class ZooKeeperCoordinationTest {
     }
 
     @Test
+    void aManagerWhoseCertificateLacksItsNameIsNotUsed(@TempDir Path directory) throws Exception {
+        TestCertificates.Identity nameless = TestCertificates.shared().get("ca");
+        Path keys = directory.resolve("server.pem");
+        write(nameless, keys);
+        TlsFiles tls = TlsFiles.of(keys, nameless.certificateFile());
+        try (Ensemble secure = new Ensemble(1, directory, tls)) {
+            Awaitility.await()
+                    .atMost(60, TimeUnit.SECONDS)
+                    .until(() -> shown(secure).equals(nameless.certificate()));
+            try (ZooKeeperCoordination client = new ZooKeeperCoordination(
+                    new CoordinationSettings(secure.servers(), "shop", "secret", tls, Blocking.SESSION_MILLIS),
+                    Runnable::run)) {
+                Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> client.problem() != null);
+                assertThat(Blocking.commit(client, Blocking.create("/a", "1"))).isEqualTo(Outcome.UNAVAILABLE);
+            }
+        }
+    }
+
+    @Test
     void theCertificateOfTheClustersFounderDoesNotReplaceThePassword(@TempDir Path directory) throws Exception {
         MountedSecret secret = new MountedSecret(directory.resolve("tls"), "server", "ca");
         TlsFiles tls = TlsFiles.of(directory.resolve("tls"), secret.authority());
