@@ -56,7 +56,8 @@ class BenchReportTest {
 
         assertThat(commands).isNotEmpty();
         for (String command : commands) {
-            List<String> words = List.of(command.split(" "));
+            // Quoted words are values, such as options for torc replay.
+            List<String> words = List.of(command.replaceAll("'[^']*'", "").split(" "));
             String help = Commands.run(Commands.ROOT.resolve(words.getFirst()).toString(), "--help");
             assertThat(words).filteredOn(word -> word.startsWith("--")).allMatch(help::contains, "in " + help);
         }
