@@ -216,6 +216,10 @@ class ReplicationJournalTest {
         Random random = new Random(3);
         for (String on : new String[] {"yes", "no", "yes"}) {
             primary.write(random, 100);
+            if (on.equals("no")) {
+                // Large values may be only in the files, so a replica must have them before the files go.
+                follow(primary, replica, appender);
+            }
             assertThat(primary.client.ask("config set appendonly " + on)).isEqualTo("+OK");
             assertThat(primary.log()).isSameAs(log);
             primary.write(random, 100);

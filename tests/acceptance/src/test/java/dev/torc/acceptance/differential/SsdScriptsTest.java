@@ -48,9 +48,12 @@ class SsdScriptsTest {
             "sorted-sets",
             "geo");
 
-    /** What the test's server does otherwise, because it has a tiny memory, no replication, and must not evict. */
+    /**
+     * What the test's server does otherwise, because it has a tiny memory, no replication, and must not evict. Its
+     * DBSIZE counts keys that have expired during a sleep.
+     */
     private static final Pattern OTHERWISE =
-            Pattern.compile("maxmemory|REPLICA|PFCOUNT|REFCOUNT|SLOWLOG", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("maxmemory|REPLICA|PFCOUNT|REFCOUNT|SLOWLOG|sleep \\d.*DBSIZE", Pattern.CASE_INSENSITIVE);
 
     private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 150);
     private static final long SEED = Long.getLong("torc.differential.seed", Long.getLong("torc.seed", 1));

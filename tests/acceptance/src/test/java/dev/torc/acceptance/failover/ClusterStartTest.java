@@ -25,7 +25,8 @@ class ClusterStartTest {
     @Test
     void aClusterWhoseNodesLoadForLongKeepsItsData(@TempDir Path home) throws Exception {
         List<String> managers = List.of("--node-timeout", "1000", "--lost-data", "empty");
-        List<String> nodes = List.of("--min-replicas-to-ack", "1");
+        // Both nodes are killed, so each write must be in their files before its reply.
+        List<String> nodes = List.of("--min-replicas-to-ack", "1", "--appendfsync", "always");
         try (TestCluster cluster = new TestCluster(home, new Shape(1, 1, 1, false, false), managers, nodes)) {
             int primary = cluster.primary();
             try (PatientClient client = new PatientClient(cluster.clientPorts(), 1)) {
