@@ -30,9 +30,11 @@ final class CacheAside implements Products {
                         .refreshTriggersReconnectAttempts(1)
                         .enablePeriodicRefresh(Duration.ofSeconds(5))
                         .build())
-                .timeoutOptions(TimeoutOptions.enabled(Duration.ofSeconds(1)))
+                .timeoutOptions(TimeoutOptions.enabled())
                 .build());
         connection = client.connect();
+        // Only customers have this limit. A new JVM may need longer for its first look at the cluster.
+        connection.setTimeout(Duration.ofSeconds(1));
     }
 
     @Override
