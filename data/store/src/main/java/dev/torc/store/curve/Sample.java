@@ -33,6 +33,9 @@ final class Sample {
     private int[] pendingTags = {};
     private int pendingTagCount;
 
+    @SuppressWarnings("UnusedVariable") // without a store to a field, the compiler would drop the reads of prefetch
+    private long prefetched;
+
     Sample(Heap heap, SampleRate rate, ReadCounts counts, long nowMs) {
         this.rate = rate;
         this.counts = counts;
@@ -58,7 +61,20 @@ final class Sample {
         return bytes;
     }
 
+    /**
+     * Reads a key's first row in each scaled cache. A busy server pushes these tables out of the processor's caches.
+     * Here the processor waits for all rows at once, and otherwise for one after the other.
+     */
+    private void prefetch(long id) {
+        long ids = 0;
+        for (ScaledCache cache : caches) {
+            ids ^= cache.idAtHome(id);
+        }
+        prefetched = ids;
+    }
+
     void hit(long id, long bytes, long expireAtMs, long tags, boolean isUse, long nowMs) {
+        prefetch(id);
         long weight = 1L << rate.shift();
         int row = history.find(id);
         boolean isKnown = history.isStored(row);
@@ -76,6 +92,7 @@ final class Sample {
     }
 
     void missed(long id, boolean isUse, long nowMs) {
+        prefetch(id);
         long weight = 1L << rate.shift();
         int row = history.find(id);
         MissCause cause = row == KeyTable.NONE ? MissCause.FIRST_USE : history.missed(row, nowMs);
@@ -91,6 +108,7 @@ final class Sample {
     }
 
     void written(long id, long bytes, long expireAtMs, long tags, long nowMs) {
+        prefetch(id);
         int row = history.find(id);
         boolean isFill = history.isAwaited(row);
         boolean keepsExpiry = history.isStored(row) && history.expireAtMs(row) == expireAtMs;

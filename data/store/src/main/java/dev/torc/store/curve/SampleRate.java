@@ -3,8 +3,8 @@ package dev.torc.store.curve;
 /**
  * Chooses how many keys are sampled: one in {@code 2^shift}. The sample is halved when it costs too much.
  *
- * <p>Work is counted, in units of about 50 ns. Time pays it off, so that the sample takes half a per cent of a core in
- * the long run. A burst may run up a debt.
+ * <p>Work is counted, in units of about 400 ns: a busy server pushes the sample's tables out of the processor's caches.
+ * Time pays it off, so that the sample takes about one per cent of a core in the long run. A burst may run up a debt.
  */
 final class SampleRate {
     static final int SHIFT_MAX = 24;
@@ -15,13 +15,13 @@ final class SampleRate {
     static final int INSERT_WORK = 1;
     static final int BUCKET_WORK = 2;
 
-    private static final long WORK_PER_MS = 100;
+    private static final long WORK_PER_MS = 20;
 
     /** The debt that any server may have. */
-    private static final long SHORT_DEBT = 200 * WORK_PER_MS;
+    private static final long SHORT_DEBT = 1_000 * WORK_PER_MS;
 
     /** The debt of a server whose memory is in demand. Its curve matters, and a burst should not cost its accuracy. */
-    private static final long LONG_DEBT = 60_000 * WORK_PER_MS;
+    private static final long LONG_DEBT = 300_000 * WORK_PER_MS;
 
     /** A larger sample gets no long debt: too many requests would wait for its lock. */
     private static final int LONG_DEBT_SHIFT = 2;
@@ -36,7 +36,7 @@ final class SampleRate {
 
     /** Halves the sample, and forgives so much debt that the smaller one can show what it costs. */
     void halve(boolean isInDemand) {
-        debt = isInDemand ? Math.clamp(debt, 0, LONG_DEBT - 1_000 * WORK_PER_MS) : 0;
+        debt = isInDemand ? Math.clamp(debt, 0, LONG_DEBT - 5_000 * WORK_PER_MS) : 0;
         debt = shift + 1 < LONG_DEBT_SHIFT ? 0 : debt;
         shift = Math.min(shift + 1, SHIFT_MAX);
     }

@@ -68,6 +68,11 @@ final class ScaledCache {
         return table.memoryBytes() + evictor.memoryBytes();
     }
 
+    /** Returns the id in the row at which the search for a key begins. */
+    long idAtHome(long id) {
+        return table.idAt(table.home(id));
+    }
+
     /** Returns whether a read finds its key. */
     boolean read(long id, boolean isUse, long nowMs) {
         makeRoom(0, nowMs); // the budget may have fallen
