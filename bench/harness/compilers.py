@@ -62,5 +62,5 @@ def warm_median(figures):
 def warmth(shares):
     """A sentence about the compilers' shares of the figures in a table."""
     most = max(shares)
-    verdict = "The code is warm" if most < WARM_SHARE else "NOT WARM"
+    verdict = "The code is warm" if most < WARM_SHARE else "The code is not quite warm, so try a longer --warm-up"
     return f"{verdict}: the JVM's compilers took at most {100 * most:.1f} % of a figure."

@@ -43,6 +43,16 @@ def say(text):
     print(f"{time.strftime('%H:%M:%S')} {text}", file=sys.stderr, flush=True)
 
 
+def counted(number, noun):
+    """A number with its noun: "1 round", "3 rounds"."""
+    return f"{number} {noun}{'' if number == 1 else 's'}"
+
+
+def medians(rounds):
+    """Says in a caption how the figures of several rounds became one."""
+    return "one round" if rounds == 1 else f"medians of {rounds} rounds"
+
+
 def percentile(values, percent):
     """The value that so many per cent of the values do not exceed."""
     return sorted(values)[min(len(values) - 1, int(len(values) * percent / 100))]

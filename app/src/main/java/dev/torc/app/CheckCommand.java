@@ -5,16 +5,14 @@ import dev.torc.persistence.DirectoryReport;
 import dev.torc.persistence.DirectoryReport.Found;
 import dev.torc.storage.FileStorage;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -36,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  2  something is damaged or not for this version, and the start would be refused",
             "  3  nothing was checked: a wrong option, a file that cannot be read, or a directory in use by a server"
         })
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand extends TerminalCommand {
     static final int NOT_CHECKED = 3;
 
     @Parameters(paramLabel = "DIR", description = "the server's setting dir")
@@ -57,11 +55,8 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--databases", paramLabel = "N", description = "the server's setting (default: ${DEFAULT-VALUE})")
     private int databases = 16;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() {
         try {
             DirectoryReport report = check(terminal.progress());
             print(report, terminal.out());

@@ -7,12 +7,11 @@ import dev.torc.manager.ManagerProcess;
 import dev.torc.manager.ManagerSettings;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.server.admin.AdminServer;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.topology.SharedSettings;
 import dev.torc.topology.manager.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +34,7 @@ import picocli.CommandLine.Option;
             "Without a password file anyone who reaches these ports can change the cluster.",
             "Exit code: 0 after SIGTERM or SIGINT; 1 if it cannot start; 2 for a wrong option."
         })
-final class ManagerCommand implements Callable<Integer> {
+final class ManagerCommand extends TerminalCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ManagerCommand.class);
 
     @Option(names = "--id", paramLabel = "N", description = "place in the list of managers (default: ${DEFAULT-VALUE})")
@@ -113,14 +112,9 @@ final class ManagerCommand implements Callable<Integer> {
     @Mixin
     private ManagerMetrics metrics = new ManagerMetrics();
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() throws InterruptedException {
-        CountDownLatch stopped = new CountDownLatch(1);
-        Signals.on("TERM", stopped::countDown);
-        Signals.on("INT", stopped::countDown);
+    protected int work() throws IOException, InterruptedException {
+        CountDownLatch stopped = Signals.latch("TERM", "INT");
         Signals.on("HUP", () -> {}); // the manager goes on when its terminal is closed
         try (ManagerProcess manager = ManagerProcess.start(settings());
                 AdminServer _ = metrics.serve(manager, LOG)) {
@@ -134,19 +128,12 @@ final class ManagerCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 
     private ManagerSettings settings() throws IOException {
-        if (shards < 1) {
-            throw terminal.wrongOption("--shards " + shards + " (expected: 1 or more)");
-        }
-        if (replicas < 0) {
-            throw terminal.wrongOption("--replicas " + replicas + " (expected: 0 or more)");
-        }
+        requireAtLeast("--shards", shards, 1);
+        requireAtLeast("--replicas", replicas, 0);
         TlsFiles tls = TlsFiles.ofOptions("--", tlsKeys, tlsTrusted);
         Managers all = Managers.parse(managers);
         all.get(id);

@@ -167,7 +167,7 @@ final class ServerCommand implements Callable<Integer> {
                     "Ready to accept connections on {} - PID: {}",
                     String.join(", ", server.state().process().listeners()),
                     ProcessHandle.current().pid());
-            tell(systemd, SystemdNotice::ready);
+            tellReady(systemd);
             warmUp.begin(server.state());
         }
         server.awaitEnd();
@@ -187,14 +187,10 @@ final class ServerCommand implements Callable<Integer> {
         return true;
     }
 
-    private interface News {
-        void to(SystemdNotice systemd) throws IOException;
-    }
-
-    private static void tell(@Nullable SystemdNotice systemd, News news) {
+    private static void tellReady(@Nullable SystemdNotice systemd) {
         try {
             if (systemd != null) {
-                news.to(systemd);
+                systemd.ready();
             }
         } catch (IOException e) {
             LOG.warn("{}", e.getMessage());

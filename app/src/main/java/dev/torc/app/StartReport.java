@@ -16,16 +16,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /** Logs at the start what happens when memory is full, and where data is stored. */
-final class StartReport {
+record StartReport(Settings settings, Logger log) {
     private static final int SMALL_BYTES = 1 << 20;
-
-    private final Settings settings;
-    private final Logger log;
-
-    StartReport(Settings settings, Logger log) {
-        this.settings = settings;
-        this.log = log;
-    }
 
     void write() throws IOException {
         log.info("{}", memory());

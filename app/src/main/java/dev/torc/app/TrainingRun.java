@@ -71,8 +71,8 @@ public final class TrainingRun {
     public static void main(String[] args) throws IOException {
         TorcCommand.line().getUsageMessage(); // puts help and the tools into the cache too
         int port = LocalPorts.anyFree();
-        startDaemon("training-client", new TrainingRun(port)::visit);
-        startDaemon("training-limit", () -> {
+        Thread.ofPlatform().daemon().name("training-client").start(new TrainingRun(port)::visit);
+        Thread.ofPlatform().daemon().name("training-limit").start(() -> {
             sleepMillis(TimeUnit.SECONDS.toMillis(TIME_LIMIT_SECONDS));
             fail("not done within " + TIME_LIMIT_SECONDS + " s");
         });
@@ -146,12 +146,6 @@ public final class TrainingRun {
         while (SAVING.matcher(client.call("INFO", "persistence").text()).find()) {
             sleepMillis(5);
         }
-    }
-
-    private static void startDaemon(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private static void sleepMillis(long millis) {

@@ -4,14 +4,13 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Json;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,28 +25,20 @@ import picocli.CommandLine.Parameters;
         description = "Set once for all services how long the values of a cache live.",
         subcommands = {CacheCommand.OfOne.class, CacheCommand.OfAll.class})
 public final class CacheCommand extends CommandGroup {
-
     /** A command that talks to a server and prints policies. */
-    abstract static class Showing implements Callable<Integer> {
+    abstract static class Showing extends TerminalCommand {
         @Mixin
         private ServerOptions server = ServerOptions.server().withDatabase();
 
         @Option(names = "--json", description = "for programs")
         private boolean json;
 
-        @Mixin
-        Terminal terminal = new Terminal();
-
         @Override
-        public Integer call() {
+        protected int work() throws IOException {
             try (ClusterClient client = new ClusterClient(server.cluster(), StoredPolicies.PATIENCE)) {
                 Map<String, Policy> shown = run(new StoredPolicies(client));
-                terminal.out().println(json ? json(shown) : text(shown));
-                terminal.out().flush();
+                terminal.println(json ? json(shown) : text(shown));
                 return ExitCode.OK;
-            } catch (IOException e) {
-                terminal.fail(e);
-                return ExitCode.SOFTWARE;
             }
         }
 

@@ -38,10 +38,9 @@ final class BackupCommand extends ClusterCommand.Looking {
     int run(ClusterObserver observer, ClusterReport report) throws IOException {
         Backup backup = new Backup(access.nodes(), new FolderStore(directory), dumps);
         Backup.Result result = backup.take(access.cluster(), () -> sources(observer.look()), terminal.progress());
-        terminal.out()
-                .println(ClusterText.count(result.shards(), "shard") + ", " + result.bytes() + " bytes, in "
-                        + directory);
-        result.omissions().forEach(terminal.out()::println);
+        terminal.println(
+                ClusterText.count(result.shards(), "shard") + ", " + result.bytes() + " bytes, in " + directory);
+        result.omissions().forEach(terminal::println);
         return ExitCode.OK;
     }
 

@@ -6,18 +6,18 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.ShardState;
 import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Json;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
 import dev.torc.topology.Node;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Request;
 import dev.torc.topology.Request.Kind;
 import dev.torc.topology.Shard;
+import dev.torc.topology.Topology;
+import dev.torc.topology.operator.Resizing;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -51,26 +51,18 @@ import picocli.CommandLine.Parameters;
             PasswordCommand.class
         })
 public final class ClusterCommand extends CommandGroup {
-    /** Longest wait for the cluster, enough for any failover that goes well. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
-
     /** A command that first reads the cluster's state. */
-    abstract static class Looking implements Callable<Integer> {
+    abstract static class Looking extends TerminalCommand {
         @Mixin
         ManagerAccess access = new ManagerAccess();
 
-        @Mixin
-        Terminal terminal = new Terminal();
-
         @Override
-        public Integer call() {
+        protected int work() throws IOException {
             Logging.setLevel("nothing"); // the command's own messages report problems
             try (ClusterObserver observer = access.observe()) {
                 observer.waitAtLeast(patienceSeconds());
-                int code = run(observer, observer.look());
-                terminal.out().flush();
-                return code;
-            } catch (IOException | IllegalArgumentException e) {
+                return run(observer, observer.look());
+            } catch (IllegalArgumentException e) {
                 terminal.fail(e);
                 return ExitCode.SOFTWARE;
             }
@@ -83,17 +75,16 @@ public final class ClusterCommand extends CommandGroup {
 
         abstract int run(ClusterObserver observer, ClusterReport report) throws IOException;
 
-        int await(ClusterObserver observer, String shard) throws IOException {
-            if (!observer.awaitRequest(shard, PATIENCE_NS)) {
+        int carryOut(ClusterObserver observer, String shard, Request request) throws IOException {
+            if (!observer.carryOut(shard, request)) {
                 terminal.fail(
                         "the managers have the request, and have not carried it out yet. See torc cluster status");
                 return ExitCode.SOFTWARE;
             }
-            ClusterReport after = observer.look();
-            Node primary = after.members(ClusterText.shard(after, shard)).getFirst();
-            terminal.out()
-                    .println(shard + ": " + ClusterText.address(primary) + " is primary, in epoch "
-                            + ClusterText.shard(after, shard).epoch());
+            Topology topology = observer.look().topology();
+            Shard after = Resizing.find(topology, shard);
+            terminal.println(
+                    shard + ": " + topology.primary(after).address() + " is primary, in epoch " + after.epoch());
             return ExitCode.OK;
         }
     }
@@ -143,23 +134,19 @@ public final class ClusterCommand extends CommandGroup {
         List<String> lines(ClusterReport report) {
             TextTable table =
                     TextTable.ofWords().row("node", "state", "shard", "address", "zone", "position", "machine");
-            report.topology()
-                    .shards()
-                    .forEach(shard -> report.members(shard).forEach(node -> add(node, shard.id(), report, table)));
-            report.spares().forEach(node -> add(node, "", report, table));
+            for (Node node : report.nodes()) {
+                Shard shard = report.topology().shardOf(node.id());
+                Pulse pulse = report.pulses().get(node.id());
+                table.row(
+                        node.id(),
+                        ClusterText.state(report, node),
+                        shard == null ? "" : shard.id(),
+                        node.address(),
+                        node.zone(),
+                        pulse == null ? "" : pulse.journalEpoch() + ":" + pulse.offset(),
+                        report.places().of(node).machine());
+            }
             return table.lines();
-        }
-
-        private static void add(Node node, String shard, ClusterReport report, TextTable table) {
-            Pulse pulse = report.pulses().get(node.id());
-            table.row(
-                    node.id(),
-                    ClusterText.state(report, node),
-                    shard,
-                    ClusterText.address(node),
-                    node.zone(),
-                    pulse == null ? "" : pulse.journalEpoch() + ":" + pulse.offset(),
-                    report.places().of(node).machine());
         }
 
         @Override
@@ -176,7 +163,7 @@ public final class ClusterCommand extends CommandGroup {
             for (Shard shard : report.topology().shards()) {
                 table.row(
                         shard.id(),
-                        ClusterText.address(report.members(shard).getFirst()),
+                        report.members(shard).getFirst().address(),
                         ClusterText.slots(report.topology(), shard.id()));
             }
             return table.lines();
@@ -209,9 +196,8 @@ public final class ClusterCommand extends CommandGroup {
 
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
-            Node next = ClusterText.successor(report, ClusterText.shard(report, shard), to);
-            observer.request(shard, new Request(Kind.FAILOVER, next.id()));
-            return await(observer, shard);
+            Node next = ClusterText.successor(report, Resizing.find(report.topology(), shard), to);
+            return carryOut(observer, shard, new Request(Kind.FAILOVER, next.id()));
         }
     }
 
@@ -233,7 +219,7 @@ public final class ClusterCommand extends CommandGroup {
             if (millis != null) {
                 observer.changeNodeTimeout(millis);
             }
-            terminal.out().println(observer.nodeTimeout() + " ms");
+            terminal.println(observer.nodeTimeout() + " ms");
             return ExitCode.OK;
         }
     }
@@ -251,15 +237,14 @@ public final class ClusterCommand extends CommandGroup {
 
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
-            Shard asked = ClusterText.shard(report, shard);
+            Shard asked = Resizing.find(report.topology(), shard);
             boolean waits = report.state(asked) == ShardState.FAILING_OVER
                     && report.members(asked).stream()
                             .anyMatch(node -> report.state(node) == ClusterReport.NodeState.LOADING);
             if (report.state(asked) != ShardState.REVIEW && !waits) {
                 throw new IOException(shard + " goes on by itself: nothing has to be decided");
             }
-            observer.request(shard, new Request(empty ? Kind.CONTINUE_EMPTY : Kind.CONTINUE, ""));
-            return await(observer, shard);
+            return carryOut(observer, shard, new Request(empty ? Kind.CONTINUE_EMPTY : Kind.CONTINUE, ""));
         }
     }
 }

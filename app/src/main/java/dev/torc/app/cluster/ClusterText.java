@@ -2,7 +2,6 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
-import dev.torc.nodes.NodeAccess;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
@@ -18,10 +17,6 @@ import org.jspecify.annotations.Nullable;
 final class ClusterText {
     private ClusterText() {}
 
-    static String address(Node node) {
-        return NodeAccess.address(node);
-    }
-
     /**
      * Returns the node with this address or id. If several have had the address, it is the one that started last.
      *
@@ -29,24 +24,14 @@ final class ClusterText {
      */
     static Node node(ClusterReport report, String name) throws IOException {
         return report.topology().nodes().stream()
-                .filter(node -> node.id().equals(name) || address(node).equals(name))
+                .filter(node -> node.id().equals(name) || node.address().equals(name))
                 .max(Comparator.comparingLong(Node::start))
                 .orElseThrow(() -> new IOException("there is no node '" + name + "' (expected: one of "
                         + report.topology().nodes().stream()
-                                .map(ClusterText::address)
+                                .map(Node::address)
                                 .sorted()
                                 .collect(Collectors.joining(", "))
                         + ")"));
-    }
-
-    /** @throws IOException if there is no shard with this id */
-    static Shard shard(ClusterReport report, String id) throws IOException {
-        Shard shard = report.shard(id);
-        if (shard == null) {
-            throw new IOException("there is no shard '" + id + "' (expected: "
-                    + report.topology().shards().stream().map(Shard::id).collect(Collectors.joining(", ")) + ")");
-        }
-        return shard;
     }
 
     /**
@@ -55,16 +40,14 @@ final class ClusterText {
      * @param name its address or id; null for any replica in sync
      */
     static Node successor(ClusterReport report, Shard shard, @Nullable String name) throws IOException {
-        List<Node> ready = report.members(shard).stream()
-                .filter(node -> report.state(node) == NodeState.REPLICA)
-                .toList();
+        List<Node> ready = report.inSync(shard);
         if (ready.isEmpty()) {
             throw new IOException(shard.id() + " has no replica in sync. See torc cluster status");
         }
-        String addresses = ready.stream().map(ClusterText::address).collect(Collectors.joining(", "));
+        String addresses = ready.stream().map(Node::address).collect(Collectors.joining(", "));
         return ready.stream()
                 .filter(node ->
-                        name == null || node.id().equals(name) || address(node).equals(name))
+                        name == null || node.id().equals(name) || node.address().equals(name))
                 .findFirst()
                 .orElseThrow(
                         () -> new IOException(name + " is no replica in sync (expected: one of " + addresses + ")"));
@@ -78,9 +61,7 @@ final class ClusterText {
     }
 
     static int slotCount(Topology topology, String shard) {
-        return topology.slots(shard).stream()
-                .mapToInt(range -> range.last() - range.first() + 1)
-                .sum();
+        return SlotRange.count(topology.slots(shard));
     }
 
     private static String range(SlotRange range) {

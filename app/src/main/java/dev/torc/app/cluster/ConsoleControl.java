@@ -8,7 +8,6 @@ import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
-import dev.torc.nodes.LoadMeter;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
@@ -25,13 +24,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The console's buttons: they do what the commands of {@code torc cluster} do. */
 public final class ConsoleControl implements ClusterControl {
     private static final int MEASURED_S = 5;
-    private static final long FAILOVER_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final ClusterObserver observer;
     private final NodeAccess nodes;
@@ -56,7 +53,7 @@ public final class ConsoleControl implements ClusterControl {
         TlsFiles tls = keys.isEmpty() || trusted.isEmpty() ? null : TlsFiles.of(Path.of(keys), Path.of(trusted));
         CoordinationSettings managers = new CoordinationSettings(
                 settings.getOrDefault("cluster-managers", ""),
-                settings.getOrDefault("cluster-name", ClusterAccess.DEFAULT_NAME),
+                settings.getOrDefault("cluster-name", ManagerAccess.DEFAULT_NAME),
                 password.isEmpty() ? null : password,
                 tls,
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
@@ -84,7 +81,7 @@ public final class ConsoleControl implements ClusterControl {
     }
 
     private static Map<String, Object> spare(ClusterReport report, Node node) {
-        return Map.of("id", node.id(), "address", ClusterText.address(node), "state", ClusterText.state(report, node));
+        return Map.of("id", node.id(), "address", node.address(), "state", ClusterText.state(report, node));
     }
 
     @Override
@@ -92,11 +89,11 @@ public final class ConsoleControl implements ClusterControl {
         ClusterReport report = observer.look();
         return switch (action.kind()) {
             case FAILOVER -> {
-                Shard shard = ClusterText.shard(report, action.of());
+                Shard shard = Resizing.find(report.topology(), action.of());
                 Node next = ClusterText.successor(report, shard, action.to().isEmpty() ? null : action.to());
                 yield List.of(
-                        ClusterText.address(next) + " becomes primary of " + shard.id() + ".",
-                        ClusterText.address(report.members(shard).getFirst()) + " becomes its replica.",
+                        next.address() + " becomes primary of " + shard.id() + ".",
+                        report.members(shard).getFirst().address() + " becomes its replica.",
                         "Clients wait for some milliseconds. No write is lost.");
             }
             case DRAIN -> {
@@ -107,7 +104,7 @@ public final class ConsoleControl implements ClusterControl {
             case USE -> {
                 Node node = ClusterText.node(report, action.of());
                 Draining.use(report.topology(), node.id());
-                yield List.of(ClusterText.address(node) + " is used again, where a node is missing.");
+                yield List.of(node.address() + " is used again, where a node is missing.");
             }
             default -> moves(report, wanted(action, report).topology());
         };
@@ -118,7 +115,7 @@ public final class ConsoleControl implements ClusterControl {
         List<String> lines = new ArrayList<>();
         if (shard != null) {
             if (shard.primary().equals(node.id())) {
-                lines.add(ClusterText.address(node) + " is primary: a replica takes over first. No write is lost.");
+                lines.add(node.address() + " is primary: a replica takes over first. No write is lost.");
             }
             boolean hasSpare = report.spares().stream().anyMatch(spare -> report.state(spare) == NodeState.SPARE);
             lines.add(
@@ -145,24 +142,23 @@ public final class ConsoleControl implements ClusterControl {
         ClusterReport report = observer.look();
         return switch (action.kind()) {
             case FAILOVER -> {
-                Shard shard = ClusterText.shard(report, action.of());
+                Shard shard = Resizing.find(report.topology(), action.of());
                 Node next = ClusterText.successor(report, shard, action.to().isEmpty() ? null : action.to());
-                observer.request(shard.id(), new Request(Kind.FAILOVER, next.id()));
-                boolean isDone = observer.awaitRequest(shard.id(), FAILOVER_NS);
+                boolean isDone = observer.carryOut(shard.id(), new Request(Kind.FAILOVER, next.id()));
                 yield List.of(
                         isDone
-                                ? ClusterText.address(next) + " is primary of " + shard.id() + " now."
+                                ? next.address() + " is primary of " + shard.id() + " now."
                                 : "The managers have the request, and have not carried it out yet.");
             }
             case DRAIN -> {
                 Node node = ClusterText.node(report, action.of());
-                observer.change(now -> new Growth(Draining.drain(now.topology(), node.id()), List.of()));
-                yield List.of(ClusterText.address(node) + " leaves its shard.");
+                observer.change(now -> new Growth(Draining.drain(now.topology(), node.id())));
+                yield List.of(node.address() + " leaves its shard.");
             }
             case USE -> {
                 Node node = ClusterText.node(report, action.of());
-                observer.change(now -> new Growth(Draining.use(now.topology(), node.id()), List.of()));
-                yield List.of(ClusterText.address(node) + " is used again.");
+                observer.change(now -> new Growth(Draining.use(now.topology(), node.id())));
+                yield List.of(node.address() + " is used again.");
             }
             default -> List.of(move(action, report));
         };
@@ -170,13 +166,7 @@ public final class ConsoleControl implements ClusterControl {
 
     private String move(Action action, ClusterReport report) throws IOException {
         wanted(action, report); // measures the load, if that is wanted and was not done
-        Topology next = observer.change(now -> {
-            try {
-                return wanted(action, now);
-            } catch (IOException e) {
-                throw new IllegalArgumentException(e.getMessage(), e);
-            }
-        });
+        Topology next = observer.change(now -> wanted(action, now));
         balance = null;
         int slots = new SlotsToMove(next).count();
         return slots == 0 ? "No slot moves." : ClusterText.count(slots, "slot") + " move now.";
@@ -184,20 +174,14 @@ public final class ConsoleControl implements ClusterControl {
 
     private Growth wanted(Action action, ClusterReport report) throws IOException {
         Topology topology = report.topology();
+        if (action.kind() != Action.Kind.REBALANCE_BY_LOAD) {
+            balance = null;
+        }
         return switch (action.kind()) {
-            case REBALANCE -> {
-                balance = null;
-                yield new Growth(Resizing.rebalance(topology, 0), List.of());
-            }
-            case REBALANCE_BY_LOAD -> new Growth(byLoad(report).wanted(topology, 0), List.of());
-            case STOP -> {
-                balance = null;
-                yield new Growth(Resizing.stop(topology), List.of());
-            }
-            case ADD_SHARD -> {
-                balance = null;
-                yield ResizeCommands.AddShard.growth(observer, report, 1, -1, 0);
-            }
+            case REBALANCE -> new Growth(Resizing.rebalance(topology, 0));
+            case REBALANCE_BY_LOAD -> new Growth(byLoad(report).wanted(topology, 0));
+            case STOP -> new Growth(Resizing.stop(topology));
+            case ADD_SHARD -> ResizeCommands.AddShard.growth(observer, report, 1, -1, 0);
             default -> throw new IOException(action.command() + " is not for the managers");
         };
     }
@@ -205,7 +189,7 @@ public final class ConsoleControl implements ClusterControl {
     private LoadBalance byLoad(ClusterReport report) throws IOException {
         LoadBalance known = balance;
         if (known == null || !known.isOf(report.topology())) {
-            known = LoadBalance.measure(report.topology(), ShownLoad.sources(report), new LoadMeter(nodes), MEASURED_S);
+            known = LoadBalance.measure(report, nodes, MEASURED_S);
             balance = known;
         }
         return known;

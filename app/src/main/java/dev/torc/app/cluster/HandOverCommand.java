@@ -2,7 +2,6 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
-import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.nodes.Work;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
@@ -24,7 +23,6 @@ import picocli.CommandLine.Parameters;
             "  torc cluster hand-over 10.0.0.7:6379 && systemctl stop torc"
         })
 final class HandOverCommand extends ClusterCommand.Looking {
-    private static final long FAILOVER_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long PAUSE_MS = 500;
 
     @Parameters(paramLabel = "NODE", description = "address or id of the node")
@@ -48,24 +46,18 @@ final class HandOverCommand extends ClusterCommand.Looking {
         for (ClusterReport now = report; ; now = observer.look()) {
             Shard shard = now.topology().shardOf(node.id());
             if (shard == null || !shard.primary().equals(node.id())) {
-                terminal.out().println(ClusterText.address(node) + " is no primary: it can be stopped");
+                terminal.println(node.address() + " is no primary: it can be stopped");
                 return ExitCode.OK;
             }
             if (System.nanoTime() - deadline >= 0) {
-                throw new IOException(ClusterText.address(node) + " is still primary of " + shard.id() + " after "
-                        + patience + " s: no replica is in sync. See torc cluster status");
+                throw new IOException(node.address() + " is still primary of " + shard.id() + " after " + patience
+                        + " s: no replica is in sync. See torc cluster status");
             }
-            if (hasReplica(now, shard)) {
-                observer.request(shard.id(), new Request(Request.Kind.FAILOVER, ""));
-                observer.awaitRequest(shard.id(), FAILOVER_NS);
-            } else {
+            if (now.inSync(shard).isEmpty()) {
                 Work.pause(PAUSE_MS, TimeUnit.MILLISECONDS);
+            } else {
+                observer.carryOut(shard.id(), new Request(Request.Kind.FAILOVER, ""));
             }
         }
-    }
-
-    /** Whether a replica could take over now. */
-    static boolean hasReplica(ClusterReport report, Shard shard) {
-        return report.members(shard).stream().anyMatch(member -> report.state(member) == NodeState.REPLICA);
     }
 }

@@ -1,9 +1,12 @@
 package dev.torc.app.cluster;
 
+import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.LoadMeter;
 import dev.torc.nodes.LoadMeter.HotKey;
 import dev.torc.nodes.LoadMeter.Measured;
 import dev.torc.nodes.LoadMeter.Source;
+import dev.torc.nodes.NodeAccess;
+import dev.torc.terminal.Json;
 import dev.torc.terminal.TextTable;
 import dev.torc.topology.Topology;
 import dev.torc.topology.load.LoadPlacement;
@@ -35,25 +38,20 @@ final class LoadBalance {
         this.sources = sources;
         this.measured = measured;
         this.seconds = seconds;
-        this.owners = owners(topology);
+        this.owners = topology.owners();
         Result wanted = LoadPlacement.place(measured.shards(), owners, measured.bySlot());
         this.result = isQuiet() ? new Result(owners, 0, wanted.before(), wanted.before(), List.of()) : wanted;
     }
 
-    private static int[] owners(Topology topology) {
-        int[] owners = new int[Topology.SLOTS];
-        Arrays.setAll(owners, topology::owner);
-        return owners;
-    }
-
     /** Whether the measured shards still have the same slots. */
     boolean isOf(Topology topology) {
-        return Arrays.equals(owners, owners(topology));
+        return Arrays.equals(owners, topology.owners());
     }
 
-    static LoadBalance measure(Topology topology, List<Source> sources, LoadMeter meter, int seconds)
-            throws IOException {
-        LoadBalance balance = new LoadBalance(topology, sources, meter.measure(sources, seconds), seconds);
+    static LoadBalance measure(ClusterReport report, NodeAccess nodes, int seconds) throws IOException {
+        LoadMeter meter = new LoadMeter(nodes);
+        List<Source> sources = ShownLoad.sources(report);
+        LoadBalance balance = new LoadBalance(report.topology(), sources, meter.measure(sources, seconds), seconds);
         for (Stuck stuck : balance.result.stuck()) {
             HotKey key = stuck.reason() == Reason.ONE_SLOT
                     ? meter.hottestKey(sources.get(stuck.shard()).primary(), stuck.slot())
@@ -126,10 +124,10 @@ final class LoadBalance {
     List<Object> data() {
         List<Object> shards = new ArrayList<>();
         for (int i = 0; i < sources.size(); i++) {
-            Map<String, Object> data = new LinkedHashMap<>();
-            data.put("shard", id(i));
-            data.put("operationsPerSecond", Math.round(result.before()[i]));
-            data.put("operationsPerSecondAfter", Math.round(result.after()[i]));
+            Json data = new Json()
+                    .put("shard", id(i))
+                    .put("operationsPerSecond", Math.round(result.before()[i]))
+                    .put("operationsPerSecondAfter", Math.round(result.after()[i]));
             for (Stuck stuck : result.stuck()) {
                 if (stuck.shard() == i) {
                     data.put("stuck", stuck.reason().name());

@@ -1,29 +1,77 @@
 package dev.torc.app.cluster;
 
 import dev.torc.coordination.CoordinationSettings;
+import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.terminal.Terminal;
 import java.io.IOException;
-import picocli.CommandLine.Mixin;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The command-line options for a cluster's managers and how to reach them. */
+/**
+ * The command-line options for a cluster: its managers, and how to reach them and its nodes. Passwords themselves
+ * cannot be options, since all users of the machine see a process's arguments.
+ */
 final class ManagerAccess {
+    static final String DEFAULT_NAME = "torc";
+
+    /** Position of these options in the help: behind a command's own, before those of {@link Terminal}. */
+    private static final int ORDER = Terminal.ORDER - 1;
+
     private static final String OF_TRY = "127.0.0.1:17000,127.0.0.1:17001,127.0.0.1:17002";
 
     @Option(
             names = "--managers",
-            order = ClusterAccess.ORDER,
+            order = ORDER,
             paramLabel = "LIST",
             defaultValue = "${env:TORC_MANAGERS:-" + OF_TRY + "}",
             description =
                     "of the cluster, host1:2181,host2:2181; also from TORC_MANAGERS (default: those of torc cluster try)")
     private String managers = OF_TRY;
 
-    @Mixin
-    private ClusterAccess access = new ClusterAccess();
+    @Option(
+            names = "--cluster-name",
+            order = ORDER,
+            paramLabel = "NAME",
+            description = "of the cluster (default: ${DEFAULT-VALUE})")
+    private String cluster = DEFAULT_NAME;
 
-    ManagerAccess() {}
+    @Option(
+            names = "--password-file",
+            order = ORDER,
+            paramLabel = "FILE",
+            description = "its first line is the nodes' setting cluster-password")
+    private @Nullable Path passwordFile;
+
+    @Option(
+            names = "--node-user",
+            order = ORDER,
+            paramLabel = "NAME",
+            description = "who logs in at the nodes, for their keys and figures (default: the default user)")
+    private @Nullable String nodeUser;
+
+    @Option(
+            names = "--node-password-file",
+            order = ORDER,
+            paramLabel = "FILE",
+            description = "its first line is the nodes' setting requirepass, or the password of --node-user")
+    private @Nullable Path nodePasswordFile;
+
+    @Option(
+            names = "--tls-keys",
+            order = ORDER,
+            paramLabel = "FILE",
+            description = "PEM file with a certificate and its key, where the managers want one")
+    private @Nullable Path tlsKeys;
+
+    @Option(
+            names = "--tls-trusted",
+            order = ORDER,
+            paramLabel = "FILE",
+            description = "PEM file with the certificates to know managers and nodes by")
+    private @Nullable Path tlsTrusted;
 
     /** Returns an observer of the cluster that {@code torc cluster try} has started. */
     static ClusterObserver observe(TryPlan plan) throws IOException {
@@ -32,11 +80,17 @@ final class ManagerAccess {
 
     /** Returns how to reach the cluster's nodes. */
     NodeAccess nodes() throws IOException {
-        return access.nodes();
+        String password = NodeAccess.firstLine(nodePasswordFile);
+        TlsFiles files = tls();
+        return new NodeAccess(password, files == null ? null : files.context().getSocketFactory(), nodeUser);
     }
 
     String cluster() {
-        return access.cluster();
+        return cluster;
+    }
+
+    private @Nullable TlsFiles tls() throws IOException {
+        return TlsFiles.ofOptions("--", tlsKeys, tlsTrusted);
     }
 
     /**
@@ -46,7 +100,8 @@ final class ManagerAccess {
      * @throws IOException if a password file cannot be read
      */
     ClusterObserver observe() throws IOException {
-        return new ClusterObserver(settings(), access.nodePassword());
+        // The observer logs in as the nodes' default user.
+        return new ClusterObserver(settings(), nodeUser == null ? NodeAccess.firstLine(nodePasswordFile) : null);
     }
 
     /**
@@ -58,9 +113,9 @@ final class ManagerAccess {
     CoordinationSettings settings() throws IOException {
         return new CoordinationSettings(
                 managers,
-                access.cluster(),
-                access.password(),
-                access.tls(),
+                cluster,
+                NodeAccess.firstLine(passwordFile),
+                tls(),
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
     }
 }

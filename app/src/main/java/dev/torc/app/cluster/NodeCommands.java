@@ -6,12 +6,9 @@ import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.terminal.Terminal;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
-import dev.torc.topology.Topology;
 import dev.torc.topology.operator.Draining;
 import dev.torc.topology.operator.Resizing.Growth;
 import java.io.IOException;
-import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -22,23 +19,19 @@ import picocli.CommandLine.Parameters;
 final class NodeCommands {
     private NodeCommands() {}
 
-    private static void change(ClusterObserver observer, UnaryOperator<Topology> step) throws IOException {
-        observer.change(report -> new Growth(step.apply(report.topology()), List.of()));
-    }
-
     /** Takes a node out of its shard and waits until that is done. */
     static int drain(ClusterObserver observer, ClusterReport report, Terminal terminal, Node node) throws IOException {
         if (!report.topology().drained().contains(node.id())) {
-            change(observer, topology -> Draining.drain(topology, node.id()));
+            observer.change(now -> new Growth(Draining.drain(now.topology(), node.id())));
         }
         return awaitDrained(observer, terminal, node);
     }
 
     private static int awaitDrained(ClusterObserver observer, Terminal terminal, Node node) throws IOException {
-        String address = ClusterText.address(node);
+        String address = node.address();
         new Waiting(observer, terminal, "torc cluster drain --undo " + address + " ends it.")
                 .until(report -> report.topology().shardOf(node.id()) == null, report -> state(report, node));
-        terminal.out().println(address + " is in no shard any more: its process can be stopped.");
+        terminal.println(address + " is in no shard any more: its process can be stopped.");
         return ExitCode.OK;
     }
 
@@ -52,7 +45,7 @@ final class NodeCommands {
         }
         String missing = report.members(shard).stream()
                 .filter(other -> !other.id().equals(node.id()) && report.state(other) == NodeState.DOWN)
-                .map(ClusterText::address)
+                .map(Node::address)
                 .collect(Collectors.joining(", "));
         return shard.id()
                 + (missing.isEmpty()
@@ -77,8 +70,8 @@ final class NodeCommands {
             if (!isUndone) {
                 return drain(observer, report, terminal, wanted);
             }
-            change(observer, topology -> Draining.use(topology, wanted.id()));
-            terminal.out().println(ClusterText.address(wanted) + " is used again.");
+            observer.change(now -> new Growth(Draining.use(now.topology(), wanted.id())));
+            terminal.println(wanted.address() + " is used again.");
             return ExitCode.OK;
         }
     }
@@ -99,7 +92,7 @@ final class NodeCommands {
             Node leaving = ClusterText.node(report, old);
             Node coming = ClusterText.node(report, next);
             if (!report.topology().drained().contains(leaving.id())) {
-                change(observer, topology -> Draining.replace(topology, leaving.id(), coming.id()));
+                observer.change(now -> new Growth(Draining.replace(now.topology(), leaving.id(), coming.id())));
             }
             return awaitDrained(observer, terminal, leaving);
         }

@@ -4,12 +4,11 @@ import dev.torc.app.logging.Logging;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TreePassword;
 import dev.torc.nodes.NodeAccess;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -26,18 +25,15 @@ import picocli.CommandLine.Option;
             "2. Restart managers and nodes with the new one, one after the other.",
             "3. torc cluster password --password-file NEW                only the new one works"
         })
-final class PasswordCommand implements Callable<Integer> {
+final class PasswordCommand extends TerminalCommand {
     @Option(names = "--next", paramLabel = "FILE", description = "its first line is to work too, from now on")
     private @Nullable Path next;
 
     @Mixin
     private ManagerAccess access = new ManagerAccess();
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() {
         Logging.setLevel("nothing"); // the command's own messages report problems
         try {
             CoordinationSettings settings = access.settings();
@@ -51,8 +47,7 @@ final class PasswordCommand implements Callable<Integer> {
                 passwords.add(added);
             }
             TreePassword.set(settings, passwords);
-            terminal.out().println(added == null ? "Only this password works now." : "Both passwords work now.");
-            terminal.out().flush();
+            terminal.println(added == null ? "Only this password works now." : "Both passwords work now.");
             return CommandLine.ExitCode.OK;
         } catch (IOException | IllegalArgumentException e) {
             terminal.fail(String.valueOf(e.getMessage()));

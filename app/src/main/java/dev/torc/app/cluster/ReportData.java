@@ -1,44 +1,34 @@
 package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
+import dev.torc.terminal.Json;
 import dev.torc.topology.Node;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Size;
 import dev.torc.topology.Topology.SlotRange;
 import dev.torc.topology.placement.Separation;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Converts a cluster's state to what {@code --json} prints. Fields may be added, but never renamed or removed. */
-final class ReportData {
-    private final ClusterReport report;
-
-    private final ShownLoad load;
-
+record ReportData(ClusterReport report, ShownLoad load) {
     ReportData(ClusterReport report) {
         this(report, new ShownLoad(List.of()));
     }
 
-    ReportData(ClusterReport report, ShownLoad load) {
-        this.report = report;
-        this.load = load;
-    }
-
-    Map<String, Object> status(String cluster) {
-        Map<String, Object> data = new LinkedHashMap<>();
-        data.put("cluster", cluster);
-        data.put("formed", report.topology().isFormed());
-        data.put("served", report.isServed());
-        data.put("complete", report.isComplete());
-        data.put("epoch", report.topology().epoch());
-        data.put("missingManagers", List.<Object>copyOf(report.missingManagers()));
-        data.put("shards", shards());
-        data.put("slotsToMove", new SlotsToMove(report.topology()).count());
-        data.put("spares", report.spares().stream().map(this::node).toList());
+    Json status(String cluster) {
+        Json data = new Json()
+                .put("cluster", cluster)
+                .put("formed", report.topology().isFormed())
+                .put("served", report.isServed())
+                .put("complete", report.isComplete())
+                .put("epoch", report.topology().epoch())
+                .put("missingManagers", report.missingManagers())
+                .put("shards", shards())
+                .put("slotsToMove", new SlotsToMove(report.topology()).count())
+                .put("spares", report.spares().stream().map(this::node).toList());
         Size size = report.size();
         if (size != null && size.isWanted()) {
             data.put("resizingTo", new TreeMap<>(Map.of("shards", size.shards(), "replicas", size.replicas())));
@@ -46,61 +36,54 @@ final class ReportData {
         return data;
     }
 
-    List<Object> shards() {
-        List<Object> shards = new ArrayList<>();
-        for (Shard shard : report.topology().shards()) {
-            Map<String, Object> data = new LinkedHashMap<>();
-            data.put("id", shard.id());
-            data.put("state", report.state(shard).name());
-            data.put("epoch", shard.epoch());
-            data.put("weight", shard.weight());
-            data.put("slots", slots(shard));
-            data.put("nodes", report.members(shard).stream().map(this::node).toList());
-            data.put(
-                    "sharesMachine",
-                    !Separation.crowded(shard, report.topology(), report.places())
-                            .isEmpty());
-            load.addTo(data, shard);
-            if (report.requests().containsKey(shard.id())) {
-                data.put("request", report.requests().get(shard.id()).kind().name());
-            }
-            if (report.state(shard) == ClusterReport.ShardState.REVIEW) {
-                data.put("lostBytes", report.lostBytes(shard));
-            }
-            shards.add(data);
+    List<Json> shards() {
+        return report.topology().shards().stream().map(this::shard).toList();
+    }
+
+    private Json shard(Shard shard) {
+        Json data = new Json()
+                .put("id", shard.id())
+                .put("state", report.state(shard).name())
+                .put("epoch", shard.epoch())
+                .put("weight", shard.weight())
+                .put("slots", ranges(report.topology().slots(shard.id())))
+                .put("nodes", report.members(shard).stream().map(this::node).toList())
+                .put(
+                        "sharesMachine",
+                        !Separation.crowded(shard, report.topology(), report.places())
+                                .isEmpty());
+        load.addTo(data, shard);
+        if (report.requests().containsKey(shard.id())) {
+            data.put("request", report.requests().get(shard.id()).kind().name());
         }
-        return shards;
+        if (report.state(shard) == ClusterReport.ShardState.REVIEW) {
+            data.put("lostBytes", report.lostBytes(shard));
+        }
+        return data;
     }
 
-    List<Object> nodes() {
-        List<Object> nodes = new ArrayList<>();
-        report.topology().shards().forEach(shard -> report.members(shard).forEach(node -> nodes.add(node(node))));
-        report.spares().forEach(node -> nodes.add(node(node)));
-        return nodes;
+    List<Json> nodes() {
+        return report.nodes().stream().map(this::node).toList();
     }
 
-    private Map<String, Object> node(Node node) {
-        Map<String, Object> data = new LinkedHashMap<>();
-        data.put("id", node.id());
-        data.put("state", report.state(node).name());
+    private Json node(Node node) {
         Shard shard = report.topology().shardOf(node.id());
-        data.put("shard", shard == null ? "" : shard.id());
-        data.put("host", node.host());
-        data.put("port", node.port());
-        data.put("tlsPort", node.tlsPort());
-        data.put("zone", node.zone());
-        data.put("machine", report.places().of(node).machine());
-        data.put("drained", report.topology().drained().contains(node.id()));
+        Json data = new Json()
+                .put("id", node.id())
+                .put("state", report.state(node).name())
+                .put("shard", shard == null ? "" : shard.id())
+                .put("host", node.host())
+                .put("port", node.port())
+                .put("tlsPort", node.tlsPort())
+                .put("zone", node.zone())
+                .put("machine", report.places().of(node).machine())
+                .put("drained", report.topology().drained().contains(node.id()));
         Pulse pulse = report.pulses().get(node.id());
         if (pulse != null) {
             data.put("journalEpoch", pulse.journalEpoch());
             data.put("offset", pulse.offset());
         }
         return data;
-    }
-
-    private List<Object> slots(Shard shard) {
-        return ranges(report.topology().slots(shard.id()));
     }
 
     static List<Object> ranges(List<SlotRange> slots) {

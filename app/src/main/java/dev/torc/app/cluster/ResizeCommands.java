@@ -2,7 +2,6 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
-import dev.torc.nodes.LoadMeter;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import dev.torc.topology.Node;
@@ -14,9 +13,7 @@ import dev.torc.topology.operator.Resizing;
 import dev.torc.topology.operator.Resizing.Growth;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -69,13 +66,11 @@ final class ResizeCommands {
             Topology next =
                     goesOn ? report.topology() : wanted(observer, report).topology();
             if (!goesOn && !isDryRun) {
-                next = observer.change(now -> wantedNow(observer, now));
+                next = observer.change(now -> wanted(observer, now));
             }
             PrintWriter out = terminal.out();
             if (json) {
-                Map<String, Object> data = new LinkedHashMap<>();
-                data.put("dryRun", isDryRun);
-                data.put("underWay", goesOn);
+                Json data = new Json().put("dryRun", isDryRun).put("underWay", goesOn);
                 addReasons(data);
                 data.put("moves", new SlotsToMove(next).data());
                 out.println(Json.indented(data));
@@ -106,14 +101,6 @@ final class ResizeCommands {
             return ExitCode.OK;
         }
 
-        private Growth wantedNow(ClusterObserver observer, ClusterReport report) {
-            try {
-                return wanted(observer, report);
-            } catch (IOException e) {
-                throw new IllegalArgumentException(e.getMessage(), e);
-            }
-        }
-
         /** Whether an earlier call with the same request is still being carried out. */
         abstract boolean isUnderWay(ClusterReport report);
 
@@ -125,11 +112,7 @@ final class ResizeCommands {
         }
 
         /** Adds the reasons for a change of slots to the JSON output. */
-        void addReasons(Map<String, Object> data) {}
-
-        static Growth only(Topology next) {
-            return new Growth(next, List.of());
-        }
+        void addReasons(Json data) {}
     }
 
     @Command(
@@ -229,11 +212,11 @@ final class ResizeCommands {
         Growth wanted(ClusterObserver observer, ClusterReport report) throws IOException {
             Topology topology = report.topology();
             if (isStopped) {
-                return only(Resizing.stop(topology));
+                return new Growth(Resizing.stop(topology));
             }
             return switch (by) {
-                case "slots" -> only(Resizing.rebalance(topology, maxRate()));
-                case "load" -> only(byLoad(report).wanted(topology, maxRate()));
+                case "slots" -> new Growth(Resizing.rebalance(topology, maxRate()));
+                case "load" -> new Growth(byLoad(report).wanted(topology, maxRate()));
                 default -> throw new IOException("--by " + by + " (expected: slots or load)");
             };
         }
@@ -245,8 +228,7 @@ final class ResizeCommands {
                 if (seconds < 1 || seconds > 600) {
                     throw new IOException("--measure " + seconds + " (expected: 1 to 600 seconds)");
                 }
-                known = LoadBalance.measure(
-                        report.topology(), ShownLoad.sources(report), new LoadMeter(access.nodes()), seconds);
+                known = LoadBalance.measure(report, access.nodes(), seconds);
                 balance = known;
             }
             return known;
@@ -258,7 +240,7 @@ final class ResizeCommands {
         }
 
         @Override
-        void addReasons(Map<String, Object> data) {
+        void addReasons(Json data) {
             if (balance != null) {
                 data.put("load", balance.data());
             }
@@ -286,7 +268,7 @@ final class ResizeCommands {
 
         @Override
         Growth wanted(ClusterObserver observer, ClusterReport report) throws IOException {
-            return only(Resizing.weigh(report.topology(), shard, weight, maxRate()));
+            return new Growth(Resizing.weigh(report.topology(), shard, weight, maxRate()));
         }
     }
 
@@ -310,7 +292,7 @@ final class ResizeCommands {
                 return super.run(observer, report);
             }
             if (what.startsWith("shard-")) {
-                ClusterText.shard(report, what); // fails with a list of the shards if there is no such one
+                Resizing.find(report.topology(), what); // fails with a list of the shards if there is no such one
             }
             return NodeCommands.drain(observer, report, terminal, ClusterText.node(report, what));
         }
@@ -323,7 +305,7 @@ final class ResizeCommands {
 
         @Override
         Growth wanted(ClusterObserver observer, ClusterReport report) throws IOException {
-            return only(Resizing.remove(report.topology(), what, maxRate()));
+            return new Growth(Resizing.remove(report.topology(), what, maxRate()));
         }
     }
 }

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
             "--restart always for Docker. Clients see redirects only, where shards have replicas."
         })
 final class RestartCommand extends ClusterCommand.Looking {
-    private static final long FAILOVER_NS = TimeUnit.SECONDS.toNanos(20);
     private static final String SKIPPED = " was skipped (a spare of the new version takes no commands until it knows"
             + " the cluster's users; if it needs a restart, end its process), ";
 
@@ -66,13 +65,12 @@ final class RestartCommand extends ClusterCommand.Looking {
                 outcome = restart(observer, node) ? " was restarted, " : SKIPPED;
             } catch (IOException e) {
                 throw new IOException(
-                        ClusterText.address(node) + ": " + e.getMessage() + ". Then go on: torc cluster restart "
-                                + left.stream().map(ClusterText::address).collect(Collectors.joining(" ")),
+                        node.address() + ": " + e.getMessage() + ". Then go on: torc cluster restart "
+                                + left.stream().map(Node::address).collect(Collectors.joining(" ")),
                         e);
             }
             left.removeFirst();
-            terminal.out().println(ClusterText.address(node) + outcome + (all - left.size()) + " of " + all);
-            terminal.out().flush();
+            terminal.println(node.address() + outcome + (all - left.size()) + " of " + all);
         }
         return ExitCode.OK;
     }
@@ -112,16 +110,14 @@ final class RestartCommand extends ClusterCommand.Looking {
         }
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(patience);
         Waiting waiting = new Waiting(
-                observer,
-                terminal,
-                "Only nodes that were restarted already, and " + ClusterText.address(node) + ", are new.");
+                observer, terminal, "Only nodes that were restarted already, and " + node.address() + ", are new.");
         boolean[] late = new boolean[1];
         waiting.until(
                 report -> {
                     late[0] = System.nanoTime() - deadline >= 0;
                     return late[0] || isBack(report, node, start);
                 },
-                report -> ClusterText.address(node) + " restarts");
+                report -> node.address() + " restarts");
         if (late[0]) {
             throw new IOException("it is not in sync after " + patience
                     + " s. Is there a supervisor that starts it again? See its log, and torc cluster status");
@@ -145,18 +141,16 @@ final class RestartCommand extends ClusterCommand.Looking {
             new Waiting(observer, terminal, "Only nodes that were restarted already are new.")
                     .until(
                             _ -> System.nanoTime() - deadline >= 0 || !observer.isCold(replica),
-                            _ -> ClusterText.address(replica) + " warms up");
+                            _ -> replica.address() + " warms up");
             if (System.nanoTime() - deadline >= 0 && observer.isCold(replica)) {
-                terminal.out()
-                        .println(ClusterText.address(replica) + " is not warm after " + patience
-                                + " s. The restart goes on, and its first requests may be slow.");
-                terminal.out().flush();
+                terminal.println(replica.address() + " is not warm after " + patience
+                        + " s. The restart goes on, and its first requests may be slow.");
             }
         }
     }
 
     private void handOver(ClusterObserver observer, ClusterReport report, Shard shard) throws IOException {
-        if (!HandOverCommand.hasReplica(report, shard)) {
+        if (report.inSync(shard).isEmpty()) {
             if (!interrupts) {
                 throw new IOException(shard.id() + " has no replica in sync to hand over to. Start one, or add"
                         + " --interrupt-service");
@@ -164,8 +158,7 @@ final class RestartCommand extends ClusterCommand.Looking {
             return;
         }
         awaitWarm(observer, report.members(shard));
-        observer.request(shard.id(), new Request(Request.Kind.FAILOVER, ""));
-        observer.awaitRequest(shard.id(), FAILOVER_NS);
+        observer.carryOut(shard.id(), new Request(Request.Kind.FAILOVER, ""));
         Shard after = observer.look().shard(shard.id());
         if (after != null && after.primary().equals(shard.primary())) {
             throw new IOException("it did not hand over: see torc cluster status");

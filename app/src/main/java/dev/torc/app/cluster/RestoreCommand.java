@@ -41,10 +41,9 @@ final class RestoreCommand extends ClusterCommand.Looking {
                 .map(shard -> report.members(shard).getFirst())
                 .toList();
         Restore.Result result = restore.into(Cluster.of(access.nodes(), primaries), options);
-        terminal.out()
-                .println(ClusterText.count(result.keys(), "key") + " written, of " + restore.title()
-                        + (result.expired() == 0 ? "" : "; " + result.expired() + " had expired"));
-        result.remarks().forEach(terminal.out()::println);
+        terminal.println(ClusterText.count(result.keys(), "key") + " written, of " + restore.title()
+                + (result.expired() == 0 ? "" : "; " + result.expired() + " had expired"));
+        result.remarks().forEach(terminal::println);
         return result.isWhole() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 }

@@ -5,27 +5,21 @@ import dev.torc.nodes.LoadMeter;
 import dev.torc.nodes.LoadMeter.Reading;
 import dev.torc.nodes.LoadMeter.Source;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
-import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
+import dev.torc.topology.Topology;
 import dev.torc.topology.load.Outlier;
 import dev.torc.topology.load.ShardLoad;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The current load and data size of each shard, and which shards stand out. */
-final class ShownLoad {
-    private final List<Reading> readings;
-
-    ShownLoad(List<Reading> readings) {
-        this.readings = readings;
-    }
-
+record ShownLoad(List<Reading> readings) {
     /** Measures the load of all shards whose primary is known to answer. */
     static ShownLoad of(ClusterReport report, NodeAccess nodes) throws IOException {
         return new ShownLoad(new LoadMeter(nodes)
@@ -37,12 +31,10 @@ final class ShownLoad {
 
     /** Returns each shard with its primary, in the topology's order. */
     static List<Source> sources(ClusterReport report) {
-        List<Source> sources = new ArrayList<>();
-        for (Shard shard : report.topology().shards()) {
-            List<Node> members = report.members(shard);
-            sources.add(new Source(shard, members.getFirst()));
-        }
-        return sources;
+        Topology topology = report.topology();
+        return topology.shards().stream()
+                .map(shard -> new Source(shard, topology.primary(shard)))
+                .toList();
     }
 
     private @Nullable ShardLoad load(Shard shard) {
@@ -54,13 +46,8 @@ final class ShownLoad {
     }
 
     private List<Outlier> outliers() {
-        List<ShardLoad> loads = new ArrayList<>();
-        readings.forEach(reading -> {
-            if (reading.load() != null) {
-                loads.add(reading.load());
-            }
-        });
-        return Outlier.among(loads);
+        return Outlier.among(
+                readings.stream().map(Reading::load).filter(Objects::nonNull).toList());
     }
 
     String operations(Shard shard) {
@@ -109,20 +96,20 @@ final class ShownLoad {
     }
 
     /** Adds the load of one shard to the JSON output. */
-    void addTo(Map<String, Object> data, Shard shard) {
+    void addTo(Json data, Shard shard) {
         ShardLoad load = load(shard);
         if (load != null) {
-            Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("operationsPerSecond", Math.round(load.operations()));
-            fields.put("usedBytes", load.usedBytes());
-            fields.put("maxBytes", load.maxBytes());
-            fields.put(
-                    "standsOut",
-                    outliers().stream()
-                            .filter(outlier -> outlier.load().equals(load))
-                            .map(outlier -> outlier.kind().name())
-                            .toList());
-            data.put("load", fields);
+            List<String> standsOut = outliers().stream()
+                    .filter(outlier -> outlier.load().equals(load))
+                    .map(outlier -> outlier.kind().name())
+                    .toList();
+            data.put(
+                    "load",
+                    new Json()
+                            .put("operationsPerSecond", Math.round(load.operations()))
+                            .put("usedBytes", load.usedBytes())
+                            .put("maxBytes", load.maxBytes())
+                            .put("standsOut", standsOut));
         }
     }
 }

@@ -95,7 +95,7 @@ final class SizeCommand extends ClusterCommand.Looking {
             out.println("Done.");
         } else {
             out.println("Done. These nodes are in no shard, and can be stopped: "
-                    + after.spares().stream().map(ClusterText::address).collect(Collectors.joining(", ")));
+                    + after.spares().stream().map(Node::address).collect(Collectors.joining(", ")));
         }
         return ExitCode.OK;
     }
@@ -134,7 +134,7 @@ final class SizeCommand extends ClusterCommand.Looking {
         }
         Optional<Node> unnumbered = unnumbered(report, size);
         if (unnumbered.isPresent()) {
-            throw new IOException(ClusterText.address(unnumbered.get()) + " has no number, so nothing was changed"
+            throw new IOException(unnumbered.get().address() + " has no number, so nothing was changed"
                     + " (expected with --keep-nodes: the setting cluster-node-number on every node)");
         }
     }

@@ -58,7 +58,7 @@ final class SizeText {
                 .flatMap(shard -> topology.members(shard).stream())
                 .filter(node -> report.state(node) == NodeState.DOWN)
                 .findFirst()
-                .ifPresent(node -> parts.add(ClusterText.address(node) + " does not answer"));
+                .ifPresent(node -> parts.add(node.address() + " does not answer"));
         return parts.isEmpty() ? "nothing" : String.join(", ", parts);
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.app.cluster;
 
+import dev.torc.terminal.Json;
 import dev.torc.terminal.TextTable;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
@@ -36,13 +37,7 @@ final class SlotsToMove {
     }
 
     int count() {
-        return slots.values().stream().mapToInt(SlotsToMove::count).sum();
-    }
-
-    private static int count(List<SlotRange> ranges) {
-        return ranges.stream()
-                .mapToInt(range -> range.last() - range.first() + 1)
-                .sum();
+        return slots.values().stream().mapToInt(SlotRange::count).sum();
     }
 
     private String id(int shard) {
@@ -51,20 +46,18 @@ final class SlotsToMove {
 
     List<String> lines() {
         TextTable table = TextTable.ofWords().row("from", "to", "slots");
-        slots.forEach((pair, ranges) -> table.row(id(pair.from), id(pair.to), Integer.toString(count(ranges))));
+        slots.forEach(
+                (pair, ranges) -> table.row(id(pair.from), id(pair.to), Integer.toString(SlotRange.count(ranges))));
         return slots.isEmpty() ? List.of("No slot has to move.") : table.lines();
     }
 
     List<Object> data() {
         List<Object> moves = new ArrayList<>();
-        slots.forEach((pair, ranges) -> {
-            Map<String, Object> move = new LinkedHashMap<>();
-            move.put("from", id(pair.from));
-            move.put("to", id(pair.to));
-            move.put("count", count(ranges));
-            move.put("slots", ReportData.ranges(ranges));
-            moves.add(move);
-        });
+        slots.forEach((pair, ranges) -> moves.add(new Json()
+                .put("from", id(pair.from))
+                .put("to", id(pair.to))
+                .put("count", SlotRange.count(ranges))
+                .put("slots", ReportData.ranges(ranges))));
         return moves;
     }
 }

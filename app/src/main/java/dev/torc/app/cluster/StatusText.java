@@ -20,17 +20,7 @@ import java.util.List;
 /**
  * Formats a cluster's state for people: first whether all is well, then each shard, then what the operator has to do.
  */
-final class StatusText {
-    private final ClusterReport report;
-    private final String cluster;
-    private final ShownLoad load;
-
-    StatusText(ClusterReport report, String cluster, ShownLoad load) {
-        this.report = report;
-        this.cluster = cluster;
-        this.load = load;
-    }
-
+record StatusText(ClusterReport report, String cluster, ShownLoad load) {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (!report.topology().isFormed()) {
@@ -39,14 +29,13 @@ final class StatusText {
                     + " Start more: torc server --cluster-managers ... --cluster-name " + cluster);
             for (Node node : report.topology().nodes()) {
                 if (report.state(node) == NodeState.DOWN) {
-                    lines.add(ClusterText.address(node) + " does not answer. The managers' log says why, if it runs.");
+                    lines.add(node.address() + " does not answer. The managers' log says why, if it runs.");
                 }
             }
             return lines;
         }
         long waiting = report.topology().shards().stream()
-                .filter(shard ->
-                        report.state(shard) == ShardState.FAILING_OVER || report.state(shard) == ShardState.REVIEW)
+                .filter(shard -> !report.state(shard).hasPrimary())
                 .count();
         lines.add("Cluster " + cluster + ": "
                 + ClusterText.count(report.topology().shards().size(), "shard") + ", "
@@ -57,16 +46,12 @@ final class StatusText {
         TextTable table = TextTable.ofWords()
                 .row("shard", "state", "slots", "primary", "replicas in sync", "epoch", "ops/s", "memory");
         for (Shard shard : report.topology().shards()) {
-            List<Node> members = report.members(shard);
-            long inSync = members.stream()
-                    .filter(node -> report.state(node) == NodeState.REPLICA)
-                    .count();
             table.row(
                     shard.id(),
                     ClusterText.of(report.state(shard)),
                     Integer.toString(ClusterText.slotCount(report.topology(), shard.id())),
-                    ClusterText.address(members.getFirst()),
-                    inSync + " of " + shard.replicas().size(),
+                    report.topology().primary(shard).address(),
+                    report.inSync(shard).size() + " of " + shard.replicas().size(),
                     Long.toString(shard.epoch()),
                     load.operations(shard),
                     load.memory(shard));
@@ -148,8 +133,7 @@ final class StatusText {
                             + " NEEDS A DECISION. No running node is known to have its newest data, so its slots are not served.");
             for (Node node : report.members(shard)) {
                 if (report.state(node) == NodeState.DOWN) {
-                    lines.add("  " + ClusterText.address(node)
-                            + " does not answer. Start it, and the shard goes on by itself.");
+                    lines.add("  " + node.address() + " does not answer. Start it, and the shard goes on by itself.");
                 }
             }
             long lost = report.lostBytes(shard);
@@ -171,7 +155,7 @@ final class StatusText {
                 NodeState state = report.state(node);
                 if (state == NodeState.DOWN || state == NodeState.ISOLATED) {
                     lines.add("");
-                    lines.add(shard.id() + ": " + ClusterText.address(node)
+                    lines.add(shard.id() + ": " + node.address()
                             + (state == NodeState.DOWN
                                     ? " does not answer. Start it; a spare takes its place after " + replacement(shard)
                                             + ", if there is one."
@@ -183,7 +167,7 @@ final class StatusText {
             Pulse pulse = report.pulses().get(node.id());
             if (pulse != null && pulse.health().isLoading()) {
                 lines.add("");
-                lines.add(shard.id() + ": " + ClusterText.address(node) + " loads its data ("
+                lines.add(shard.id() + ": " + node.address() + " loads its data ("
                         + pulse.health().loadedPercent() + " %). "
                         + (report.state(shard) == ShardState.FAILING_OVER
                                 ? "The shard may wait for it, as it may have the newest data: torc cluster continue "

@@ -5,20 +5,18 @@ import dev.torc.app.process.Signals;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.terminal.Screen;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code torc cluster try}: runs a whole cluster on this machine until Ctrl-C. */
@@ -34,7 +32,7 @@ import picocli.CommandLine.Option;
             "With --processes, kill -9 any of them, or try torc cluster restart: writes go on within seconds, and each",
             "process is started again.",
         })
-final class TryCommand implements Callable<Integer> {
+final class TryCommand extends TerminalCommand {
     private static final int DEFAULT_PORT = 7000;
     private static final int PORT_MAX = 65_535;
     private static final int NODES_MAX = 60;
@@ -72,58 +70,39 @@ final class TryCommand implements Callable<Integer> {
     @Option(names = "--processes", description = "a process for each node and manager, to be killed and watched")
     private boolean processes;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     private final Queue<String> news = new ConcurrentLinkedQueue<>();
 
     @Override
-    public Integer call() throws InterruptedException {
-        checkAtLeast("--shards", shards, 1);
-        checkAtLeast("--replicas", replicas, 0);
-        checkAtLeast("--spares", spares, 0);
+    protected int work() throws IOException, InterruptedException {
+        requireAtLeast("--shards", shards, 1);
+        requireAtLeast("--replicas", replicas, 0);
+        requireAtLeast("--spares", spares, 0);
         if ((long) shards * (1L + replicas) + spares > NODES_MAX) {
             throw terminal.wrongOption("--shards " + shards + " --replicas " + replicas + " --spares " + spares
                     + " (expected: at most " + NODES_MAX + " nodes)");
         }
         long startNs = System.nanoTime();
-        CountDownLatch end = new CountDownLatch(1);
-        Signals.on("INT", end::countDown);
-        Signals.on("TERM", end::countDown);
-        // stops the cluster when the terminal is closed, since nobody could stop it later
-        Signals.on("HUP", end::countDown);
+        // HUP stops the cluster when the terminal is closed, since nobody could stop it later.
+        CountDownLatch end = Signals.latch("INT", "TERM", "HUP");
         Path kept = directory;
-        try {
-            Path used = kept == null ? Files.createTempDirectory("torc-cluster-") : Files.createDirectories(kept);
-            TryPlan plan = TryPlan.of(shards, replicas, spares, port, used.toAbsolutePath());
-            if (port < 1 || plan.lastPort() > PORT_MAX) {
-                throw terminal.wrongOption(
-                        "--port " + port + " (expected: 1 to " + (PORT_MAX - plan.lastPort() + port) + ")");
-            }
-            Logging.toFile(used.resolve("torc.log"));
-            terminal.out()
-                    .println("Starting " + TryPlan.MANAGERS + " managers and " + ClusterText.count(plan.nodes(), "node")
-                            + ". Data and logs: " + used);
-            terminal.out().flush();
-            try (TryCluster cluster = TryCluster.start(plan, processes, news::add);
-                    ClusterObserver observer = ManagerAccess.observe(plan)) {
-                show(plan, cluster, observer, startNs, end);
-            } finally {
-                if (kept == null) {
-                    TryPlan.delete(used);
-                }
-            }
-            return ExitCode.OK;
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
+        Path used = kept == null ? Files.createTempDirectory("torc-cluster-") : Files.createDirectories(kept);
+        TryPlan plan = TryPlan.of(shards, replicas, spares, port, used.toAbsolutePath());
+        if (port < 1 || plan.lastPort() > PORT_MAX) {
+            throw terminal.wrongOption(
+                    "--port " + port + " (expected: 1 to " + (PORT_MAX - plan.lastPort() + port) + ")");
         }
-    }
-
-    private void checkAtLeast(String option, int value, int least) {
-        if (value < least) {
-            throw terminal.wrongOption(option + " " + value + " (expected: " + least + " or more)");
+        Logging.toFile(used.resolve("torc.log"));
+        terminal.println("Starting " + TryPlan.MANAGERS + " managers and " + ClusterText.count(plan.nodes(), "node")
+                + ". Data and logs: " + used);
+        try (TryCluster cluster = TryCluster.start(plan, processes, news::add);
+                ClusterObserver observer = ManagerAccess.observe(plan)) {
+            show(plan, cluster, observer, startNs, end);
+        } finally {
+            if (kept == null) {
+                TryPlan.delete(used);
+            }
         }
+        return ExitCode.OK;
     }
 
     private void show(TryPlan plan, TryCluster cluster, ClusterObserver observer, long startNs, CountDownLatch end)

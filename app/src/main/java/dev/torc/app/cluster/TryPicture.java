@@ -40,7 +40,7 @@ final class TryPicture {
                     ClusterText.state(report, node),
                     shard == null ? "" : letter(topology, shard) + " " + shard.id(),
                     shard == null ? "" : Integer.toString(ClusterText.slotCount(topology, shard.id())),
-                    ClusterText.address(node),
+                    node.address(),
                     pid == 0 ? "-" : Long.toString(pid));
         }
         List<String> lines = new ArrayList<>(table.lines());
@@ -60,9 +60,7 @@ final class TryPicture {
         StringBuilder ring = new StringBuilder();
         for (int i = 0; i < RING_WIDTH; i++) {
             Shard shard = topology.shard(i * Topology.SLOTS / RING_WIDTH);
-            ClusterReport.ShardState state = report.state(shard);
-            boolean served = state != ClusterReport.ShardState.FAILING_OVER && state != ClusterReport.ShardState.REVIEW;
-            ring.append(served ? letter(topology, shard) : '.');
+            ring.append(report.state(shard).hasPrimary() ? letter(topology, shard) : '.');
         }
         return ring.toString();
     }

@@ -21,15 +21,11 @@ import java.util.stream.Stream;
  */
 public record TryPlan(int shards, int replicas, int nodes, int port, Path directory, List<String> settings) {
     static final int MANAGERS = 3;
-    static final String CLUSTER = ClusterAccess.DEFAULT_NAME;
+    static final String CLUSTER = ManagerAccess.DEFAULT_NAME;
     static final int MANAGER_DISTANCE = 10_000;
 
     /** Distance between the managers' ports for clients, for the leader and for elections. */
     private static final int KINDS_DISTANCE = 10;
-
-    TryPlan(int shards, int replicas, int nodes, int port, Path directory) {
-        this(shards, replicas, nodes, port, directory, List.of());
-    }
 
     /** @param spares number of nodes beyond those that shards and replicas need */
     public static TryPlan of(int shards, int replicas, int spares, int port, Path directory) throws IOException {
@@ -37,7 +33,7 @@ public record TryPlan(int shards, int replicas, int nodes, int port, Path direct
         while (Files.isDirectory(directory.resolve("node-" + (nodes + 1)))) {
             nodes++;
         }
-        return new TryPlan(shards, replicas, nodes, port, directory);
+        return new TryPlan(shards, replicas, nodes, port, directory, List.of());
     }
 
     /** Returns the same plan with further options for each node. */

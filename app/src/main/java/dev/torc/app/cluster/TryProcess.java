@@ -4,6 +4,7 @@ import dev.torc.app.logging.LogProvider;
 import dev.torc.app.logging.Logging;
 import dev.torc.app.process.Signals;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,14 +29,11 @@ final class TryProcess {
                 // Ctrl-C reaches all processes of a terminal, and the first one stops the others in order
                 "INT", () -> {});
         Signals.on("HUP", () -> {});
-        CountDownLatch end = new CountDownLatch(1);
-        Signals.on("TERM", end::countDown);
+        CountDownLatch end = Signals.latch("TERM");
         Thread.ofPlatform().name("parent").daemon().start(() -> {
             try {
-                System.in.skip(Long.MAX_VALUE);
-                while (System.in.read() >= 0) {
-                    // The input has no content. Only its end matters.
-                }
+                // The input has no content. Only its end matters.
+                System.in.transferTo(OutputStream.nullOutputStream());
             } catch (IOException e) {
                 LoggerFactory.getLogger(TryProcess.class).debug("The parent is gone", e);
             }

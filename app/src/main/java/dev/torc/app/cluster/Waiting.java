@@ -11,20 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Shows the managers' progress with a request until it is done. Ctrl-C ends only the display, not the request. */
-final class Waiting {
+/**
+ * Shows the managers' progress with a request until it is done. Ctrl-C ends only the display, not the request.
+ *
+ * @param howToStop sentence for a user who presses Ctrl-C
+ */
+record Waiting(ClusterObserver observer, Terminal terminal, String howToStop) {
     private static final long LOOK_MS = 250;
-
-    private final ClusterObserver observer;
-    private final Terminal terminal;
-    private final String howToStop;
-
-    /** @param howToStop sentence for a user who presses Ctrl-C */
-    Waiting(ClusterObserver observer, Terminal terminal, String howToStop) {
-        this.observer = observer;
-        this.terminal = terminal;
-        this.howToStop = howToStop;
-    }
 
     ClusterReport until(Predicate<ClusterReport> done, Function<ClusterReport, String> state) throws IOException {
         ProgressLine progress = terminal.progress();

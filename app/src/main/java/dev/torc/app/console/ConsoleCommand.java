@@ -6,13 +6,12 @@ import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
 import dev.torc.console.users.Trusted;
 import dev.torc.nodes.ServerOptions;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -31,7 +30,7 @@ import picocli.CommandLine.Option;
             "  torc console --server 10.0.0.1:6379,10.0.0.2:6379 --environment production --read-only",
             "docs/console.md has the API."
         })
-public final class ConsoleCommand implements Callable<Integer> {
+public final class ConsoleCommand extends TerminalCommand {
     @Option(names = "--port", paramLabel = "N", description = "of the page; 0: a free one (default: ${DEFAULT-VALUE})")
     private int port = 8080;
 
@@ -70,26 +69,15 @@ public final class ConsoleCommand implements Callable<Integer> {
     @Mixin
     private ServerOptions nodes = ServerOptions.server().alias("--nodes").withoutSentinel();
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() throws InterruptedException {
-        CountDownLatch end = new CountDownLatch(1);
-        Signals.on("INT", end::countDown);
-        Signals.on("TERM", end::countDown);
-        if (port < 0 || port > 65_535) {
-            throw terminal.wrongOption("--port " + port + " (expected: 0 to 65535)");
-        }
+    protected int work() throws IOException, InterruptedException {
+        CountDownLatch end = Signals.latch("INT", "TERM");
+        requireWithin("--port", port, 0, 65_535);
         try (ConsoleServer server = new ConsoleServer(bind, port, console())) {
             String shown = bind.equals("0.0.0.0") || bind.equals("127.0.0.1") ? "localhost" : bind;
-            terminal.out().println("The console is at http://" + shown + ":" + server.port() + "/. Ctrl-C ends it.");
-            terminal.out().flush();
+            terminal.println("The console is at http://" + shown + ":" + server.port() + "/. Ctrl-C ends it.");
             end.await();
             return ExitCode.OK;
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 

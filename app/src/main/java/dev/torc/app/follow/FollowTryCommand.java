@@ -15,7 +15,7 @@ import dev.torc.follow.rules.RulesFile;
 import dev.torc.nodes.Cluster;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -23,11 +23,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code torc follow try}: runs PostgreSQL, a server and a follower until its input ends, or until Ctrl-C. */
@@ -39,7 +37,7 @@ import picocli.CommandLine.Option;
             "It needs an installed PostgreSQL, version 14 or later. It leaves no files. Statements may come from a pipe:",
             "  echo 'UPDATE products SET price = 450 WHERE id = 1' | torc follow try"
         })
-public final class FollowTryCommand implements Callable<Integer> {
+public final class FollowTryCommand extends TerminalCommand {
     private static final String HOST = "127.0.0.1";
     private static final int PORT_MAX = 65_535;
     private static final String NAME = "shop";
@@ -53,11 +51,8 @@ public final class FollowTryCommand implements Callable<Integer> {
     @Option(names = "--database-port", paramLabel = "N", description = "of PostgreSQL (default: a free one)")
     private int databasePort;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() throws InterruptedException {
+    protected int work() throws InterruptedException {
         checkPort("--port", port);
         checkPort("--database-port", databasePort);
         CompletableFuture<Boolean> end = new CompletableFuture<>();

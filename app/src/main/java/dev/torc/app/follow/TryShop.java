@@ -15,8 +15,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The application of {@code torc follow try}. It loads values from a table into the cache, and never invalidates. */
@@ -33,8 +31,6 @@ final class TryShop implements AutoCloseable {
               tags: ["category:{category}"]
             """;
 
-    private static final String TABLE_TAG = "table:products";
-
     /** Key, tag and text of all values, for the first 20 products. */
     private static final String VALUES = """
             WITH shown AS (SELECT id, category, concat(name, ' ', price) AS line FROM products ORDER BY id LIMIT 20)
@@ -43,7 +39,6 @@ final class TryShop implements AutoCloseable {
                 FROM shown WHERE category IS NOT NULL GROUP BY category
             UNION ALL SELECT 'home', 'table:products', 'Welcome'""";
 
-    /** @param tag the one that the value is there to show. Each tagged value has the table's tag too */
     record Value(String key, @Nullable String tag, String text) {}
 
     private final Database database;
@@ -101,14 +96,9 @@ final class TryShop implements AutoCloseable {
     /** A value that is refused was invalidated during its load. The next look finds it gone. */
     private void store(Value value, @Nullable String lease) throws IOException {
         if (lease != null) {
-            List<String> tags = Stream.of(value.tag, TABLE_TAG)
-                    .filter(Objects::nonNull)
-                    .distinct()
-                    .toList();
             List<Object> words = new ArrayList<>(List.of("SET", value.key, value.text, "LEASE", lease));
             if (value.tag != null) {
-                words.addAll(List.of("TAGS", tags.size()));
-                words.addAll(tags);
+                words.addAll(List.of("TAGS", 1, value.tag));
             }
             cache.ask(words.toArray());
             cached.put(value.key, value);

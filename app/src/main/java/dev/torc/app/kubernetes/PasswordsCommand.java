@@ -6,7 +6,7 @@ import dev.torc.console.http.JsonReader;
 import dev.torc.protocol.text.QuotedWords;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Problem;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.text.TextFile;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
@@ -24,11 +24,9 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code torc kubernetes passwords}: fills the chart's secret, where the chart is rendered without a cluster. */
@@ -36,7 +34,7 @@ import picocli.CommandLine.Option;
         name = "passwords",
         description = "Add random passwords to a secret that lacks them. Entries that exist are never changed.",
         footer = {"", "The entries are password, cluster-password, and nodes.conf with both as settings."})
-final class PasswordsCommand implements Callable<Integer> {
+final class PasswordsCommand extends TerminalCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int RANDOM_BYTES = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -55,11 +53,8 @@ final class PasswordsCommand implements Callable<Integer> {
             description = "has a service account's token, and the API server's ca.crt")
     private Path account = Path.of("");
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() throws InterruptedException {
+    protected int work() throws InterruptedException {
         if (!"https".equals(secret.getScheme()) || secret.getHost() == null) {
             throw terminal.wrongOption("--secret " + secret + " (expected: an address that begins with https://)");
         }
@@ -69,7 +64,7 @@ final class PasswordsCommand implements Callable<Integer> {
             Map<?, ?> found = send(client, HttpRequest.newBuilder());
             Map<String, String> added = missing(object(found.get("data")));
             if (added.isEmpty()) {
-                terminal.out().println("The secret has its passwords already.");
+                terminal.println("The secret has its passwords already.");
             } else {
                 // With the version, the server refuses the change if somebody else has filled the secret meanwhile.
                 String version = String.valueOf(object(found.get("metadata")).get("resourceVersion"));
@@ -79,9 +74,8 @@ final class PasswordsCommand implements Callable<Integer> {
                         HttpRequest.newBuilder()
                                 .header("Content-Type", "application/merge-patch+json")
                                 .method("PATCH", BodyPublishers.ofString(patch)));
-                terminal.out().println("The secret has its passwords now.");
+                terminal.println("The secret has its passwords now.");
             }
-            terminal.out().flush();
             return ExitCode.OK;
         } catch (IOException e) {
             terminal.fail(secret + ": " + Problem.of(e));

@@ -3,23 +3,19 @@ package dev.torc.app.kubernetes;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.torc.terminal.Terminal;
+import dev.torc.protocol.text.Digests;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code torc kubernetes prepare}: runs before a node, and turns the secrets of users into its settings. */
 @Command(name = "prepare", description = "Write the settings of users, from secrets as Kubernetes mounts them.")
-final class PrepareCommand implements Callable<Integer> {
+final class PrepareCommand extends TerminalCommand {
     @Option(names = "--to", required = true, paramLabel = "DIR", description = "gets users.conf")
     private Path to = Path.of("");
 
@@ -33,18 +29,10 @@ final class PrepareCommand implements Callable<Integer> {
     @Option(names = "--secrets", paramLabel = "DIR", description = "has a file for each user, with its password")
     private Path passwords = Path.of("");
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
-        try {
-            Files.writeString(to.resolve("users.conf"), settings(users), ISO_8859_1);
-            return ExitCode.OK;
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
-        }
+    protected int work() throws IOException {
+        Files.writeString(to.resolve("users.conf"), settings(users), ISO_8859_1);
+        return ExitCode.OK;
     }
 
     private String settings(Path file) throws IOException {
@@ -65,10 +53,6 @@ final class PrepareCommand implements Callable<Integer> {
 
     /** A rule has the password's hash, because the password itself may contain blanks. */
     private static String hash(String password) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Digests.hex("SHA-256", password.getBytes(UTF_8));
     }
 }

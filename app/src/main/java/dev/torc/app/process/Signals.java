@@ -2,6 +2,7 @@ package dev.torc.app.process;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.concurrent.CountDownLatch;
 
 /**
  * Handles signals. A shutdown hook cannot tell them apart, nor keep the process alive. Java has only
@@ -10,6 +11,15 @@ import java.lang.reflect.Proxy;
  */
 public final class Signals {
     private Signals() {}
+
+    /** Returns a latch that opens when the process gets one of these signals. */
+    public static CountDownLatch latch(String... names) {
+        CountDownLatch latch = new CountDownLatch(1);
+        for (String name : names) {
+            on(name, latch::countDown);
+        }
+        return latch;
+    }
 
     /** Runs an action on a new thread whenever the process gets the signal, for example {@code TERM} or {@code INT}. */
     public static void on(String name, Runnable action) {

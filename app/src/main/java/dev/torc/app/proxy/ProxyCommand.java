@@ -9,11 +9,10 @@ import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.terminal.Problem;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,7 +43,7 @@ import picocli.CommandLine.Spec;
             "docs/proxy.md says which commands work how.",
             "Exit code: 0 after SIGTERM or SIGINT; 1 if it cannot start; 2 for a wrong option."
         })
-public final class ProxyCommand implements Callable<Integer> {
+public final class ProxyCommand extends TerminalCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyCommand.class);
 
     private static final long DRAIN_MS = 10_000;
@@ -68,9 +67,6 @@ public final class ProxyCommand implements Callable<Integer> {
     @Mixin
     private ProxyOptions options = new ProxyOptions();
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     private String @Nullable [] typed;
 
     /** Takes the command line as it was typed, with the names of its files of arguments. */
@@ -91,19 +87,17 @@ public final class ProxyCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
-        CountDownLatch stopped = new CountDownLatch(1);
-        Signals.on("TERM", stopped::countDown);
-        Signals.on("INT", stopped::countDown);
+    protected int work() throws IOException, InterruptedException {
+        CountDownLatch stopped = Signals.latch("TERM", "INT");
         if (config != null && file != null) {
             throw terminal.wrongOption("--config " + config + " and " + file + " (expected: one file)");
         }
         Path config = file == null ? this.config : file;
         try {
-            ProxyOptions now = ProxyFile.read(config, arguments());
-            ProxySettings settings = now.settings();
-            try (ProxyServer proxy = new ProxyServer(Version.current(), settings, now.source(settings))) {
-                Signals.on("HUP", new Reload(proxy, config, now)::run);
+            options = ProxyFile.read(config, arguments());
+            ProxySettings settings = options.settings();
+            try (ProxyServer proxy = new ProxyServer(Version.current(), settings, options.source(settings))) {
+                Signals.on("HUP", () -> reload(proxy, config));
                 LOG.info(
                         "The proxy accepts connections on port {}, pid {}",
                         IntStream.of(proxy.port(), proxy.tlsPort(), proxy.memcachedPort())
@@ -118,36 +112,21 @@ public final class ProxyCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 
     /** Reads the configuration file and each {@code @FILE} again. If one has an error, nothing changes. */
-    private final class Reload {
-        private final ProxyServer proxy;
-        private final @Nullable Path config;
-        private ProxyOptions options;
-
-        Reload(ProxyServer proxy, @Nullable Path config, ProxyOptions options) {
-            this.proxy = proxy;
-            this.config = config;
-            this.options = options;
-        }
-
-        synchronized void run() {
-            try {
-                ProxyOptions now = ProxyFile.read(config, arguments());
-                ProxySettings settings = now.settings();
-                Function<Consumer<Placement>, TopologySource> source = now.source(settings);
-                boolean moved = !now.backends().equals(options.backends());
-                proxy.reload(settings, moved ? source : null);
-                options = now;
-                LOG.info("The configuration was read again");
-            } catch (IOException | IllegalArgumentException e) {
-                LOG.error("The configuration stays as it was: {}", ServerAddress.withoutLogins(Problem.of(e)));
-            }
+    private synchronized void reload(ProxyServer proxy, @Nullable Path config) {
+        try {
+            ProxyOptions now = ProxyFile.read(config, arguments());
+            ProxySettings settings = now.settings();
+            Function<Consumer<Placement>, TopologySource> source = now.source(settings);
+            boolean moved = !now.backends().equals(options.backends());
+            proxy.reload(settings, moved ? source : null);
+            options = now;
+            LOG.info("The configuration was read again");
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.error("The configuration stays as it was: {}", ServerAddress.withoutLogins(Problem.of(e)));
         }
     }
 }

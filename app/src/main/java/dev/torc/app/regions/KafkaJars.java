@@ -1,12 +1,12 @@
 package dev.torc.app.regions;
 
+import dev.torc.app.cluster.TryPlan;
+import dev.torc.nodes.Work;
 import java.io.File;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
 
 /**
  * The jars of a Kafka broker, about 100 MB. Torc does not ship them: Maven fetches them into the user's folder when
@@ -68,8 +68,7 @@ final class KafkaJars {
         try {
             code = maven.start().waitFor();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw Work.interrupted();
         } catch (IOException e) {
             throw new IOException(
                     "Kafka is fetched by Maven, which is not there. Install it, or start a broker and name it by --kafka",
@@ -80,12 +79,7 @@ final class KafkaJars {
                     + ". A broker that runs already can be used by --kafka HOST:PORT");
         }
         Files.move(jars, folder, StandardCopyOption.ATOMIC_MOVE);
-        try (Stream<Path> rest = Files.list(scratch)) {
-            for (Path file : rest.toList()) {
-                Files.delete(file);
-            }
-        }
-        Files.delete(scratch);
+        TryPlan.delete(scratch);
     }
 
     /** Returns the Maven wrapper that lies beside {@code torc}, or {@code mvn}, which may be on the PATH. */

@@ -4,7 +4,7 @@ import dev.torc.app.cluster.TryPlan;
 import dev.torc.app.logging.Logging;
 import dev.torc.app.process.Signals;
 import dev.torc.terminal.Screen;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,14 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code torc regions try}: runs two regions on this machine until Ctrl-C. */
@@ -34,7 +32,7 @@ import picocli.CommandLine.Option;
             "  redis-cli -c -p 7100 get user:42         reads in region us",
             "  kill PID                                 of Kafka, shown in the picture: the lag grows, then shrinks",
         })
-final class RegionsTryCommand implements Callable<Integer> {
+final class RegionsTryCommand extends TerminalCommand {
     private static final int DISTANCE = 100;
     private static final int BROKER_DISTANCE = 12_000;
     private static final int PORT_MAX = 65_535;
@@ -52,33 +50,22 @@ final class RegionsTryCommand implements Callable<Integer> {
             description = "a broker that runs already (default: one is started, and fetched before the first time)")
     private @Nullable String kafka;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     private final Queue<String> news = new ConcurrentLinkedQueue<>();
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected int work() throws IOException, InterruptedException {
         if (port < 1 || port + BROKER_DISTANCE + 1 > PORT_MAX) {
             throw terminal.wrongOption("--port " + port + " (expected: 1 to " + (PORT_MAX - BROKER_DISTANCE - 1) + ")");
         }
-        CountDownLatch end = new CountDownLatch(1);
-        for (String signal : List.of("INT", "TERM", "HUP")) {
-            Signals.on(signal, end::countDown);
-        }
+        CountDownLatch end = Signals.latch("INT", "TERM", "HUP");
+        Path used = Files.createTempDirectory("torc-regions-");
+        Logging.toFile(used.resolve("torc.log"));
         try {
-            Path used = Files.createTempDirectory("torc-regions-");
-            Logging.toFile(used.resolve("torc.log"));
-            try {
-                run(used, end);
-            } finally {
-                TryPlan.delete(used);
-            }
-            return ExitCode.OK;
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
+            run(used, end);
+        } finally {
+            TryPlan.delete(used);
         }
+        return ExitCode.OK;
     }
 
     private void run(Path used, CountDownLatch end) throws IOException, InterruptedException {

@@ -8,7 +8,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.topology.Node;
 import java.io.Console;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -39,7 +38,7 @@ import picocli.CommandLine.Spec;
             "  torc script release.lua lock:42 , my-token",
             "  torc script count.lua user:1 user:2 --server 10.0.0.5:6379"
         })
-public final class ScriptCommand implements Callable<Integer> {
+public final class ScriptCommand extends TerminalCommand {
     private static final String COMMA = ",";
 
     @Parameters(index = "0", paramLabel = "FILE", description = "the script, in Lua")
@@ -62,9 +61,6 @@ public final class ScriptCommand implements Callable<Integer> {
             description = "print the bytes alone, or types and quotes too (default: those only on a terminal)")
     private @Nullable Boolean raw;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     /** Accepts arguments such as {@code -1}, which look like options. */
     @Spec
     void spec(CommandSpec spec) {
@@ -72,25 +68,19 @@ public final class ScriptCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected int work() throws IOException {
         int comma = words.indexOf(COMMA);
         List<String> keys = comma < 0 ? words : words.subList(0, comma);
         List<String> arguments = comma < 0 ? List.of() : words.subList(comma + 1, words.size());
         check(keys);
-        try {
-            ScriptFile script = ScriptFile.read(file);
-            RespValue reply = run(script, keys, arguments);
-            if (reply.isError()) {
-                terminal.fail(script.explain(reply.text()));
-                return ExitCode.SOFTWARE;
-            }
-            terminal.out().println(isRaw() ? ReplyText.raw(reply) : ReplyText.formatted(reply));
-            terminal.out().flush();
-            return ExitCode.OK;
-        } catch (IOException e) {
-            terminal.fail(e);
+        ScriptFile script = ScriptFile.read(file);
+        RespValue reply = run(script, keys, arguments);
+        if (reply.isError()) {
+            terminal.fail(script.explain(reply.text()));
             return ExitCode.SOFTWARE;
         }
+        terminal.println(isRaw() ? ReplyText.raw(reply) : ReplyText.formatted(reply));
+        return ExitCode.OK;
     }
 
     private void check(List<String> keys) {

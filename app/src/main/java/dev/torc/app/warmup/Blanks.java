@@ -1,11 +1,9 @@
 package dev.torc.app.warmup;
 
+import dev.torc.protocol.text.Digests;
 import dev.torc.store.FormatLevel;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Random;
 
@@ -157,11 +155,7 @@ final class Blanks {
     }
 
     private static String digest(String script) {
-        try {
-            byte[] bytes = script.getBytes(StandardCharsets.ISO_8859_1);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] bytes = script.getBytes(StandardCharsets.ISO_8859_1);
+        return Digests.hex("SHA-1", bytes);
     }
 }

@@ -8,6 +8,7 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.peers.FakeServer;
 import dev.torc.peers.FreePort;
 import dev.torc.topology.Node;
+import dev.torc.topology.Places;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -83,7 +84,9 @@ class StartAndRestartTest {
             StringWriter out = new StringWriter();
             new CommandLine(restart).setOut(new PrintWriter(out));
 
-            assertThat(restart.run(observer, new ClusterReport(spares, Map.of(), Map.of(), Map.of())))
+            assertThat(restart.run(
+                            observer,
+                            new ClusterReport(spares, Map.of(), Map.of(), Map.of(), List.of(), Places.NONE, null)))
                     .isZero();
 
             assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.contains(" was skipped "));

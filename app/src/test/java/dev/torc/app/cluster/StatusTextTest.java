@@ -32,11 +32,11 @@ class StatusTextTest {
                 .withNodes(List.of(A, B))
                 .with(List.of(new Shard("shard-1", 1, 4, "a", List.of("b"), state)), new int[Topology.SLOTS]);
         Lease lease = new Lease(4, Lease.State.HELD, "a.1", 0, 5_000, List.of("b.1"), nodeTimeoutMillis);
-        return new ClusterReport(topology, Map.of("shard-1", lease), pulses, Map.of());
+        return new ClusterReport(topology, Map.of("shard-1", lease), pulses, Map.of(), List.of(), Places.NONE, null);
     }
 
     private static Pulse pulse(String process, long leads, long offset) {
-        return new Pulse(process, leads, 4, offset, true, Upstream.HEARD, "shard-1");
+        return new Pulse(process, leads, 4, offset, true, Upstream.HEARD, "shard-1", Progress.NONE, Health.GOOD);
     }
 
     private static String text(ClusterReport report) {
@@ -65,7 +65,14 @@ class StatusTextTest {
 
         ClusterReport healthy = report(Shard.State.SERVED, Map.of("a", pulse("a.1", 4, 5_100)));
         Lease waiting = new Lease(4, Lease.State.HELD, "a.1", 1, 5_000, List.of("b.1"), 3_000);
-        assertThat(text(new ClusterReport(healthy.topology(), Map.of("shard-1", waiting), healthy.pulses(), Map.of())))
+        assertThat(text(new ClusterReport(
+                        healthy.topology(),
+                        Map.of("shard-1", waiting),
+                        healthy.pulses(),
+                        Map.of(),
+                        List.of(),
+                        Places.NONE,
+                        null)))
                 .contains("read only")
                 .contains("cannot acknowledge writes");
     }
@@ -102,7 +109,7 @@ class StatusTextTest {
                 .contains("shard-1 has more than one node on the machine rack-7. No better placement");
         assertThat(text(new ClusterReport(topology, two.leases(), pulses, Map.of(), List.of(), spareApart, null)))
                 .contains("on the machine rack-7. The managers separate them");
-        assertThat(text(new ClusterReport(topology, two.leases(), pulses, Map.of())))
+        assertThat(text(new ClusterReport(topology, two.leases(), pulses, Map.of(), List.of(), Places.NONE, null)))
                 .doesNotContain("machine");
     }
 
@@ -129,7 +136,7 @@ class StatusTextTest {
     void saysWhoIsSilentWhileTheClusterCannotForm() {
         Topology topology = Topology.EMPTY.withNodes(List.of(A, B));
         Map<String, Pulse> pulses = Map.of("a", pulse("a.1", 0, 0));
-        assertThat(text(new ClusterReport(topology, Map.of(), pulses, Map.of())))
+        assertThat(text(new ClusterReport(topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null)))
                 .contains("not formed yet: 2 nodes so far.")
                 .contains("10.0.0.2:6379 does not answer.")
                 .doesNotContain("10.0.0.1");
@@ -150,7 +157,7 @@ class StatusTextTest {
         Topology topology =
                 Topology.EMPTY.withNodes(List.of(A, B, lone)).with(List.of(first, second), new int[Topology.SLOTS]);
         Map<String, Pulse> pulses = Map.of("a", pulse("a.1", 4, 0), "b", pulse("b.1", 0, 0), "c", pulse("c.1", 4, 0));
-        assertThat(text(new ClusterReport(topology, Map.of(), pulses, Map.of())))
+        assertThat(text(new ClusterReport(topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null)))
                 .contains("shard-2 has no replica")
                 .doesNotContain("shard-1 has no replica");
     }

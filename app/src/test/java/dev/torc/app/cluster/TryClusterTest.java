@@ -121,8 +121,7 @@ class TryClusterTest {
         try (LocalServers others = new LocalServers(directory.resolve("others"))) {
             Node from = others.start();
             LocalServers.ask(from, "SET", "user:43", "bob");
-            assertThat(new CommandLine(new WarmCommand())
-                            .execute("--from", ClusterText.address(from), "--to", ClusterText.address(to)))
+            assertThat(new CommandLine(new WarmCommand()).execute("--from", from.address(), "--to", to.address()))
                     .isZero();
         }
     }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ class LoggingTest {
     @TempDir
     private Path folder;
 
+    @BeforeEach // commands in other tests of this JVM turn the log off
     @AfterEach
     void backToTheDefault() {
         Logging.setLevel("notice");

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -81,6 +82,23 @@ class TroubleTest {
             assertThatThrownBy(() -> cache.put("1", "x")).isInstanceOf(UnavailableException.class);
             assertThat(ofNanos(System.nanoTime() - start)).isLessThan(ofSeconds(30));
         }
+    }
+
+    @Test
+    void aDeleteIsSentOnAConnectionWhoseDeletesWaitForReplicas() throws IOException {
+        List<String> commands = new CopyOnWriteArrayList<>();
+        Function<String, String> replies = command -> {
+            commands.add(command);
+            return command.startsWith("DEL") ? ":1\r\n" : "$17\r\ncluster_enabled:0\r\n";
+        };
+        try (FakeNode node = new FakeNode(replies);
+                Torc torc = Torc.builder("redis://127.0.0.1:" + node.port())
+                        .timeout(ofSeconds(30))
+                        .connect()) {
+            torc.cache("c", String.class).build().invalidate("1");
+        }
+
+        assertThat(commands).containsSubsequence("CLIENT CAPA confirmed-deletes", "DEL c:1");
     }
 
     /** While a connection to one node is being made, reads of many keys still get what the other one has. */

@@ -83,14 +83,7 @@ final class Changes<K, V> {
             }
             case REMOVED -> {
                 customizations.delete(key);
-                if (found != null && !entries.remove(key, found)) {
-                    yield false;
-                }
-                if (old != null) {
-                    counts.removal();
-                    listeners.tell(new Event<>(source, EventType.REMOVED, key, old, old));
-                }
-                yield true;
+                yield end(key, found, old, EventType.REMOVED);
             }
             default -> {
                 V value = requireNonNull(decision.value());
@@ -106,21 +99,28 @@ final class Changes<K, V> {
         Duration time = old == null ? expiry.forCreation() : expiry.forUpdate();
         if (time != null && time.isZero()) {
             // It has expired before it was there: an old value goes, a new one never comes.
-            if (found != null && !entries.remove(key, found)) {
-                return false;
-            }
-            if (old != null) {
-                listeners.tell(new Event<>(source, EventType.EXPIRED, key, old, old));
-            }
-            return true;
+            return end(key, found, old, EventType.EXPIRED);
         }
         if (!entries.replace(key, found, value, time)) {
             return false;
         }
         if (!loaded) {
-            counts.put();
+            counts.puts(1);
         }
         listeners.tell(new Event<>(source, old == null ? EventType.CREATED : EventType.UPDATED, key, value, old));
+        return true;
+    }
+
+    /** Removes an entry and tells the listeners. Returns false if somebody has changed it since it was found. */
+    private boolean end(K key, @Nullable Stored<V> found, @Nullable V old, EventType why) {
+        if (found != null && !entries.remove(key, found)) {
+            return false;
+        }
+        // An entry has no value here if another version of the program has written it.
+        if (old != null) {
+            counts.removals(why == EventType.REMOVED ? 1 : 0);
+            listeners.tell(new Event<>(source, why, key, old, old));
+        }
         return true;
     }
 
@@ -141,16 +141,7 @@ final class Changes<K, V> {
     void drop(K key) {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             Stored<V> found = entries.find(key);
-            if (found == null) {
-                return;
-            }
-            if (entries.remove(key, found)) {
-                V old = found.value();
-                // Without one another version of the program has written it, and nobody here could read it.
-                if (old != null) {
-                    counts.removal();
-                    listeners.tell(new Event<>(source, EventType.REMOVED, key, old, old));
-                }
+            if (found == null || end(key, found, found.value(), EventType.REMOVED)) {
                 return;
             }
         }

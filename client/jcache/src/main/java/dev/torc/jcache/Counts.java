@@ -30,38 +30,21 @@ final class Counts implements CacheStatisticsMXBean {
         enabled = enable;
     }
 
-    void hit() {
-        hits(1);
+    void read(boolean isHit) {
+        reads(1, isHit ? 1 : 0);
     }
 
-    void hits(int number) {
+    void reads(int all, int hits) {
         if (enabled) {
-            gets.count.add(number);
+            gets.count.add(hits);
+            misses.add(all - hits);
         }
-    }
-
-    void miss() {
-        misses(1);
-    }
-
-    void misses(int number) {
-        if (enabled) {
-            misses.add(number);
-        }
-    }
-
-    void put() {
-        puts(1);
     }
 
     void puts(int number) {
         if (enabled) {
             puts.count.add(number);
         }
-    }
-
-    void removal() {
-        removals(1);
     }
 
     void removals(long number) {

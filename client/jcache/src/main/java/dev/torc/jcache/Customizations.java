@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import javax.cache.Cache;
 import javax.cache.configuration.CompleteConfiguration;
@@ -46,8 +47,9 @@ final class Customizations<K, V> {
         return writeThrough && writer != null;
     }
 
+    /** Loads a missing value, if the cache reads through. */
     @Nullable V load(K key) {
-        if (loader == null) {
+        if (loader == null || !readThrough) {
             return null;
         }
         try {
@@ -122,10 +124,7 @@ final class Customizations<K, V> {
     }
 
     private CacheWriter<? super K, ? super V> writer() {
-        if (writer == null) {
-            throw new IllegalStateException("There is no writer");
-        }
-        return writer;
+        return Objects.requireNonNull(writer);
     }
 
     private static void attempt(Runnable write) {

@@ -1,6 +1,7 @@
 package dev.torc.jcache;
 
 import java.io.Closeable;
+import java.util.function.Supplier;
 import javax.cache.expiry.Duration;
 import javax.cache.expiry.EternalExpiryPolicy;
 import javax.cache.expiry.ExpiryPolicy;
@@ -21,27 +22,23 @@ final class Expiry {
     }
 
     Duration forCreation() {
-        try {
-            Duration duration = policy.getExpiryForCreation();
-            return duration == null ? Duration.ETERNAL : duration;
-        } catch (RuntimeException e) {
-            return Duration.ETERNAL;
-        }
+        Duration duration = ask(policy::getExpiryForCreation);
+        return duration == null ? Duration.ETERNAL : duration;
     }
 
     /** The new time to live. Null: the entry keeps its time. */
     @Nullable Duration forUpdate() {
-        try {
-            return policy.getExpiryForUpdate();
-        } catch (RuntimeException e) {
-            return null;
-        }
+        return ask(policy::getExpiryForUpdate);
     }
 
     /** The new time to live. Null: the entry keeps its time. */
     @Nullable Duration forAccess() {
+        return ask(policy::getExpiryForAccess);
+    }
+
+    private static @Nullable Duration ask(Supplier<Duration> question) {
         try {
-            return policy.getExpiryForAccess();
+            return question.get();
         } catch (RuntimeException e) {
             return null;
         }

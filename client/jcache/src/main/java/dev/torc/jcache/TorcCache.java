@@ -59,15 +59,6 @@ final class TorcCache<K, V> implements Cache<K, V> {
         configuration.getCacheEntryListenerConfigurations().forEach(listeners::add);
     }
 
-    /** Counts a read that is part of a larger operation. */
-    private void counted(@Nullable V old) {
-        if (old == null) {
-            counts.miss();
-        } else {
-            counts.hit();
-        }
-    }
-
     // ---- reads
 
     @Override
@@ -76,10 +67,10 @@ final class TorcCache<K, V> implements Cache<K, V> {
         checkKey(key);
         long start = System.nanoTime();
         V value = entries.read(key);
-        counted(value);
+        counts.read(value != null);
         if (value != null) {
             changes.accessed(key);
-        } else if (customizations.loadsMisses()) {
+        } else {
             value = customizations.load(key);
             if (value != null) {
                 changes.addLoaded(key, value);
@@ -95,8 +86,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
         long start = System.nanoTime();
         Map<K, V> found = new HashMap<>(entries.readAll(keys));
         found.keySet().forEach(changes::accessed);
-        counts.hits(found.size());
-        counts.misses(keys.size() - found.size());
+        counts.reads(keys.size(), found.size());
         if (customizations.loadsMisses() && found.size() < keys.size()) {
             Set<K> missing = new HashSet<>(keys);
             missing.removeAll(found.keySet());
@@ -162,7 +152,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
         if (mayPutBlindly()) {
             customizations.write(key, value);
             entries.put(key, value, expiry.forCreation());
-            counts.put();
+            counts.puts(1);
         } else {
             changes.change(key, old -> Decision.set(value, true));
         }
@@ -183,7 +173,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
         long start = System.nanoTime();
         V before = changes.change(key, old -> Decision.set(value, Optional.ofNullable(old)))
                 .orElse(null);
-        counted(before);
+        counts.read(before != null);
         counts.getTook(start);
         counts.putTook(start);
         return before;
@@ -213,11 +203,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
         checkEntry(key, value);
         long start = System.nanoTime();
         boolean stored = changes.change(key, old -> old == null ? Decision.set(value, true) : Decision.leave(false));
-        if (stored) {
-            counts.miss();
-        } else {
-            counts.hit();
-        }
+        counts.read(!stored);
         counts.putTook(start);
         return stored;
     }
@@ -227,7 +213,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
         checkEntry(key, newValue);
         checkValue(oldValue);
         return changes.change(key, old -> {
-            counted(old);
+            counts.read(old != null);
             if (old == null) {
                 return Decision.leave(false);
             }
@@ -239,7 +225,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
     public boolean replace(K key, V value) {
         checkEntry(key, value);
         return changes.change(key, old -> {
-            counted(old);
+            counts.read(old != null);
             return old == null ? Decision.leave(false) : Decision.set(value, true);
         });
     }
@@ -254,7 +240,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
                                 ? Decision.leave(Optional.<V>empty())
                                 : Decision.set(value, Optional.of(old)))
                 .orElse(null);
-        counted(before);
+        counts.read(before != null);
         return before;
     }
 
@@ -274,7 +260,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
         checkEntry(key, oldValue);
         long start = System.nanoTime();
         boolean removed = changes.change(key, old -> {
-            counted(old);
+            counts.read(old != null);
             if (old == null) {
                 return Decision.leave(false);
             }
@@ -291,7 +277,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
         long start = System.nanoTime();
         V before = changes.change(key, old -> Decision.<V, Optional<V>>remove(Optional.ofNullable(old)))
                 .orElse(null);
-        counted(before);
+        counts.read(before != null);
         counts.removalTook(start);
         return before;
     }
@@ -334,9 +320,8 @@ final class TorcCache<K, V> implements Cache<K, V> {
         requireNonNull(processor, "processor");
         long start = System.nanoTime();
         Optional<T> result = changes.change(key, old -> {
-            counted(old);
-            ProcessedEntry<K, V> entry = new ProcessedEntry<>(
-                    key, old, missing -> customizations.loadsMisses() ? customizations.load(missing) : null);
+            counts.read(old != null);
+            ProcessedEntry<K, V> entry = new ProcessedEntry<>(key, old, customizations::load);
             T answer;
             try {
                 answer = processor.process(entry, arguments);
@@ -382,7 +367,7 @@ final class TorcCache<K, V> implements Cache<K, V> {
     public Iterator<Entry<K, V>> iterator() {
         checkOpen();
         return new EntryIterator<>(this, entries, entry -> {
-            counts.hit();
+            counts.read(true);
             changes.accessed(entry.getKey());
         });
     }

@@ -1,15 +1,14 @@
 package dev.torc.coordination;
 
+import static java.util.function.Predicate.not;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Gatherers;
 import org.apache.zookeeper.client.ConnectStringParser;
 
 /** ZooKeeper's servers, which are tried in turn. Not thread-safe. */
@@ -35,23 +34,12 @@ final class ServerList {
 
     /** Returns the servers that accept no connection, as {@code host:port}. Tries all of them at the same time. */
     List<String> missing() {
-        List<String> missing = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Boolean>> answers = servers.stream()
-                    .map(server -> threads.submit(() -> isThere(server)))
-                    .toList();
-            for (int i = 0; i < servers.size(); i++) {
-                if (!answers.get(i).get()) {
-                    missing.add(servers.get(i).getHostString() + ":"
-                            + servers.get(i).getPort());
-                }
-            }
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return missing;
+        return servers.stream()
+                .gather(Gatherers.mapConcurrent(
+                        servers.size(), server -> Optional.of(server).filter(not(ServerList::isThere))))
+                .flatMap(Optional::stream)
+                .map(server -> server.getHostString() + ":" + server.getPort())
+                .toList();
     }
 
     private static boolean isThere(InetSocketAddress server) {

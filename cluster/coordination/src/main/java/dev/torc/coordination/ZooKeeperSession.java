@@ -173,7 +173,6 @@ final class ZooKeeperSession implements Watcher {
     /** Ends the session and ZooKeeper's threads for it. Blocks until the server has confirmed that, or a time-out. */
     void close() {
         end();
-        server.close();
         try {
             client.close();
         } catch (InterruptedException e) {

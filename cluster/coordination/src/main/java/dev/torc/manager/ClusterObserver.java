@@ -37,7 +37,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +47,9 @@ public final class ClusterObserver implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long RETRY_MS = 50;
     private static final int ATTEMPTS = 20;
+
+    /** Longest wait for a request, enough for any failover that goes well. */
+    private static final long REQUEST_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final CoordinationSettings settings;
     private final ExecutorService answers = Executors.newSingleThreadExecutor(
@@ -60,6 +62,12 @@ public final class ClusterObserver implements AutoCloseable {
 
     /** The places of the last look, by process. */
     private volatile Map<String, Place> places = Map.of();
+
+    /** Makes the topology that an operator wants out of the cluster's state. */
+    @FunctionalInterface
+    public interface Step {
+        Resizing.Growth apply(ClusterReport report) throws IOException;
+    }
 
     /**
      * Connects in the background.
@@ -147,9 +155,7 @@ public final class ClusterObserver implements AutoCloseable {
             Topology topology = TopologyFormat.decode(found.value());
             Versioned last = read(Paths.SIZE);
             if (isCommitted(List.of(
-                    last == null
-                            ? new Change.Create(Paths.SIZE, size.encode())
-                            : new Change.Put(Paths.SIZE, size.encode(), last.version()),
+                    Change.write(Paths.SIZE, size.encode(), last),
                     new Change.Put(
                             Paths.TOPOLOGY, TopologyFormat.encode(topology.after(topology)), found.version())))) {
                 return;
@@ -167,7 +173,7 @@ public final class ClusterObserver implements AutoCloseable {
      * @return the new topology
      * @throws IOException if the managers do not answer; the message tells what to do
      */
-    public Topology change(Function<ClusterReport, Resizing.Growth> step) throws IOException {
+    public Topology change(Step step) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Versioned found = read(Paths.TOPOLOGY);
             ClusterReport report = look(found);
@@ -255,7 +261,7 @@ public final class ClusterObserver implements AutoCloseable {
     public void request(String shard, Request request) throws IOException {
         Change change = new Change.Create(Paths.request(shard), request.encode());
         read(Paths.TOPOLOGY); // now there is a connection
-        Outcome outcome = commit(change);
+        Outcome outcome = commit(List.of(change));
         if (outcome == Outcome.CONFLICT) {
             throw new IOException("there is a request for " + shard + " already: torc cluster status shows it");
         }
@@ -275,6 +281,12 @@ public final class ClusterObserver implements AutoCloseable {
             pause();
         }
         return true;
+    }
+
+    /** Passes a request to the managers, and waits until they have handled it. Returns false after a time-out. */
+    public boolean carryOut(String shard, Request request) throws IOException {
+        request(shard, request);
+        return awaitRequest(shard, REQUEST_NS);
     }
 
     /** Lets each question wait at least so long for the managers. */
@@ -302,17 +314,10 @@ public final class ClusterObserver implements AutoCloseable {
         if (found == null && read(Paths.TOPOLOGY) == null) {
             throw new IOException("there is no cluster yet: torc manager --node-timeout is for its beginning");
         }
-        Outcome outcome = commit(
-                found == null
-                        ? new Change.Create(Paths.SETTINGS, value)
-                        : new Change.Put(Paths.SETTINGS, value, found.version()));
+        Outcome outcome = commit(List.of(Change.write(Paths.SETTINGS, value, found)));
         if (outcome != Outcome.DONE) {
             throw new IOException("the node timeout may not have changed (" + outcome + "): try again");
         }
-    }
-
-    private Outcome commit(Change change) throws IOException {
-        return commit(List.of(change));
     }
 
     private Outcome commit(List<Change> changes) throws IOException {

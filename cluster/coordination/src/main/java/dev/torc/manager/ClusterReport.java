@@ -12,6 +12,7 @@ import dev.torc.topology.Topology;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +33,6 @@ public record ClusterReport(
         List<String> missingManagers,
         Places places,
         @Nullable Size size) {
-    /** Creates a report in which all managers run. */
-    public ClusterReport(
-            Topology topology, Map<String, Lease> leases, Map<String, Pulse> pulses, Map<String, Request> requests) {
-        this(topology, leases, pulses, requests, List.of(), Places.NONE, null);
-    }
-
     /** The state of a node. Lists are in this order. */
     public enum NodeState {
         PRIMARY,
@@ -64,7 +59,11 @@ public record ClusterReport(
         /** The shard has no primary at the moment, because another one is being chosen. */
         FAILING_OVER,
         /** An operator must decide how the shard continues. */
-        REVIEW
+        REVIEW;
+
+        public boolean hasPrimary() {
+            return this != FAILING_OVER && this != REVIEW;
+        }
     }
 
     public NodeState state(Node node) {
@@ -125,10 +124,22 @@ public record ClusterReport(
         return topology.members(shard);
     }
 
+    /** Returns a shard's replicas that could take over now. */
+    public List<Node> inSync(Shard shard) {
+        return members(shard).stream()
+                .filter(node -> state(node) == NodeState.REPLICA)
+                .toList();
+    }
+
+    /** Returns the nodes of each shard, and then the spares. */
+    public List<Node> nodes() {
+        return Stream.concat(topology.shards().stream().flatMap(shard -> members(shard).stream()), spares().stream())
+                .toList();
+    }
+
     /** Returns the nodes that are in no shard. */
     public List<Node> spares() {
-        return topology.nodes().stream()
-                .filter(node -> topology.shardOf(node.id()) == null)
+        return topology.spares().stream()
                 .sorted(Comparator.comparing(Node::host).thenComparingInt(Node::port))
                 .toList();
     }
@@ -144,9 +155,7 @@ public record ClusterReport(
     /** Returns whether every shard has a primary. */
     public boolean isServed() {
         return topology.isFormed()
-                && topology.shards().stream()
-                        .map(this::state)
-                        .allMatch(state -> state != ShardState.FAILING_OVER && state != ShardState.REVIEW);
+                && topology.shards().stream().map(this::state).allMatch(ShardState::hasPrimary);
     }
 
     /** Returns whether every shard has all its replicas, and all are in sync. */

@@ -5,7 +5,7 @@ import dev.torc.topology.Node;
 import dev.torc.topology.Peers.Answer;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Question;
-import java.io.EOFException;
+import dev.torc.transport.ClientSockets;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -98,12 +98,12 @@ final class NodeConnection implements AutoCloseable {
             complain(node, "it gives no answer");
             trySecond(isEncrypted(node), question, answer);
         } catch (ConnectException e) {
-            if (closed.equals(node.process()) && isRefusal(e)) {
+            if (closed.equals(node.process()) && ClientSockets.isRefusal(e)) {
                 owner.execute(answer::gone);
             }
             complain(node, String.valueOf(e.getMessage()));
         } catch (IOException | MalformedException e) {
-            boolean byPeer = isClosedByPeer(e);
+            boolean byPeer = ClientSockets.isClosedByPeer(e);
             if (!byPeer) {
                 closed = "";
             } else if (!answered.isEmpty()) {
@@ -181,20 +181,6 @@ final class NodeConnection implements AutoCloseable {
         if (next != null && ended) {
             replaceSecond(null);
         }
-    }
-
-    /** Returns whether the address refused the connection. An unreachable network causes the same exception. */
-    private static boolean isRefusal(ConnectException e) {
-        return String.valueOf(e.getMessage()).startsWith("Connection refused");
-    }
-
-    /** Returns whether the other side closed the connection, and not this machine after a time-out. */
-    private static boolean isClosedByPeer(Exception e) {
-        String message = String.valueOf(e.getMessage());
-        return e instanceof EOFException
-                || e.getCause() instanceof EOFException
-                || message.startsWith("Connection reset")
-                || message.startsWith("Broken pipe");
     }
 
     /** Logs a problem once, even if the node is asked often. Null means that there is none. */

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param password password of the nodes' default user, for nodes that do not accept the secret, or null
  */
 record NodePasswords(@Nullable String secret, @Nullable String password) {
-    static final NodePasswords NONE = new NodePasswords(null, null);
-
     static NodePasswords of(CoordinationSettings settings, @Nullable String password) {
         return new NodePasswords(ClusterSecret.of(settings), password);
     }

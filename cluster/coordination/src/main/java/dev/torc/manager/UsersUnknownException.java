@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Thrown when a node refuses a command because it does not know its cluster's users yet. */
 public final class UsersUnknownException extends IOException {
-    private static final long serialVersionUID = 1;
-
     UsersUnknownException(IOException refusal) {
         super("it takes no commands until it knows the cluster's users: see its log", refusal);
     }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.peers.FreePort;
+import dev.torc.topology.Health;
 import dev.torc.topology.Node;
 import dev.torc.topology.Peers;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Question;
 import dev.torc.topology.ShardControl.Upstream;
+import dev.torc.topology.SlotTransfers.Progress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,8 +21,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class NodeConnectionsTest {
+    private static final NodePasswords NO_PASSWORDS = new NodePasswords(null, null);
+
     private static final Question QUESTION = new Question.HandOver(3, "b.7");
-    private static final Pulse PULSE = new Pulse("a.1", 3, 2, 1_000, true, Upstream.SILENT, "shard-1");
+    private static final Pulse PULSE =
+            new Pulse("a.1", 3, 2, 1_000, true, Upstream.SILENT, "shard-1", Progress.NONE, Health.GOOD);
 
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private final Peers.Answer answer = new Peers.Answer() {
@@ -61,7 +66,7 @@ class NodeConnectionsTest {
 
     @Test
     void aRefusedConnectionAloneDoesNotProveAnEndedProcess() throws IOException {
-        try (NodeConnections nodes = new NodeConnections(NodePasswords.NONE, null, Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, null, Runnable::run);
                 FakeNode fake = new FakeNode(NodeConnectionsTest::reply)) {
             nodes.ask(node(1, FreePort.find()), QUESTION, answer);
             nodes.ask(node(1, fake.port()), QUESTION, answer);
@@ -80,7 +85,7 @@ class NodeConnectionsTest {
     @Test
     void theEndOfASilentNodeIsNoticed() throws IOException {
         AtomicBoolean silent = new AtomicBoolean();
-        try (NodeConnections nodes = new NodeConnections(NodePasswords.NONE, null, Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, null, Runnable::run);
                 FakeNode fake = new FakeNode(words -> silent.get() ? null : reply(words))) {
             Node node = node(1, fake.port());
             nodes.ask(node, QUESTION, answer);
@@ -101,7 +106,7 @@ class NodeConnectionsTest {
         AtomicInteger connections = new AtomicInteger();
         ThreadLocal<Integer> own = ThreadLocal.withInitial(connections::incrementAndGet);
         AtomicBoolean lost = new AtomicBoolean();
-        try (NodeConnections nodes = new NodeConnections(NodePasswords.NONE, null, Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, null, Runnable::run);
                 FakeNode fake = new FakeNode(words -> own.get() == 1 && lost.get() ? null : reply(words))) {
             Node node = node(1, fake.port());
             nodes.ask(node, QUESTION, answer);
@@ -119,7 +124,7 @@ class NodeConnectionsTest {
     void aNodeThatDoesNotKnowItsUsersIsToldFromOneWithAnotherPassword() throws IOException {
         String loading = "-LOADING this node does not know the users of its cluster yet\r\n";
         String noAuth = "-NOAUTH Authentication required.\r\n";
-        try (NodeConnections open = new NodeConnections(NodePasswords.NONE, null, Runnable::run);
+        try (NodeConnections open = new NodeConnections(NO_PASSWORDS, null, Runnable::run);
                 NodeConnections guarded = new NodeConnections(new NodePasswords(null, "secret"), null, Runnable::run);
                 FakeNode spare = new FakeNode(words -> loading);
                 FakeNode guardedSpare = new FakeNode(words -> words.contains("AUTH") ? loading : noAuth);

@@ -39,8 +39,6 @@ record AnnouncedAddress(String host, int port, int tlsPort) {
 
     /** Thrown while the managers cannot be reached, because a name cannot be looked up or the network is down. */
     static final class NotYetKnownException extends IOException {
-        private static final long serialVersionUID = 1;
-
         NotYetKnownException(String message, @Nullable Throwable cause) {
             super(message, cause);
         }

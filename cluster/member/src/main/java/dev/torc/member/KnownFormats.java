@@ -51,6 +51,6 @@ final class KnownFormats {
 
     private String address(String id) {
         Node node = topology.node(id);
-        return node == null ? id : node.host() + ":" + (node.port() != 0 ? node.port() : node.tlsPort());
+        return node == null ? id : node.address();
     }
 }

@@ -9,17 +9,12 @@ import dev.torc.topology.Topology.SlotRange;
 import java.util.BitSet;
 import java.util.List;
 
-/** Applies the cluster's decisions to the data of moving slots. */
-final class ShardSlots implements SlotTransfers {
-    private final MovingSlots slots;
-    private final boolean encrypted;
-
-    /** @param encrypted whether links to primaries use TLS */
-    ShardSlots(MovingSlots slots, boolean encrypted) {
-        this.slots = slots;
-        this.encrypted = encrypted;
-    }
-
+/**
+ * Applies the cluster's decisions to the data of moving slots.
+ *
+ * @param encrypted whether links to primaries use TLS
+ */
+record ShardSlots(MovingSlots slots, boolean encrypted) implements SlotTransfers {
     private static SlotSet set(List<SlotRange> ranges) {
         BitSet set = new BitSet();
         ranges.forEach(range -> set.set(range.first(), range.last() + 1));

@@ -5,19 +5,10 @@ import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
-import java.util.List;
 import java.util.Objects;
 
 /** Converts the managers' topology to the one that clients see. */
-final class Views {
-    private final Topology topology;
-    private final FailedNodes failed;
-
-    private Views(Topology topology, FailedNodes failed) {
-        this.topology = topology;
-        this.failed = failed;
-    }
-
+record Views(Topology topology, FailedNodes failed) {
     /**
      * @param self this node as it announced itself last
      * @param failed nodes that do not answer the managers
@@ -31,15 +22,11 @@ final class Views {
         if (!topology.isFormed()) {
             return ClusterView.alone(myself);
         }
-        List<ClusterView.Node> spares = topology.nodes().stream()
-                .filter(node -> topology.shardOf(node.id()) == null)
-                .map(this::node)
-                .toList();
         return new ClusterView(
                 topology.epoch(),
                 myself,
                 topology.shards().stream().map(this::shard).toList(),
-                spares,
+                topology.spares().stream().map(this::node).toList(),
                 topology.ownerTable());
     }
 

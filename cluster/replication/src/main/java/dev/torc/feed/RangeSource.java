@@ -59,6 +59,7 @@ public final class RangeSource implements AutoCloseable {
 
     private long done;
     private boolean begun;
+    private boolean owesSparedKeys;
     private int swaps;
     private long keys;
 
@@ -71,7 +72,7 @@ public final class RangeSource implements AutoCloseable {
     }
 
     boolean isComplete() {
-        return isWalked() && isWhole();
+        return isWalked() && isWhole() && !owesSparedKeys;
     }
 
     /** Returns whether every key was handed out, at least in part. */
@@ -106,8 +107,10 @@ public final class RangeSource implements AutoCloseable {
             if (!collections.element().next(effect -> write(to, effect))) {
                 collections.remove().close();
             }
+        } else if (!partials.isEmpty()) {
+            slicedAt = piece(to, position);
         } else {
-            slicedAt = partials.isEmpty() ? slice(to, position) : piece(to, position);
+            slicedAt = owesSparedKeys ? sparedKeys(to, position) : slice(to, position);
         }
         to.putLong(0, done);
         to.putLong(8, isWhole() ? 0 : 1);
@@ -139,9 +142,22 @@ public final class RangeSource implements AutoCloseable {
             if (done != range.last()) {
                 ranges.addFirst(new HashRange(done + 1, range.last()));
             }
+            owesSparedKeys = isWalked() && keyspace.notes().hasPatterns();
             return position.getAsLong();
         } finally {
             partition.unlock();
+        }
+    }
+
+    /** Writes the keys that waiting patterns spare. The target learns further ones from the changes. */
+    private long sparedKeys(Buffer to, LongSupplier position) {
+        owesSparedKeys = false;
+        keyspace.lockAll(); // then the journal has the deletion of each key's old value
+        try {
+            keyspace.notes().spared().notes().forEach(note -> write(to, note));
+            return position.getAsLong();
+        } finally {
+            keyspace.unlockAll();
         }
     }
 

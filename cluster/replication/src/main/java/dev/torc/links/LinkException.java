@@ -7,8 +7,6 @@ import java.io.IOException;
  * be closed.
  */
 public final class LinkException extends IOException {
-    private static final long serialVersionUID = 1;
-
     public LinkException(String message) {
         super(message);
     }

@@ -3,8 +3,11 @@ package dev.torc.nearcache;
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
 import dev.torc.store.InvalidatedTags;
+import dev.torc.store.MarkNotes;
+import dev.torc.store.Notes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +29,9 @@ final class ChangedNames {
     /** Position of the last invalidation of tags that keys may have had, or -1 if there was none. */
     private long tagsAt = -1;
 
+    /** The position of each pattern whose walk has not ended. A walk that has ended has named its keys. */
+    private final Map<String, Long> patternsAt = new HashMap<>();
+
     /** The position from which on all changes are known. */
     private long knownFrom;
 
@@ -43,12 +49,19 @@ final class ChangedNames {
             switch (change.effect()) {
                 case FLUSH, SWAP -> forgetBefore(nextPosition);
                 case INVALIDATE -> tagsAt = InvalidatedTags.reach(change) == 0 ? tagsAt : position;
-                case NOTE -> {}
+                case NOTE -> addNote(change, position);
                 default -> add(change, position);
             }
         }
         while (last.size() > namesMax || bytes > bytesMax) {
             forgetBefore(last.values().iterator().next() + 1);
+        }
+    }
+
+    private void addNote(Change note, long position) {
+        String text = MarkNotes.text(note);
+        if (text.startsWith(Notes.MATCH)) {
+            patternsAt.compute(note.db() + text, (_, _) -> note.number() == 0 ? null : position);
         }
     }
 
@@ -73,9 +86,12 @@ final class ChangedNames {
         }
     }
 
-    /** Returns whether tags were invalidated at or after a position. The names of the concerned keys are unknown. */
-    boolean tagsSince(long position) {
-        return tagsAt >= position;
+    /**
+     * Returns whether tags were invalidated at or after a position, or a pattern that still walks. The names of the
+     * concerned keys are unknown.
+     */
+    boolean hasUnnamedSince(long position) {
+        return tagsAt >= position || patternsAt.values().stream().anyMatch(at -> at >= position);
     }
 
     /** Returns the names of all keys that changed at or after a position, or null if they are unknown. */

@@ -116,7 +116,7 @@ public final class MissedChanges implements AutoCloseable {
         for (Question question : asked) {
             boolean isHere = question.since.isIn(journal.epochs(), end.position());
             List<byte[]> keys = isHere ? names.since(question.since.position()) : null;
-            boolean tags = names.tagsSince(question.since.position());
+            boolean tags = names.hasUnnamedSince(question.since.position());
             question.asked.answer(new ChangesSince.Missed(end.toString(), keys, tags));
         }
     }

@@ -46,7 +46,7 @@ public final class OwnChanges implements AutoCloseable {
     public ChangesSince.@Nullable Own since(Client client, String position, int keysMax, @Nullable Journal journal) {
         Bookmark since = Bookmark.parse(position);
         if (journal == null) {
-            return unknown(Bookmark.NONE);
+            return ChangesSince.Own.unknown(Bookmark.NONE.toString(), false);
         }
         long nowMs = completeMs(); // read before the end, so that a write in between is only reported too early
         Bookmark end = Bookmark.of(journal.epochs(), journal.endPosition());
@@ -79,17 +79,15 @@ public final class OwnChanges implements AutoCloseable {
         thread.end();
     }
 
-    private static ChangesSince.Own unknown(Bookmark end) {
-        return ChangesSince.Own.unknown(end.toString());
-    }
-
     /** @param end end of the journal at the time {@code endMs} */
     private ChangesSince.Own read(Journal journal, Bookmark since, Bookmark end, long endMs, int keysMax) {
-        // A failed primary may have had more of its last epoch than this server. Nobody has those writes any more.
+        boolean wentBack = !since.equals(Bookmark.NONE) && !since.isIn(journal.epochs(), end.position());
+        ChangesSince.Own unknown = ChangesSince.Own.unknown(end.toString(), wentBack);
+        // A failed primary may have had more of its last epoch than this server. Only other regions have those writes.
         long epochEnd = journal.epochs().endOf(since.epoch());
         long start = Math.min(since.position(), epochEnd);
         if (epochEnd == EpochTable.GONE || start > end.position()) {
-            return unknown(end);
+            return unknown;
         }
         long deadlineNs = server.nanoTime() + READ_NS;
         OwnNames names = new OwnNames(start, keysMax);
@@ -100,10 +98,10 @@ public final class OwnChanges implements AutoCloseable {
                     () -> !names.isFull() && server.nanoTime() - deadlineNs < 0);
         } catch (PositionGoneException e) {
             server.log().debug("A relay has missed too much: {}", e.getMessage());
-            return unknown(end);
+            return unknown;
         } catch (IOException | RuntimeException e) {
             server.log().warn("Reading the journal for a relay failed: {}", e.toString());
-            return unknown(end);
+            return unknown;
         }
         long reached = names.reached();
         return new ChangesSince.Own(
@@ -112,6 +110,7 @@ public final class OwnChanges implements AutoCloseable {
                 names.keys(),
                 names.tags(),
                 names.isEmptied(),
-                names.patterns());
+                names.patterns(),
+                wentBack);
     }
 }

@@ -53,6 +53,7 @@ public final class ClusterRole {
     private final ServerRole role;
     private final Followers followers;
     private final Acknowledgements gate;
+    private final InSyncReplicas inSync;
     private final BooleanSupplier lacksReplicas;
     private final Runnable progress;
     private final AtomicReference<@Nullable Runnable> onLinked = new AtomicReference<>();
@@ -93,6 +94,7 @@ public final class ClusterRole {
             ServerRole role,
             Followers followers,
             Acknowledgements gate,
+            InSyncReplicas inSync,
             BooleanSupplier lacksReplicas,
             Runnable progress) {
         this.torc = torc;
@@ -102,9 +104,11 @@ public final class ClusterRole {
         this.role = role;
         this.followers = followers;
         this.gate = gate;
+        this.inSync = inSync;
         this.lacksReplicas = lacksReplicas;
         this.progress = progress;
         gate.shut();
+        inSync.list(List.of());
     }
 
     // ---- what the cluster's decisions command
@@ -247,10 +251,11 @@ public final class ClusterRole {
         Maintenance.of(server).note(Maintenance.Cause.FAILOVER, hold);
         if (hold) {
             pause(mayServeReads(server.wallMs()));
-        } else {
-            server.pause().end(Pause.Reason.FAILOVER);
         }
         server.keyspace().hold(Keyspace.Hold.HANDOVER, hold);
+        if (!hold) {
+            server.pause().end(Pause.Reason.FAILOVER); // last, because the waiting writes may have to evict
+        }
     }
 
     /**
@@ -284,6 +289,16 @@ public final class ClusterRole {
     public void requireAcknowledgements(List<String> processes) {
         gate.require(processes);
         thread.submit(progress);
+    }
+
+    /** Names the processes of the replicas that a manager may promote. Invalidations wait for them. */
+    public void listInSync(List<String> processes) {
+        inSync.list(processes);
+    }
+
+    /** Returns whether each replica that a manager may promote has the journal up to a position. */
+    public boolean isReplicated(long position) {
+        return inSync.have(position);
     }
 
     // ---- of the thread that changes roles

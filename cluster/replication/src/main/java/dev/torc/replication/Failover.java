@@ -2,13 +2,16 @@ package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.feature.maintenance.Destination;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.journal.Journal;
+import dev.torc.links.Connector;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.replication.primary.Follower;
 import dev.torc.replication.primary.Followers;
 import dev.torc.server.session.HeldReplies;
 import dev.torc.store.Keyspace;
+import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * FAILOVER: this primary changes places with a replica, and no write is lost.
  *
  * <pre>
- *   NONE ──begin──▶ WAITING    writes pause; the replica gets what it has not yet
+ *   NONE ──begin──▶ WAITING    clients move ({@link ClientMove}); writes pause; the replica gets what it has not yet
  *                     │ ╲___ time is up, or ABORT: writes go on ──▶ NONE
  *                     ▼
  *                  SWITCHING   this server asks the replica to lead, and follows it ──▶ NONE
@@ -44,10 +47,14 @@ final class Failover {
     private final ServerState server;
     private final ReplicationJournal log;
     private final Followers followers;
+    private final Connector connector;
+    private final Runnable awaitLoops;
     private volatile State state = State.NONE;
     private String host = "";
     private int port;
+    private long timeoutMs;
     private long deadlineNs;
+    private @Nullable ClientMove move;
     private boolean force;
 
     /**
@@ -58,7 +65,11 @@ final class Failover {
     /** The end of the journal. It does not change while writes are paused. */
     private long end;
 
-    Failover(ServerState server, ReplicationJournal log, Followers followers) {
+    /** @param awaitLoops returns when all commands have ended that began before it was called */
+    Failover(
+            ServerState server, ReplicationJournal log, Followers followers, Connector connector, Runnable awaitLoops) {
+        this.connector = connector;
+        this.awaitLoops = awaitLoops;
         this.server = server;
         this.log = log;
         this.followers = followers;
@@ -77,18 +88,30 @@ final class Failover {
         return true;
     }
 
-    /**
-     * Pauses writes.
-     *
-     * @param awaitLoops returns when all commands have ended that began before the pause
-     */
-    void begin(String toHost, int toPort, long timeoutMs, boolean forced, Runnable awaitLoops) {
+    /** Tells the clients, and pauses writes unless some clients must move first. */
+    void begin(String toHost, int toPort, long afterMs, boolean forced) {
         host = toHost;
         port = toPort;
         force = forced;
+        timeoutMs = afterMs;
+        Maintenance.of(server).note(Maintenance.Cause.FAILOVER, true);
+        move = followers.all().stream()
+                .filter(this::isCandidate)
+                .min(Comparator.comparingInt(Follower::priority).thenComparingLong(follower -> -follower.applied()))
+                .map(follower -> ClientMove.begin(server, connector, follower))
+                .orElse(null);
+        if (move == null) {
+            pauseWrites();
+        }
+    }
+
+    private boolean isCandidate(Follower follower) {
+        return !follower.isCopying() && (host.isEmpty() || isAt(follower, host, port));
+    }
+
+    private void pauseWrites() {
         deadlineNs = timeoutMs == 0 ? Long.MAX_VALUE : server.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         long nowMs = server.wallMs();
-        Maintenance.of(server).note(Maintenance.Cause.FAILOVER, true);
         server.pause().start(Pause.Reason.FAILOVER, nowMs + PAUSE_MS, true, nowMs);
         server.keyspace().hold(Keyspace.Hold.HANDOVER, true);
         awaitLoops.run();
@@ -100,6 +123,14 @@ final class Failover {
 
     /** Returns the replica that must be promoted now, or null. */
     @Nullable Follower look() {
+        if (move != null && !begun && move.isOver()) {
+            Destination ofClients = move.destination();
+            if (ofClients != null) {
+                host = ofClients.host();
+                port = ofClients.port();
+            }
+            pauseWrites();
+        }
         if (state != State.WAITING || !begun) {
             return null;
         }
@@ -107,9 +138,8 @@ final class Failover {
         boolean owesReplies = HeldReplies.areAny(server); // a replica could not send them any more
         Follower best = null;
         for (Follower follower : followers.all()) {
-            boolean wanted = host.isEmpty() || isAt(follower, host, port);
             boolean ready = follower.applied() >= end && !owesReplies || late && force;
-            if (wanted && ready && !follower.isCopying() && (best == null || follower.priority() < best.priority())) {
+            if (isCandidate(follower) && ready && (best == null || follower.priority() < best.priority())) {
                 best = follower;
             }
         }
@@ -119,7 +149,7 @@ final class Failover {
         }
         if (late) {
             server.log().warn("Failover given up: no replica has had everything in time");
-            end();
+            giveUp();
         }
         return null;
     }
@@ -130,10 +160,20 @@ final class Failover {
                         || host.equals("localhost") && follower.host().startsWith("127."));
     }
 
+    /** Ends the failover with this server as the primary. */
+    void giveUp() {
+        ClientMove begunMove = move;
+        end();
+        if (begunMove != null) {
+            begunMove.giveUp();
+        }
+    }
+
     /** Ends the failover. Commands continue, whatever role the server has now. */
     void end() {
         state = State.NONE;
         begun = false;
+        move = null;
         server.keyspace().hold(Keyspace.Hold.HANDOVER, false);
         server.pause().end(Pause.Reason.FAILOVER);
         Maintenance.of(server).note(Maintenance.Cause.FAILOVER, false);

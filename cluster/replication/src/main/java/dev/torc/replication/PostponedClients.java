@@ -22,11 +22,6 @@ final class PostponedClients {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns whether a client's command has already come before. */
-    boolean has(Client client) {
-        return waits.containsKey(client);
-    }
-
     boolean any() {
         return !waits.isEmpty();
     }

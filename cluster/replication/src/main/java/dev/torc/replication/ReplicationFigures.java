@@ -112,12 +112,13 @@ final class ReplicationFigures {
         return String.format("%024x%016x", epoch.number(), epoch.id());
     }
 
-    Counts counts() {
+    Counts counts(long unreplicatedReplies) {
         return new Counts(
                 followers.copies(),
                 followers.continued(),
                 followers.refused(),
                 role.divergedWrites(),
+                unreplicatedReplies,
                 role.receivedBytes(),
                 followers.sentBytes());
     }

@@ -5,6 +5,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.ReplyGate;
+import dev.torc.commands.call.environment.Successors;
 import dev.torc.commands.call.environment.WriteCopies;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link ShardCommands}: what concerns all shards of a cluster
  *   <li>{@link MessageLinks}: what is published elsewhere reaches this server's clients
  *   <li>{@link Followers}: the replicas' links; {@link Acknowledgements}: which writes they have
+ *   <li>{@link InSyncReplicas}: the replicas that invalidations wait for
  * </ul>
  *
  * <p><b>Threads.</b> The thread {@code torc-replication} makes all changes, and looks ten times a second at what waits.
@@ -67,10 +69,12 @@ public final class ReplicationNode implements ServerReplication {
     private final TaskThread thread;
     private final Followers followers;
     private final Acknowledgements gate;
+    private final InSyncReplicas inSync;
     private final PostponedClients postponed;
     private final ReplicaLevels levels;
     private final ServerRole role;
     private final Failover failover;
+    private final ExpectedClients arrivals;
     private final RestartedPrimary restarted;
     private final ReplicationFigures figures;
     private final MessageLinks messages;
@@ -96,9 +100,11 @@ public final class ReplicationNode implements ServerReplication {
         long process = server.random().getAsLong() | 1;
         this.followers =
                 new Followers(server, log, process, this::wantAcknowledgements, this::progress, this::rememberReplicas);
+        this.inSync = new InSyncReplicas(server, followers);
         this.role =
                 new ServerRole(torc, connector, thread, gate, followers, Long.toHexString(process), this::roleProgress);
-        this.failover = new Failover(server, log, followers);
+        this.failover = new Failover(server, log, followers, connector, torc::awaitLoops);
+        this.arrivals = new ExpectedClients(server, role);
         this.restarted = new RestartedPrimary(server, log, connector, role, followers);
         this.figures = new ReplicationFigures(server, log, role, followers);
         this.messages = new MessageLinks(server, connector);
@@ -112,7 +118,7 @@ public final class ReplicationNode implements ServerReplication {
     /** Lets a cluster decide this server's role from its start on. Called before the server loads its data. */
     public ClusterRole joinCluster() {
         ClusterRole inCluster =
-                new ClusterRole(torc, thread, role, followers, gate, this::lacksReplicasToAck, this::progress);
+                new ClusterRole(torc, thread, role, followers, gate, inSync, this::lacksReplicasToAck, this::progress);
         clusterRole = inCluster;
         return inCluster;
     }
@@ -188,8 +194,11 @@ public final class ReplicationNode implements ServerReplication {
         restarted.look();
         shards.look();
         followers.sample();
+        inSync.look(this::journalEnd);
+        torc.persistence().replyGateMoved();
         postponed.look();
         advanceFailover();
+        arrivals.look();
         if (ticks % TICKS_A_SECOND == 0) {
             everySecond();
         }
@@ -259,6 +268,7 @@ public final class ReplicationNode implements ServerReplication {
         if (inCluster != null) {
             inCluster.noticeLink();
         }
+        arrivals.look();
         PrimaryLink current = role.link();
         if (failover.state() == Failover.State.SWITCHING && current != null && current.state() == Link.CONNECTED) {
             failover.end();
@@ -280,7 +290,7 @@ public final class ReplicationNode implements ServerReplication {
             return Errors.FAILOVER_RUNNING.text();
         }
         thread.submit(() -> {
-            failover.begin(host, port, timeoutMs, force, torc::awaitLoops);
+            failover.begin(host, port, timeoutMs, force);
             hurryFailover(FAILOVER_PAUSE_MIN_NS);
         });
         return null;
@@ -308,6 +318,11 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     @Override
+    public boolean expectClients(boolean expects) {
+        return clusterRole == null && arrivals.expect(expects);
+    }
+
+    @Override
     public boolean abortFailover() {
         if (failover.state() == Failover.State.NONE) {
             return false;
@@ -316,7 +331,7 @@ public final class ReplicationNode implements ServerReplication {
             if (failover.state() == Failover.State.SWITCHING) {
                 role.lead();
             }
-            failover.end();
+            failover.giveUp();
             server.log().info("Failover aborted");
         });
         return true;
@@ -377,7 +392,10 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     private boolean wantAcknowledgements() {
-        return gate.wantReplicas() || postponed.any() || failover.state() == Failover.State.WAITING;
+        return gate.wantReplicas()
+                || inSync.areAsked()
+                || postponed.any()
+                || failover.state() == Failover.State.WAITING;
     }
 
     /** Called when a replica has connected, disconnected or acknowledged. */
@@ -387,7 +405,9 @@ public final class ReplicationNode implements ServerReplication {
         }
         boolean onDisk = server.settings().persistence.appendOnly.isOn()
                 && server.settings().persistence.appendFsync.choice().equals("always");
-        if (gate.update(followers.all(), onDisk)) {
+        boolean wereAsked = inSync.areAsked();
+        inSync.progress();
+        if (gate.update(followers.all(), onDisk) || wereAsked) {
             torc.persistence().replyGateMoved();
         }
     }
@@ -416,6 +436,12 @@ public final class ReplicationNode implements ServerReplication {
             return command.isLoading() ? null : Errors.LOADING.text();
         }
         return role.isPrimary() ? refusalOfPrimary(command) : refusalOfReplica(command);
+    }
+
+    @Override
+    public boolean isLoading() {
+        PrimaryLink current = role.link();
+        return restarted.isRecovering() || current != null && current.isCopying();
     }
 
     private @Nullable String refusalOfPrimary(CommandSpec command) {
@@ -464,6 +490,11 @@ public final class ReplicationNode implements ServerReplication {
         }
     }
 
+    private long journalEnd() {
+        Journal journal = log.journal();
+        return journal == null ? 0 : journal.endPosition();
+    }
+
     private EpochTable epochs() {
         Journal journal = log.journal();
         return journal == null ? EpochTable.EMPTY : journal.epochs();
@@ -493,9 +524,8 @@ public final class ReplicationNode implements ServerReplication {
 
     /** Returns whether this server has everything up to a position. */
     private boolean has(Position position) {
-        Journal journal = log.journal();
         PrimaryLink current = role.link();
-        long here = journal == null ? 0 : journal.endPosition();
+        long here = journalEnd();
         return (current == null ? here : Math.min(current.applied(), here)) >= position.position();
     }
 
@@ -526,6 +556,11 @@ public final class ReplicationNode implements ServerReplication {
     @Override
     public ReplyGate gate() {
         return gate;
+    }
+
+    @Override
+    public Successors successors() {
+        return inSync;
     }
 
     // ---- what is shown
@@ -559,7 +594,7 @@ public final class ReplicationNode implements ServerReplication {
 
     @Override
     public Counts counts() {
-        return figures.counts();
+        return figures.counts(inSync.unreplicated());
     }
 
     @Override

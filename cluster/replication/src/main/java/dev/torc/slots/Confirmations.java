@@ -2,7 +2,6 @@ package dev.torc.slots;
 
 import dev.torc.journal.Journal;
 import dev.torc.replication.ClusterRole;
-import dev.torc.replication.primary.Follower;
 import dev.torc.server.TorcServer;
 import java.util.List;
 
@@ -13,7 +12,6 @@ import java.util.List;
 final class Confirmations {
     private final TorcServer torc;
     private final ClusterRole role;
-    private volatile List<String> replicas = List.of();
     private volatile long confirmedOffset;
 
     Confirmations(TorcServer torc, ClusterRole role) {
@@ -23,22 +21,16 @@ final class Confirmations {
 
     /** Sets the processes of the replicas that must have a change before it is confirmed. */
     void requireReplicas(List<String> processes) {
-        replicas = List.copyOf(processes);
+        role.listInSync(processes);
     }
 
     /** Returns whether the replicas have this server's journal up to a position. If not, they are asked. */
     boolean isReplicated(long position) {
-        for (String process : replicas) {
-            boolean has = false;
-            for (Follower follower : role.followers()) {
-                has |= follower.process().equals(process) && follower.applied() >= position;
-            }
-            if (!has) {
-                role.askFollowers();
-                return false;
-            }
+        boolean isReplicated = role.isReplicated(position);
+        if (!isReplicated) {
+            role.askFollowers();
         }
-        return true;
+        return isReplicated;
     }
 
     /**

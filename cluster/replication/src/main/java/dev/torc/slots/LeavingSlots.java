@@ -261,7 +261,9 @@ public final class LeavingSlots implements SlotLinks {
         if (!leads || held.containsKey(move)) {
             return;
         }
-        Maintenance.of(server).note(Maintenance.Cause.MOVE, true);
+        // Clients hear of a shard's last slots with their first MOVED, as they do of a hand-over.
+        boolean areTheLast = owned.without(slots).isEmpty();
+        Maintenance.of(server).begin(Maintenance.Cause.MOVE, areTheLast ? SlotSet.NONE : slots);
         FrozenSlots.Hold hold = frozen.freeze(slots);
         held.put(move, hold);
         steps.accept("source-held");

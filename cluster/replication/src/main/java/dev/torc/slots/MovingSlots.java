@@ -7,6 +7,7 @@ import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.links.Connector;
 import dev.torc.replication.ClusterRole;
 import dev.torc.server.TorcServer;
@@ -212,6 +213,7 @@ public final class MovingSlots implements AutoCloseable {
             }
         });
         coming.keySet().retainAll(fetches);
+        HandOverNotices.of(server).show(next);
         frozen.show(next, ended);
     }
 

@@ -327,7 +327,8 @@ final class SlotFetch implements Runnable {
     private void takeOverPatterns() throws IOException {
         boolean[] haveRoom = {true};
         if (!patterns.isEmpty()) {
-            Objects.requireNonNull(writer).note(what.slots(), () -> haveRoom[0] = patterns.takeOver(server));
+            Objects.requireNonNull(writer)
+                    .note(what.slots(), () -> haveRoom[0] = patterns.takeOver(server, what.slots()));
         }
         if (!haveRoom[0]) {
             throw new IOException("this server has no room for the slots' patterns of INVALIDATE MATCH");

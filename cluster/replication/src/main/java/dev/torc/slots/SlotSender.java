@@ -19,6 +19,7 @@ import dev.torc.links.Outbox;
 import dev.torc.links.Start;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Notes;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
@@ -173,6 +174,24 @@ final class SlotSender implements AutoCloseable {
         reportedNs = System.nanoTime();
     }
 
+    /** Sends the keys that unfinished patterns spare, behind the changes that were made up to that moment. */
+    private void sendSparedKeys(Feed feed, Feed.Frames frames) throws IOException, PositionGoneException {
+        List<Notes.Note> spared;
+        long end;
+        keyspace.partition(0).lock(); // patterns come and end with all partitions locked
+        try {
+            spared = keyspace.notes().spared().notes();
+            end = journal.endPosition();
+        } finally {
+            keyspace.partition(0).unlock();
+        }
+        if (!spared.isEmpty()) {
+            feed.readUpTo(end, frames);
+            spared.forEach(note -> RangeSource.write(changes, note));
+            sendChanges();
+        }
+    }
+
     /** Sends changes until the target knows that the slots are frozen. */
     private void follow(Feed feed) throws IOException, PositionGoneException {
         Feed.Frames frames = changesOf(feed);
@@ -189,6 +208,7 @@ final class SlotSender implements AutoCloseable {
             }
             OutgoingMove.Hold wanted = move.hold;
             if (wanted != null && feed.position() >= wanted.position()) {
+                sendSparedKeys(feed, frames);
                 body.appendLong(wanted.number());
                 send(MessageType.HOLD, body);
                 out.flush();

@@ -6,6 +6,8 @@ import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
+import dev.torc.store.SlotSet;
+import dev.torc.store.SparedNotes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,11 +19,7 @@ import java.util.Map;
  * {@linkplain Notes#PAST earlier invalidations}, since it may have missed them. Not thread-safe.
  */
 final class SourcePatterns {
-    private record Pattern(int db, String text) {}
-
-    /** The time of each unfinished pattern, in Unix milliseconds. */
-    private final Map<Pattern, Long> unfinished = new LinkedHashMap<>();
-
+    private SparedNotes unfinished = new SparedNotes();
     private final Map<String, Long> past = new LinkedHashMap<>();
 
     /** Takes note of a change of one of the source's notes. */
@@ -30,42 +28,30 @@ final class SourcePatterns {
         if (text.startsWith(Notes.PAST)) {
             past.compute(text, (_, _) -> note.number() == 0 ? null : note.number());
         }
-        if (!text.startsWith(Notes.MATCH)) {
-            return;
-        }
-        Pattern pattern = new Pattern(note.db(), text.substring(Notes.MATCH.length()));
-        if (note.number() == 0) {
-            unfinished.remove(pattern);
-        } else {
-            unfinished.put(pattern, note.number());
-        }
+        unfinished.follow(note.db(), text, note.number());
     }
 
     /** Forgets all patterns, because a new copy brings them again. */
     void clear() {
-        unfinished.clear();
+        unfinished = new SparedNotes();
         past.clear();
     }
 
     boolean isEmpty() {
-        return unfinished.isEmpty() && past.isEmpty();
+        return unfinished.byPattern().isEmpty() && past.isEmpty();
     }
 
     /**
-     * Lets this server walk for the unfinished patterns. Returns false if notes have no room. All partitions are
-     * locked.
+     * Lets this server walk through some slots for the unfinished patterns. Returns false if notes have no room. All
+     * partitions are locked.
      */
-    boolean takeOver(ServerState server) {
+    boolean takeOver(ServerState server, SlotSet slots) {
         if (SourceMarks.of(server).slots().isEmpty() && !takeOverPast(server.keyspace())) {
             return false;
         }
         PatternInvalidations own = PatternInvalidations.of(server);
-        return unfinished.entrySet().stream()
-                .allMatch(each -> own.takeOver(
-                        each.getKey().db,
-                        each.getKey().text.getBytes(StandardCharsets.ISO_8859_1),
-                        each.getValue(),
-                        server.wallMs()));
+        return unfinished.byPattern().entrySet().stream()
+                .allMatch(each -> own.takeOver(each.getKey(), each.getValue(), slots, server.wallMs()));
     }
 
     /** Notes the source's earlier invalidations. Returns false if one has no room. All partitions are locked. */

@@ -141,8 +141,10 @@ class BadLinksTest {
             try (Socket link = acceptLink(fake)) {
                 link.getOutputStream().write(startOfCopy());
                 awaitTrue(() -> replica.ask("get a").startsWith("-LOADING"));
+                assertThat(replica.info("loading")).isEqualTo("1");
             }
             assertThat(replica.ask("replicaof no one")).isEqualTo("+OK");
+            assertThat(replica.info("loading")).isEqualTo("0");
             assertThat(replica.ask("set a 1")).isEqualTo("+OK");
         }
     }

@@ -68,16 +68,18 @@ class DivergedWritesTest {
     }
 
     @Test
-    void aPatternThatHasYetToDeleteItsKeysComesAfterThem() throws IOException {
+    void aPatternThatHasNotFinishedEndsOnlyItsOlderKeys() throws IOException {
         old.ask("mset page:1 a other b");
         part();
         old.server().state().keyspace().hold(Keyspace.Hold.HANDOVER, true); // no pattern's walk begins
         old.ask("set page:2 c");
         old.ask("invalidate match page:*");
+        old.ask("set page:3 later");
 
         replay(rejoin());
 
         awaitTrue(() -> next.ask("exists page:1 page:2").equals(":0"));
+        assertThat(next.ask("get page:3")).isEqualTo("later");
         assertThat(next.ask("get other")).isEqualTo("b");
     }
 

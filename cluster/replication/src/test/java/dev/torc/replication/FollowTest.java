@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.peers.FreePort;
 import dev.torc.server.TestClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -288,6 +290,25 @@ class FollowTest {
         awaitTrue(() -> primary.info("connected_slaves").equals("0"));
         assertThat(primary.ask("incr a")).startsWith("-NOREPLICAS");
         assertThat(primary.ask("get a")).isEqualTo("1");
+    }
+
+    @Test
+    void aRestartedPrimaryShowsThatItLoadsWhileItAsksItsReplica() throws IOException {
+        try (Node primary = new Node(directory, "restarted")) {
+            int port;
+            try (Node replica = new Node(directory, "asked", "replicaof 127.0.0.1 " + primary.port)) {
+                awaitTrue(replica::isLinked);
+                port = replica.port;
+                primary.stop();
+            }
+            try (ServerSocket _ = new ServerSocket(port, 10, InetAddress.getLoopbackAddress())) { // it never answers
+                primary.start();
+
+                awaitTrue(() -> primary.info("loading").equals("0"));
+
+                assertThat(primary.ask("set a 1")).isEqualTo("+OK");
+            }
+        }
     }
 
     @Test

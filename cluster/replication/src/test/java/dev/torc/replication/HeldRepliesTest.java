@@ -180,6 +180,119 @@ class HeldRepliesTest {
         }
     }
 
+    private interface Scene {
+        void play() throws IOException;
+    }
+
+    /** Plays a scene while a replica that had everything applies nothing. */
+    private static void whileStalled(Node replica, TestClient primary, Scene scene) throws IOException {
+        assertThat(primary.ask("wait 1 0")).isEqualTo(":1");
+        replica.server().state().keyspace().lockAll();
+        try {
+            scene.play();
+        } finally {
+            replica.server().state().keyspace().unlockAll();
+        }
+    }
+
+    private Node replica() throws IOException {
+        Node replica = new Node(directory, "replica", "replicaof 127.0.0.1 " + port);
+        FollowTest.awaitTrue(replica::isLinked);
+        return replica;
+    }
+
+    @Test
+    void theSettingAndTheClientSayWhichRepliesWaitForAReplica() throws Exception {
+        record Case(String setting, String capability, String waits, String goesAtOnce) {}
+        List<Case> cases = List.of(
+                new Case("invalidations", "other", "invalidate tag t", "del a"),
+                new Case("invalidations", "other", "invalidate family t", "del a"),
+                new Case("invalidations", "other", "invalidate match x*", "flushall"),
+                new Case("invalidations", "other", "invalidate all", "memcached a \"delete a\""),
+                new Case("invalidations", "confirmed-deletes", "del missing", "set a 1"),
+                new Case("deletes", "other", "unlink a", "incr n"),
+                new Case("deletes", "other", "flushdb", "hset h f v"),
+                new Case("deletes", "other", "memcached a \"delete a\"", "expire a 100"),
+                new Case("deletes", "other", "memcached a \"md a\"", "get a"),
+                new Case("deletes", "other", "eval \"return redis.call('del','a')\" 0", "eval \"return 1\" 0"),
+                new Case("writes", "other", "set missing 1 xx", "fetch a"),
+                new Case("none", "confirmed-deletes", "", "invalidate tag t"));
+        TorcServer torc = start(false);
+        try (Node replica = replica();
+                TestClient operator = new TestClient(port)) {
+            for (Case each : cases) {
+                try (TestClient waiting = new TestClient(port);
+                        TestClient other = new TestClient(port)) {
+                    waiting.ask("client capa " + each.capability);
+                    other.ask("client capa " + each.capability);
+                    operator.ask("config set replicas-confirm none");
+                    whileStalled(replica, operator, () -> {
+                        operator.ask("set a 1");
+                        assertThat(operator.ask("config set replicas-confirm " + each.setting))
+                                .isEqualTo("+OK");
+                        waiting.send((each.waits.isEmpty() ? "ping" : each.waits) + "\r\n");
+                        FollowTest.awaitTrue(() -> HeldReplies.areAny(torc.state()) != each.waits.isEmpty());
+
+                        assertThat(String.valueOf(other.ask(each.goesAtOnce))).doesNotStartWith("-");
+                    });
+                    assertThat(String.valueOf(waiting.reply())).as("%s", each).doesNotStartWith("-");
+                    FollowTest.awaitTrue(() -> !HeldReplies.areAny(torc.state()));
+                }
+            }
+            assertThat(operator.info("unreplicated_replies")).isEqualTo("0");
+        }
+    }
+
+    @Test
+    void anInvalidationLeavesAStalledReplicaBehindAndCountsThat() throws Exception {
+        TorcServer torc = start(false, "replica-ack-timeout 1000000000");
+        try (Node replica = replica();
+                TestClient writer = new TestClient(port)) {
+            whileStalled(replica, writer, () -> {
+                writer.send("invalidate tag t\r\n");
+                awaitHeldReply(torc);
+                FollowTest.awaitTrue(() -> {
+                    pass(Duration.ofMillis(100), torc);
+                    return !HeldReplies.areAny(torc.state());
+                });
+
+                assertThat(writer.reply()).isEqualTo("+OK");
+                assertThat(writer.ask("invalidate tag u")).isEqualTo("+OK");
+                assertThat(writer.info("unreplicated_replies")).isEqualTo("2");
+            });
+
+            whileStalled(replica, writer, () -> {
+                writer.send("invalidate tag v\r\n");
+                awaitHeldReply(torc);
+            });
+            assertThat(writer.reply()).isEqualTo("+OK");
+            assertThat(writer.info("unreplicated_replies")).isEqualTo("2");
+        }
+    }
+
+    @Test
+    void inAClusterAnInvalidationWaitsForEachReplicaThatMayBePromoted() throws Exception {
+        TorcServer torc = start(true);
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
+        try (TestClient writer = new TestClient(port)) {
+            FollowTest.awaitTrue(() -> writer.ask("set a 0").equals("+OK"));
+            leader.listInSync(List.of("a replica that never answers"));
+            writer.send("invalidate tag t\r\n");
+            awaitHeldReply(torc);
+            leader.listInSync(List.of());
+            assertThat(writer.reply()).isEqualTo("+OK");
+            FollowTest.awaitTrue(() -> !HeldReplies.areAny(torc.state()));
+
+            leader.listInSync(List.of("a replica that never answers"));
+            writer.send("invalidate tag t\r\n");
+            awaitHeldReply(torc);
+            pass(Duration.ofSeconds(6), torc);
+
+            assertThat(writer.reply()).startsWith("-UNCERTAIN");
+        }
+    }
+
     @Test
     void aPrimaryOwesAReplyUntilItHasLeft() throws Exception {
         TorcServer torc = start(true, "appendonly yes", "appendfsync always");

@@ -4,6 +4,7 @@ import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.server.TestClient;
+import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -136,6 +137,21 @@ class MissedChangesTest {
     }
 
     @Test
+    void theKeysOfAPatternAreUnknownUntilItsWalkHasEnded() throws IOException {
+        Node node = node();
+        node.ask("set page:1 v");
+        String start = position(node);
+        Keyspace keyspace = node.server().state().keyspace();
+        keyspace.hold(Keyspace.Hold.HANDOVER, true); // the walk waits
+        node.ask("invalidate match page:*");
+        assertThat(missed(node, start)).isEqualTo(UNKNOWN);
+
+        keyspace.hold(Keyspace.Hold.HANDOVER, false);
+
+        awaitTrue(() -> missed(node, start).equals("page:1"));
+    }
+
+    @Test
     void tooManyChangesAreUnknown() throws IOException {
         Node node = node();
         String start = position(node);
@@ -196,7 +212,8 @@ class MissedChangesTest {
         Node next = node();
         next.follow(old);
         awaitTrue(next::isLinked);
-        awaitTrue(() -> next.ask("get page:1").equals("1"));
+        awaitTrue(() -> next.ask("dbsize").equals(":1"));
+        assertThat(next.ask("exists page:1")).isEqualTo(":0");
         assertThat(next.ask("replicaof no one")).isEqualTo("+OK");
         awaitTrue(() -> next.ask("dbsize").endsWith("0"));
     }

@@ -2,6 +2,7 @@ package dev.torc.replication;
 
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.commands.feature.formats.FormatLimit;
@@ -10,6 +11,7 @@ import dev.torc.links.MessageType;
 import dev.torc.peers.RespConnection;
 import dev.torc.store.Change;
 import dev.torc.store.FormatLevel;
+import dev.torc.store.TagHash;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -124,6 +126,17 @@ class OlderReplicasTest {
 
             primary.ask("exec");
             assertThat(late.expect("EXISTS", "s").text()).isEqualTo("0");
+        }
+    }
+
+    /** Another region's invalidation cannot be refused. The replica copies everything again, without the dead keys. */
+    @Test
+    void theSecondLevelNeverPassesOverAFamilyOfTags() throws IOException {
+        try (OlderReplica replica = linked(FormatLevel.STREAMS)) {
+            assertThat(primary.ask("invalidate family f")).startsWith("-OLDNODE");
+            assertThat(primary.ask("region invalidate us " + TagHash.ALL_FAMILIES + " 0"))
+                    .isEqualTo("+OK");
+            assertThatIOException().isThrownBy(replica::nextCause);
         }
     }
 

@@ -3,8 +3,13 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.feed.Bookmark;
 import dev.torc.server.TestClient;
 import dev.torc.store.Keyspace;
+import dev.torc.store.SlotSet;
+import dev.torc.store.SparedNotes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +27,13 @@ class OwnChangesTest {
     private static final int MANY = 10_000;
 
     private record Own(
-            String position, long asOfMs, List<String> keys, int tags, boolean emptied, List<String> patterns) {}
+            String position,
+            long asOfMs,
+            List<String> keys,
+            int tags,
+            boolean emptied,
+            List<String> patterns,
+            List<String> keepers) {}
 
     @TempDir
     Path directory;
@@ -44,7 +55,7 @@ class OwnChangesTest {
 
     private static Own since(Node node, String position, int count) throws IOException {
         try (TestClient client = node.connect()) {
-            assertThat(client.ask("torc changes " + position + " " + count)).isEqualTo("*9");
+            assertThat(client.ask("torc changes " + position + " " + count)).isEqualTo("*10");
             assertThat(client.reply()).isEqualTo("server");
             String end = client.reply();
             long asOfMs = number(client.reply());
@@ -64,8 +75,19 @@ class OwnChangesTest {
                 patterns.add(client.reply());
                 assertThat(number(client.reply())).isPositive();
             }
-            return new Own(end, asOfMs, keys < 0 ? List.of("unknown") : names, tags, emptied, patterns);
+            client.reply(); // the topology's number
+            lines(client); // the tags again
+            return new Own(end, asOfMs, keys < 0 ? List.of("unknown") : names, tags, emptied, patterns, lines(client));
         }
+    }
+
+    /** Reads an array of single replies. */
+    private static List<String> lines(TestClient client) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (long left = number(client.reply()); left > 0; left--) {
+            lines.add(client.reply());
+        }
+        return lines;
     }
 
     /** Returns the number after a reply's first character. */
@@ -170,6 +192,25 @@ class OwnChangesTest {
     }
 
     @Test
+    void aPatternThatComesWithSlotsIsNotReportedAgain() throws IOException {
+        Node node = node();
+        String start = node.ask("client position");
+        ServerState server = node.server().state();
+        SparedNotes source = new SparedNotes();
+        source.follow(0, "match page:*", System.currentTimeMillis());
+        server.keyspace().hold(Keyspace.Hold.HANDOVER, true); // the walk waits
+
+        server.keyspace().lockAll();
+        source.byPattern()
+                .forEach((note, spared) -> PatternInvalidations.of(server).takeOver(note, spared, SlotSet.ALL, 0));
+        server.keyspace().unlockAll();
+        node.ask("invalidate match own:*");
+
+        assertThat(server.keyspace().notes().of("match ")).hasSize(2);
+        assertThat(since(node, start, MANY).patterns).containsExactly("own:*");
+    }
+
+    @Test
     void aDeclaredChangeOutlivesARestartAndAFailover() throws IOException {
         Node old = node("regions eu=1 us=2", "region eu", "appendonly yes");
         Node next = node(); // in no region: it needs to know nothing of them
@@ -207,6 +248,22 @@ class OwnChangesTest {
         awaitTrue(() -> next.ask("set b 1").equals("+OK"));
 
         assertThat(since(next, start, MANY).keys).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'region-replicate r:*', us ap", "'', ''"})
+    void aServerThatLacksToldChangesNamesTheRegionsThatMayHaveThem(String setting, String regions) throws IOException {
+        Node node = node("regions eu=1 us=2 ap=3", "region eu", setting);
+        String start = node.ask("client position");
+        node.ask("set r:a 1");
+        Bookmark end = Bookmark.parse(since(node, start, MANY).position);
+        Bookmark beyond = new Bookmark(end.epoch(), end.position() + 1_000);
+
+        assertThat(since(node, start, MANY).keepers).isEmpty();
+        assertThat(since(node, "0-0-0", MANY).keepers).isEmpty();
+        assertThat(String.join(" ", since(node, beyond.toString(), MANY).keepers))
+                .isEqualTo(regions);
+        assertThat(String.join(" ", since(node, "1-64-abc", MANY).keepers)).isEqualTo(regions);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An invalidation reaches the target of a move twice, and still has one place in each key's history. */
@@ -73,6 +74,65 @@ class InvalidationsDuringMoveTest {
             awaitTrue(() -> hasNoPatterns(shards, 1));
             assertThat(target.ask("exists {foo}unfinished")).isEqualTo(":0");
             assertThat(target.ask("exists {foo}done")).isEqualTo(":1");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true", "true, true"})
+    void valuesThatAreWrittenAfterAPatternLiveWhicheverShardStillWalks(boolean isSourceLate, boolean isTargetLate)
+            throws IOException {
+        try (TwoShards shards = new TwoShards(directory, SLOT_OF_BAR, "appendonly yes");
+                TestClient source = shards.connect(0);
+                TestClient target = shards.connect(1)) {
+            source.ask("torc alone");
+            target.ask("torc alone");
+            source.ask("set {foo}old v");
+            target.ask("set {bar}old v");
+            invalidateAll(shards, 1, target, isTargetLate);
+            invalidateAll(shards, 0, source, isSourceLate);
+            target.ask("set {bar}new v");
+            source.ask("set {foo}before v");
+            String move = shards.begin(SLOT_OF_FOO, 1);
+            awaitTrue(() -> shards.stage(move, 1) == LeavingSlots.Stage.READY);
+            source.ask("set {foo}during v");
+            shards.sealInTheEnd(move, SLOT_OF_FOO, 1);
+            shards.commit(move, SLOT_OF_FOO, 1);
+
+            shards.server(1).state().keyspace().hold(Keyspace.Hold.PAUSE, false);
+            awaitTrue(() -> hasNoPatterns(shards, 1));
+            assertThat(target.ask("exists {foo}old")).isEqualTo(":0");
+            assertThat(target.ask("exists {bar}old")).isEqualTo(":0");
+            assertThat(target.ask("exists {foo}before {foo}during")).isEqualTo(":2");
+            assertThat(target.ask("exists {bar}new")).isEqualTo(":1");
+        }
+    }
+
+    private static void invalidateAll(TwoShards shards, int shard, TestClient client, boolean isLate)
+            throws IOException {
+        shards.server(shard).state().keyspace().hold(Keyspace.Hold.PAUSE, isLate);
+        assertThat(client.ask("invalidate match *")).isEqualTo("+OK");
+        awaitTrue(() -> isLate || hasNoPatterns(shards, shard));
+    }
+
+    @Test
+    void aKeyThatWasSparedInAnAbortedMoveEndsWithTheSourcesNextPattern() throws IOException {
+        try (TwoShards shards = new TwoShards(directory, SLOT_OF_BAR, "appendonly yes");
+                TestClient source = shards.connect(0);
+                TestClient target = shards.connect(1)) {
+            source.ask("torc alone");
+            target.ask("torc alone");
+            invalidateAll(shards, 0, source, true);
+            source.ask("set {foo}k v");
+            String move = shards.begin(SLOT_OF_FOO, 1);
+            shards.server(1).state().keyspace().hold(Keyspace.Hold.PAUSE, true);
+            shards.sealInTheEnd(move, SLOT_OF_FOO, 1);
+            shards.slots(0).leaving().release(move);
+
+            invalidateAll(shards, 0, source, true);
+            shards.sealInTheEnd(move, SLOT_OF_FOO, 1);
+            shards.commit(move, SLOT_OF_FOO, 1);
+
+            assertThat(target.ask("exists {foo}k")).isEqualTo(":0");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.topology;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The coordination service as the cluster's decisions need it: a tree of small versioned values, changed by
@@ -39,6 +40,16 @@ public interface Coordination {
     sealed interface Change {
         String path();
 
+        /** Returns the change that replaces a value of this version. For -1 it creates the value. */
+        static Change write(String path, byte[] value, int version) {
+            return version < 0 ? new Create(path, value) : new Put(path, value, version);
+        }
+
+        /** Returns the change that replaces a value that was read, or creates one that was not found. */
+        static Change write(String path, byte[] value, @Nullable Versioned found) {
+            return write(path, value, found == null ? -1 : found.version());
+        }
+
         /** Creates a value. The path must not exist. */
         record Create(String path, byte[] value) implements Change {}
 
@@ -54,7 +65,7 @@ public interface Coordination {
 
     interface ReadReply {
         /** @param found null if the path does not exist or the outcome is not DONE */
-        void read(Outcome outcome, @org.jspecify.annotations.Nullable Versioned found);
+        void read(Outcome outcome, @Nullable Versioned found);
     }
 
     interface VersionReply {

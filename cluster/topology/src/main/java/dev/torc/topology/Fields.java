@@ -2,6 +2,7 @@ package dev.torc.topology;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /** Reads the fields of one line, separated by single spaces, and checks each. An absent value is a dash. */
@@ -43,10 +44,6 @@ final class Fields {
     /** Returns a name if it can be written in a field, and throws otherwise. */
     static String checkedName(String what, String name) {
         return checked(what, name, NAME);
-    }
-
-    static String checkedHost(String host) {
-        return checkedHost("host", host);
     }
 
     static String checkedHost(String what, String host) {
@@ -148,6 +145,20 @@ final class Fields {
         if (hasMore()) {
             throw new MalformedException(what + ": more than expected, '" + text("end") + "'");
         }
+    }
+
+    /** Joins fields to a line. */
+    static String line(Object... fields) {
+        StringJoiner line = new StringJoiner(" ");
+        for (Object field : fields) {
+            line.add(field.toString());
+        }
+        return line.toString();
+    }
+
+    /** Returns a value of one line, as {@link #ofValue} opens it. */
+    static byte[] value(Object... fields) {
+        return line(fields).getBytes(StandardCharsets.US_ASCII);
     }
 
     static String written(Enum<?> constant) {

@@ -1,6 +1,5 @@
 package dev.torc.topology;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -50,18 +49,8 @@ public record Lease(
     }
 
     public byte[] encode() {
-        String text = String.join(
-                " ",
-                KIND,
-                "2",
-                Long.toString(epoch),
-                Fields.written(state),
-                primary,
-                Integer.toString(acks),
-                Long.toString(reached),
-                Fields.written(inSync),
-                Long.toString(runsMillis));
-        return text.getBytes(StandardCharsets.US_ASCII);
+        return Fields.value(
+                KIND, 2, epoch, Fields.written(state), primary, acks, reached, Fields.written(inSync), runsMillis);
     }
 
     public static Lease decode(byte[] value) {

@@ -20,8 +20,6 @@ public record Move(String id, List<SlotRange> slots, String from, String to, lon
     }
 
     public int size() {
-        return slots.stream()
-                .mapToInt(range -> range.last() - range.first() + 1)
-                .sum();
+        return SlotRange.count(slots);
     }
 }

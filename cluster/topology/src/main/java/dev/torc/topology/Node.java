@@ -1,7 +1,5 @@
 package dev.torc.topology;
 
-import java.nio.charset.StandardCharsets;
-
 /**
  * A node as it has registered. Its id never changes, but its address and process may.
  *
@@ -20,18 +18,23 @@ public record Node(String id, long start, String host, int port, int tlsPort, St
         if (id.indexOf('.') >= 0) {
             throw new MalformedException("node id '" + id + "' (expected: no dot)");
         }
-        Fields.checkedHost(host);
+        Fields.checkedHost("host", host);
         if (!zone.isEmpty()) {
             Fields.checkedName("zone", zone);
         }
         if (!hostname.isEmpty()) {
-            Fields.checkedHost(hostname);
+            Fields.checkedHost("host", hostname);
         }
     }
 
     /** Returns the process's name: the node's id and the number of its start. */
     public String process() {
         return id + "." + start;
+    }
+
+    /** Returns {@code host:port}, with the port for TLS if the node has no other. */
+    public String address() {
+        return host + ":" + (port != 0 ? port : tlsPort);
     }
 
     public static String idOf(String process) {
@@ -53,7 +56,7 @@ public record Node(String id, long start, String host, int port, int tlsPort, St
     }
 
     public byte[] encode() {
-        return (KIND + " 2 " + line()).getBytes(StandardCharsets.US_ASCII);
+        return Fields.value(KIND, 2, line());
     }
 
     public static Node decode(byte[] value) {
@@ -61,8 +64,7 @@ public record Node(String id, long start, String host, int port, int tlsPort, St
     }
 
     String line() {
-        return id + " " + start + " " + host + " " + port + " " + tlsPort + " " + Fields.written(zone) + " "
-                + Fields.written(hostname);
+        return Fields.line(id, start, host, port, tlsPort, Fields.written(zone), Fields.written(hostname));
     }
 
     /** Reads a node. Older versions did not write a hostname. */

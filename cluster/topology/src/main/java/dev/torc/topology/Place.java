@@ -1,7 +1,5 @@
 package dev.torc.topology;
 
-import java.nio.charset.StandardCharsets;
-
 /**
  * Where a node's process runs, beyond its address and zone. Older versions refuse a registration with more fields, so
  * this is a separate value. A process writes it together with its registration, and never changes it.
@@ -24,7 +22,7 @@ public record Place(String machine, int number) {
     }
 
     public byte[] encode() {
-        return (KIND + " 1 " + Fields.written(machine) + " " + number).getBytes(StandardCharsets.US_ASCII);
+        return Fields.value(KIND, 1, Fields.written(machine), number);
     }
 
     public static Place decode(byte[] value) {

@@ -27,18 +27,6 @@ public record Pulse(
         Progress leaving,
         Health health)
         implements Comparable<Pulse> {
-    /** Creates the answer of a healthy node that gives no slots away. */
-    public Pulse(
-            String process,
-            long leads,
-            long journalEpoch,
-            long offset,
-            boolean coordinated,
-            ShardControl.Upstream upstream,
-            String dataOf) {
-        this(process, leads, journalEpoch, offset, coordinated, upstream, dataOf, Progress.NONE, Health.GOOD);
-    }
-
     /** Orders nodes by how much of the journal they have. */
     @Override
     public int compareTo(Pulse other) {

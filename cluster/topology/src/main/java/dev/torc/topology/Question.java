@@ -1,7 +1,5 @@
 package dev.torc.topology;
 
-import java.nio.charset.StandardCharsets;
-
 /** A manager's question to a node. Each is answered with a {@link Pulse}, and may come twice. */
 public sealed interface Question {
     /** @param topologyEpoch newest epoch that the manager knows, in case the node has missed it */
@@ -26,12 +24,11 @@ public sealed interface Question {
     /** Writes one line: {@code torc-question 1}, the kind and the fields. */
     default byte[] encode() {
         String text = switch (this) {
-            case Pulse pulse -> "pulse " + pulse.topologyEpoch();
-            case HandOver handOver -> "hand-over " + handOver.epoch() + " " + handOver.successor();
-            case Appoint appoint ->
-                "appoint " + appoint.epoch() + " " + appoint.successor() + " " + appoint.requestVersion();
+            case Pulse pulse -> Fields.line("pulse", pulse.topologyEpoch());
+            case HandOver asked -> Fields.line("hand-over", asked.epoch(), asked.successor());
+            case Appoint asked -> Fields.line("appoint", asked.epoch(), asked.successor(), asked.requestVersion());
         };
-        return ("torc-question 1 " + text).getBytes(StandardCharsets.US_ASCII);
+        return Fields.value("torc-question", 1, text);
     }
 
     /** @throws MalformedException if the value is not a question */

@@ -1,7 +1,5 @@
 package dev.torc.topology;
 
-import java.nio.charset.StandardCharsets;
-
 /**
  * An operator's request to the managers about a shard. It is the value of the shard's request node. A manager deletes
  * it when it is done or impossible.
@@ -21,7 +19,7 @@ public record Request(Kind kind, String node) {
     }
 
     public byte[] encode() {
-        return (KIND + " 1 " + Fields.written(kind) + " " + Fields.written(node)).getBytes(StandardCharsets.US_ASCII);
+        return Fields.value(KIND, 1, Fields.written(kind), Fields.written(node));
     }
 
     public static Request decode(byte[] value) {

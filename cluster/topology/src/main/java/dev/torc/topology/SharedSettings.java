@@ -1,7 +1,5 @@
 package dev.torc.topology;
 
-import java.nio.charset.StandardCharsets;
-
 /**
  * Settings that all managers and nodes of a cluster share. They are written when the cluster is formed, and an operator
  * can change them.
@@ -26,7 +24,7 @@ public record SharedSettings(long nodeTimeoutMillis) {
     }
 
     public byte[] encode() {
-        return (KIND + " 1 " + nodeTimeoutMillis).getBytes(StandardCharsets.US_ASCII);
+        return Fields.value(KIND, 1, nodeTimeoutMillis);
     }
 
     public static SharedSettings decode(byte[] value) {

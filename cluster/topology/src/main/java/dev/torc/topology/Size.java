@@ -1,6 +1,5 @@
 package dev.torc.topology;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -79,8 +78,7 @@ public record Size(int shards, int replicas, int nodes, long maxRate, State stat
     }
 
     public byte[] encode() {
-        return (KIND + " 1 " + shards + " " + replicas + " " + nodes + " " + maxRate + " " + Fields.written(state))
-                .getBytes(StandardCharsets.US_ASCII);
+        return Fields.value(KIND, 1, shards, replicas, nodes, maxRate, Fields.written(state));
     }
 
     public static Size decode(byte[] value) {

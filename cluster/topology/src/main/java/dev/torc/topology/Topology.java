@@ -1,6 +1,7 @@
 package dev.torc.topology;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,14 @@ public final class Topology {
             new Topology(0, List.of(), List.of(), Marks.NONE, new SlotMap(new short[SLOTS], null, 0, List.of()));
 
     /** A run of slots, both ends included. */
-    public record SlotRange(int first, int last) {}
+    public record SlotRange(int first, int last) {
+        /** Returns the number of slots in some runs. */
+        public static int count(List<SlotRange> ranges) {
+            return ranges.stream()
+                    .mapToInt(range -> range.last - range.first + 1)
+                    .sum();
+        }
+    }
 
     private final long epoch;
     private final List<Shard> shards;
@@ -90,6 +98,13 @@ public final class Topology {
         return slots.owner(slot);
     }
 
+    /** Returns the {@link #owner} of each slot, in a new array. */
+    public int[] owners() {
+        int[] owners = new int[SLOTS];
+        Arrays.setAll(owners, slots::owner);
+        return owners;
+    }
+
     /** Returns the index in {@link #shards} of the shard that will get a slot. */
     public int goal(int slot) {
         return slots.goal(slot);
@@ -131,6 +146,17 @@ public final class Topology {
     /** Returns a shard's nodes, the primary first. */
     public List<Node> members(Shard shard) {
         return shard.members().stream().map(nodes::get).filter(Objects::nonNull).toList();
+    }
+
+    public Node primary(Shard shard) {
+        return Objects.requireNonNull(nodes.get(shard.primary()));
+    }
+
+    /** Returns the nodes that are in no shard. */
+    public List<Node> spares() {
+        return nodes.values().stream()
+                .filter(node -> shardOf(node.id()) == null)
+                .toList();
     }
 
     public Collection<Node> nodes() {

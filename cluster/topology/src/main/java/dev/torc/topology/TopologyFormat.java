@@ -37,22 +37,15 @@ public final class TopologyFormat {
         writeNodes("joining", topology.joining(), text);
         writeNodes("replaced", topology.replaced(), text);
         for (Shard shard : topology.shards()) {
-            text.append("shard ").append(shard.id());
-            text.append(' ').append(shard.weight());
-            text.append(' ').append(shard.epoch());
-            text.append(' ').append(shard.primary());
-            text.append(' ').append(Fields.written(shard.replicas()));
-            text.append(' ').append(Fields.written(shard.state())).append('\n');
+            String replicas = Fields.written(shard.replicas());
+            String state = Fields.written(shard.state());
+            text.append(
+                    Fields.line("shard", shard.id(), shard.weight(), shard.epoch(), shard.primary(), replicas, state));
+            text.append('\n');
         }
         SlotMap slots = topology.slotMap();
         for (Move move : slots.moves()) {
-            text.append("move ").append(move.id());
-            text.append(' ')
-                    .append(move.from())
-                    .append(' ')
-                    .append(move.to())
-                    .append(' ')
-                    .append(move.maxRate());
+            text.append(Fields.line("move", move.id(), move.from(), move.to(), move.maxRate()));
             move.slots()
                     .forEach(range ->
                             text.append(' ').append(range.first()).append('-').append(range.last()));

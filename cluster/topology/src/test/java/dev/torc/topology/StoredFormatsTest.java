@@ -42,7 +42,7 @@ class StoredFormatsTest {
 
     @Test
     void healthyNodesAnswerAsBefore() {
-        Pulse pulse = new Pulse("a.1", 3, 2, 1_000, true, Upstream.HEARD, "shard-1");
+        Pulse pulse = new Pulse("a.1", 3, 2, 1_000, true, Upstream.HEARD, "shard-1", Progress.NONE, Health.GOOD);
         String text = "torc-pulse 2 a.1 3 2 1000 1 heard shard-1";
         assertThat(new String(pulse.encode(), StandardCharsets.US_ASCII)).isEqualTo(text);
         assertThat(Pulse.decode(text.getBytes(StandardCharsets.US_ASCII))).isEqualTo(pulse);

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Another node has sent an invalid frame. Nothing was changed. The connection must be closed. */
 public final class BadFrameException extends IOException {
-    private static final long serialVersionUID = 1;
-
     public BadFrameException(String message) {
         super(message);
     }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** The other side of a link runs an older version of Torc, which cannot hold some data. */
 public final class BeyondLevelException extends IOException {
-    private static final long serialVersionUID = 1;
-
     private final String what;
 
     /** @param what the data: {@code a stream} */

@@ -123,18 +123,16 @@ final class DiskWriter implements FrameKeeper {
         return refusal;
     }
 
-    @Override
-    public long failures() {
+    long failures() {
         return failures;
     }
 
-    @Override
-    public long bytesWritten() {
+    long bytesWritten() {
         return bytesWritten;
     }
 
-    @Override
-    public boolean isAlways() {
+    /** Returns whether somebody waits for each frame, so that frames must not gather. */
+    boolean isAlways() {
         return policy == FsyncPolicy.ALWAYS;
     }
 

@@ -3,6 +3,7 @@ package dev.torc.journal;
 import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import dev.torc.store.FormatLevel;
+import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.Record;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * its length, so positions stay the same. Not thread-safe.
  */
 public final class Downgrade {
+    /** The words for an effect that an older server would pass over, so that it kept old values. */
+    public static final String TAG_FAMILY = "the invalidation of a family of tags";
+
     /** Level 1 knows the causes command, expired and evicted. */
     private static final int FIRST_CAUSES = 3;
 
@@ -109,6 +113,9 @@ public final class Downgrade {
     private @Nullable String obstacle(Change change) {
         if (change.effect() == Change.Effect.NOTE) {
             return obstacle(Memory.toLatin1(change.value(), change.valueLength()));
+        }
+        if (change.effect() == Change.Effect.INVALIDATE) {
+            return level < FormatLevel.TAG_FAMILIES && InvalidatedTags.hasFamily(change) ? TAG_FAMILY : null;
         }
         String ofType = obstacle(change.db(), change.type());
         return ofType == null && level < FormatLevel.STREAM_EXTRAS && hasStreamExtras(change)

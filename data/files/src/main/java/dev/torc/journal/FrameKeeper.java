@@ -22,15 +22,8 @@ interface FrameKeeper {
     /** Takes over all published frames and makes them safe. */
     void flush() throws IOException;
 
-    /** Returns whether somebody waits for each frame, so that frames must not gather. */
-    boolean isAlways();
-
     /** Returns why the server must refuse writes, or an empty string if it need not. */
     String refusal();
-
-    long failures();
-
-    long bytesWritten();
 
     /** Closes the files without further writes. */
     void close() throws IOException;

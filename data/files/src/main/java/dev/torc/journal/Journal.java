@@ -248,20 +248,19 @@ public final class Journal implements AutoCloseable {
     public long runOnce(long nowNs) {
         FrameKeeper current = keeper;
         sleeping = false;
-        long before = current.bytesWritten();
+        long before = bytesWritten();
         boolean worked = current.runOnce(nowNs);
         if (!current.refusal().isEmpty()) {
             return Math.max(1, current.nextDueNs() - nowNs);
         }
+        if (worked && current instanceof DiskWriter disk) {
+            return disk.isAlways() ? 0 : pause.after(disk.bytesWritten() - before);
+        }
         if (worked) {
-            if (current.isAlways()) {
-                return 0;
-            }
-            return current instanceof DiskWriter ? pause.after(current.bytesWritten() - before) : GatherPause.MIN_NS;
+            return GatherPause.MIN_NS;
         }
         // Appenders claim a frame, then read the flag. This thread sets the flag, then reads the claims. So at least
-        // one
-        // of them notices the other.
+        // one of them notices the other.
         sleeping = true;
         awaitAppend();
         if (ring.claimed() != current.written()) {
@@ -378,7 +377,7 @@ public final class Journal implements AutoCloseable {
     }
 
     long failures() {
-        return keeper.failures();
+        return keeper instanceof DiskWriter disk ? disk.failures() : 0;
     }
 
     /** Returns the position that the next frame will have. */
@@ -412,7 +411,7 @@ public final class Journal implements AutoCloseable {
 
     /** Returns how many bytes were written to files since the journal was opened. */
     public long bytesWritten() {
-        return keeper.bytesWritten();
+        return keeper instanceof DiskWriter disk ? disk.bytesWritten() : 0;
     }
 
     /** Returns the size of the ring, for planning with {@link #roomBytes}. */

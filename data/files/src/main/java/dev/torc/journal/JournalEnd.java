@@ -15,7 +15,7 @@ public record JournalEnd(Epoch epoch, long mostPosition) {
     public static JournalEnd of(Storage storage) throws IOException {
         try (PageHeap pages = new PageHeap(PageHeap.RANGE)) {
             return new JournalEnd(
-                    JournalScan.newestEpochs(storage, pages, Segments.list(storage))
+                    JournalScan.newestEpochs(storage, pages, JournalFiles.list(storage))
                             .newest(),
                     JournalFiles.positionBehind(storage));
         }

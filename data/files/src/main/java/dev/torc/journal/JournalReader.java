@@ -258,18 +258,13 @@ public final class JournalReader implements Closeable {
 
     /** Reads the file's next frame. */
     private void step(SegmentCursor current) throws IOException {
-        switch (current.next(cursorPosition)) {
-            case FRAME -> cursorPosition += Frame.span(Memory.getLong(current.frame()));
-            case END -> {
-                closeCursor();
-                throw new JournalDamagedException(
-                        current.segment().name(), current.offset(), "ends at position " + cursorPosition);
-            }
-            case BAD -> {
-                closeCursor();
-                throw new JournalDamagedException(current.segment().name(), current.offset(), current.problem());
-            }
+        SegmentCursor.Step step = current.next(cursorPosition);
+        if (step != SegmentCursor.Step.FRAME) {
+            closeCursor();
+            String what = step == SegmentCursor.Step.END ? "ends at position " + cursorPosition : current.problem();
+            throw new JournalDamagedException(current.segment().name(), current.offset(), what);
         }
+        cursorPosition += Frame.span(Memory.getLong(current.frame()));
     }
 
     /** Whether the open file is no longer needed. It may have been deleted, and would still take space on the disk. */

@@ -77,7 +77,7 @@ public final class JournalScan {
     }
 
     private JournalCheck run(long voidFrom) throws IOException {
-        List<LogSegment> files = Segments.list(storage).stream()
+        List<LogSegment> files = JournalFiles.list(storage).stream()
                 .filter(file -> file.firstPosition() < voidFrom)
                 .toList();
         if (files.isEmpty()) {

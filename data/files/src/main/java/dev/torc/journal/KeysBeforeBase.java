@@ -39,7 +39,7 @@ final class KeysBeforeBase {
      */
     static Map<Name, Set<Integer>> find(Storage storage, long base, long voidFrom, Predicate<Change> isLoaded)
             throws IOException {
-        List<JournalFiles.Named> files = JournalFiles.list(storage);
+        List<LogSegment> files = JournalFiles.list(storage);
         if (files.isEmpty() || files.getFirst().firstPosition() >= base) {
             return Map.of();
         }

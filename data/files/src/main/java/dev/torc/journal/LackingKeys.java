@@ -3,6 +3,7 @@ package dev.torc.journal;
 import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
+import dev.torc.store.TagHash;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -24,12 +25,13 @@ final class LackingKeys {
     /** The hashes of each key's tags. Without any, they are unknown: every invalidation may be the key's end. */
     private final Map<Name, Set<Integer>> tags = new ConcurrentHashMap<>();
 
-    /** Returns the hashes of the tags that a SET or EXTEND gives its key. */
+    /** Returns the hashes of the tags that a SET or EXTEND gives its key, and of their families. */
     static Set<Integer> tagsOf(Change change) {
         Extension extension = new Extension().read(change.extension());
         Set<Integer> hashes = new HashSet<>();
         for (int i = 0; i < extension.tagCount(); i++) {
             hashes.add(extension.tag(i));
+            hashes.add((int) TagHash.ALL_FAMILIES);
         }
         return hashes;
     }

@@ -2,6 +2,8 @@ package dev.torc.journal;
 
 import dev.torc.memory.Memory;
 import dev.torc.storage.Storage;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +33,7 @@ import java.util.regex.Pattern;
  * <p>In files of version 1 the header ends at 32, with the CRC32C of the 28 bytes before; there are no epochs. Version
  * 2 differs only in the effects that it may have.
  */
-record LogSegment(long firstPosition, int attempt) {
+public record LogSegment(long firstPosition, int attempt) {
     /** Size of a header in this version. It is one block, so a longer file has a complete header. */
     static final int HEADER = Storage.BLOCK;
 
@@ -44,7 +46,9 @@ record LogSegment(long firstPosition, int attempt) {
             Comparator.comparingLong(LogSegment::firstPosition).thenComparingInt(LogSegment::attempt);
 
     private static final Pattern NAME = Pattern.compile("journal-(\\d{19})-(\\d{3,9})\\.log");
-    private static final long MAGIC = magic();
+    private static final long MAGIC = ByteBuffer.wrap("TORCJRNL".getBytes(StandardCharsets.ISO_8859_1))
+            .order(ByteOrder.LITTLE_ENDIAN)
+            .getLong();
     private static final int VERSION = 3;
 
     static Optional<LogSegment> parse(String name) {
@@ -59,15 +63,13 @@ record LogSegment(long firstPosition, int attempt) {
         }
     }
 
-    String name() {
+    public String name() {
         return "journal-%019d-%03d.log".formatted(firstPosition, attempt);
     }
 
     /** Writes a header of {@link #HEADER} bytes. All epochs must begin at the first position or before. */
     void writeHeader(long address, EpochTable epochs, Checksum checksum) {
-        for (int i = 0; i < HEADER; i += 8) {
-            Memory.putLong(address + i, 0);
-        }
+        Memory.fill(address, HEADER, 0);
         Memory.putLong(address, MAGIC);
         Memory.putInt(address + 8, VERSION);
         Memory.putInt(address + 12, attempt);
@@ -130,14 +132,5 @@ record LogSegment(long firstPosition, int attempt) {
      */
     static boolean isUnfinishedHeader(long address, long bytes) {
         return bytes <= HEADER_V1 || bytes <= HEADER && Memory.getByte(address + HEADER_V1 + 7) == 0;
-    }
-
-    private static long magic() {
-        long magic = 0;
-        byte[] text = "TORCJRNL".getBytes(StandardCharsets.ISO_8859_1);
-        for (int i = 7; i >= 0; i--) {
-            magic = magic << 8 | text[i];
-        }
-        return magic;
     }
 }

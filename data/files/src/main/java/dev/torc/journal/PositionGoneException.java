@@ -2,16 +2,7 @@ package dev.torc.journal;
 
 /** The log does not have a reader's position. The reader must start again from a snapshot. */
 public final class PositionGoneException extends Exception {
-    private static final long serialVersionUID = 1;
-
-    private final long oldestPosition;
-
     PositionGoneException(long position, long oldestPosition) {
         super("journal position " + position + " (expected: at least " + oldestPosition + ", the oldest retained)");
-        this.oldestPosition = oldestPosition;
-    }
-
-    public long oldestPosition() {
-        return oldestPosition;
     }
 }

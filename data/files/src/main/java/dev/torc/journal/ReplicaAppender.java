@@ -6,9 +6,9 @@ import dev.torc.memory.Memory;
  * Appends a primary's frames to a replica's log, at the positions that they have there. Nobody else may append
  * meanwhile, so the keyspace has no sink.
  *
- * <p>For each frame, call {@link #frameBytes} before allocating memory, then {@link #check} and {@link #hasRoom}. Then
- * lock the partitions that the frame concerns, apply its effects, and call {@link #append}. So a thread that has locked
- * all partitions finds data that agrees with {@link Journal#endPosition}, and no reader sees half of a group.
+ * <p>For each frame, call {@link #check} and {@link #hasRoom}. Then lock the partitions that the frame concerns, apply
+ * its effects, and call {@link #append}. So a thread that has locked all partitions finds data that agrees with
+ * {@link Journal#endPosition}, and no reader sees half of a group.
  *
  * <p>The primary's synced position says nothing about this disk. So the log writes this part of each frame anew when it
  * publishes the frame.
@@ -47,21 +47,6 @@ public final class ReplicaAppender {
         end = journal.endPosition();
     }
 
-    /**
-     * Returns the size of a frame in files and messages: its length and the padding to a multiple of 8.
-     *
-     * @param firstWord first eight bytes of the frame
-     * @param most maximum size that the caller accepts
-     * @throws BadFrameException if no frame begins like this, or it is too long
-     */
-    public static long frameBytes(long firstWord, long most) throws BadFrameException {
-        String wrong = Frame.problemOfWord(firstWord, most);
-        if (!wrong.isEmpty()) {
-            throw new BadFrameException(wrong);
-        }
-        return Frame.padded(Frame.length(firstWord));
-    }
-
     /** Returns the position that the next frame must have. */
     public long end() {
         return end;
@@ -72,7 +57,7 @@ public final class ReplicaAppender {
      * then.
      *
      * @param available number of bytes from the frame on
-     * @return {@link #frameBytes}
+     * @return the size of the frame in files and messages: its length and the padding to a multiple of 8
      * @throws BadFrameException if this is not the next frame
      */
     public long check(long frame, long available) throws BadFrameException {

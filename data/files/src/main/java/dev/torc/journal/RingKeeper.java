@@ -73,23 +73,8 @@ final class RingKeeper implements FrameKeeper {
     }
 
     @Override
-    public boolean isAlways() {
-        return false;
-    }
-
-    @Override
     public String refusal() {
         return "";
-    }
-
-    @Override
-    public long failures() {
-        return 0;
-    }
-
-    @Override
-    public long bytesWritten() {
-        return 0;
     }
 
     @Override

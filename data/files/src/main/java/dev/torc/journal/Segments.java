@@ -43,15 +43,6 @@ final class Segments {
         return new SegmentCursor(storage(), file, pages, opened -> size(file, opened));
     }
 
-    /** Returns all files of a journal in a storage, in order. */
-    static List<LogSegment> list(Storage storage) throws IOException {
-        return storage.list().stream()
-                .map(LogSegment::parse)
-                .flatMap(Optional::stream)
-                .sorted(LogSegment.ORDER)
-                .toList();
-    }
-
     /**
      * Prepares a storage for new frames after a scan: cuts a torn tail, syncs the last file, and deletes all files if
      * the snapshot is newer than them.
@@ -66,7 +57,7 @@ final class Segments {
                 storage.truncate(check.tornFile(), check.tornOffset());
             }
         }
-        List<LogSegment> files = check.segments() == 0 ? List.of() : list(storage);
+        List<LogSegment> files = check.segments() == 0 ? List.of() : JournalFiles.list(storage);
         if (check.endPosition() < check.startPosition()) {
             for (LogSegment file : files) {
                 storage.delete(file.name());
@@ -106,7 +97,7 @@ final class Segments {
 
     /** Deletes the files that a new one replaces because it starts at the same position. */
     void deleteReplaced(LogSegment by) throws IOException {
-        for (LogSegment file : list(storage())) {
+        for (LogSegment file : JournalFiles.list(storage())) {
             if (file.firstPosition() == by.firstPosition() && file.attempt() < by.attempt()) {
                 remove(file);
                 storage().delete(file.name());

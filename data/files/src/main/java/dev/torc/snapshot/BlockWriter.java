@@ -11,7 +11,6 @@ import dev.torc.store.History;
 import dev.torc.store.Keyspace;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
-import dev.torc.store.Slots;
 import dev.torc.store.SsdTier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,6 @@ final class BlockWriter {
     private final BlockQueue blocks;
     private final boolean asEntries;
     private final RdbWriter rdb;
-    private final Change change = new Change();
     private final PackedValue packed;
     private @Nullable Block block;
     private int blockDb;
@@ -55,19 +53,17 @@ final class BlockWriter {
      * @return whether all copies are serialised
      */
     boolean serialise(Copies from) {
-        for (long copy = from.next(); copy != 0; copy = from.next()) {
-            long value = Copies.value(copy);
-            int valueLength = Copies.valueLength(copy);
-            SsdTier.Place place = Copies.place(copy);
+        for (Change copy = from.next(asEntries); copy != null; copy = from.next(asEntries)) {
+            SsdTier.Place place = from.place();
             if (place != null && away != null) {
-                value = away.read(place, from::nextPlaces);
-                valueLength = place.length();
+                long value = away.read(place, from::nextPlaces);
                 if (value == 0) {
                     from.pass(); // the key has gone since the snapshot began
                     continue;
                 }
+                copy.value(copy.type(), copy.encoding(), value, place.length());
             }
-            if (!(asEntries ? saveEffect(copy, value, valueLength) : saveRdb(copy, value, valueLength))) {
+            if (!(asEntries ? saveEffect(copy) : saveRdb(copy))) {
                 return false;
             }
             saved++;
@@ -77,38 +73,23 @@ final class BlockWriter {
         return large == null || saveHead(large, from);
     }
 
-    private boolean saveEffect(long copy, long value, int valueLength) {
-        packed.of(Copies.type(copy), value, valueLength);
-        change.begin(
-                        Change.Effect.SET,
-                        Change.Cause.COMMAND,
-                        Copies.db(copy),
-                        Slots.of(Copies.key(copy), Copies.keyLength(copy)))
-                .key(Copies.key(copy), Copies.keyLength(copy))
-                .value(Copies.type(copy), Copies.encoding(copy), packed.address(), packed.length())
-                .expireAtMs(Copies.expireAtMs(copy))
-                .extension(Copies.extension(copy))
-                .history(Copies.history(copy));
-        int size = (int) Effects.size(change);
+    private boolean saveEffect(Change copy) {
+        packed.of(copy.type(), copy.value(), copy.valueLength());
+        copy.value(copy.type(), copy.encoding(), packed.address(), packed.length());
+        int size = (int) Effects.size(copy);
         Block to = blockFor(size);
         if (to != null) {
-            Effects.write(change, to.address + to.used);
+            Effects.write(copy, to.address + to.used);
             to.used += size;
         }
         return to != null;
     }
 
-    private boolean saveRdb(long copy, long value, int valueLength) {
-        Block to = blockFor(rdb.entryRoom(Copies.type(copy), Copies.keyLength(copy), value, valueLength));
+    private boolean saveRdb(Change copy) {
+        Block to = blockFor(rdb.entryRoom(copy.type(), copy.keyLength(), copy.value(), copy.valueLength()));
         if (to != null) {
-            head(to, Copies.db(copy), Copies.extension(copy), Copies.expireAtMs(copy), Copies.history(copy));
-            rdb.entry(
-                    Copies.type(copy),
-                    Copies.encoding(copy),
-                    Copies.key(copy),
-                    Copies.keyLength(copy),
-                    value,
-                    valueLength);
+            head(to, copy.db(), copy.extension(), copy.expireAtMs(), copy.history());
+            rdb.entry(copy.type(), copy.encoding(), copy.key(), copy.keyLength(), copy.value(), copy.valueLength());
             to.used = (int) (rdb.position() - to.address);
         }
         return to != null;

@@ -1,11 +1,13 @@
 package dev.torc.snapshot;
 
 import dev.torc.memory.Memory;
+import dev.torc.store.Change;
 import dev.torc.store.Cut;
 import dev.torc.store.Extension;
 import dev.torc.store.History;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.Slots;
 import dev.torc.store.SsdTier;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +39,7 @@ final class Copies implements Cut.Saver {
 
     private final long start;
     private final long cutMs;
+    private final Change entry = new Change();
     private long end;
     private long next;
     private Cut.@Nullable Large large;
@@ -91,8 +94,12 @@ final class Copies implements Cut.Saver {
         Memory.putInt(to + 16, place.length());
     }
 
-    /** Returns where a copy's value is, or null if the copy has it. */
-    static SsdTier.@Nullable Place place(long copy) {
+    /** Returns where the value of the {@link #next} copy is, or null if the copy has it. */
+    SsdTier.@Nullable Place place() {
+        return place(next);
+    }
+
+    private static SsdTier.@Nullable Place place(long copy) {
         long at = value(copy);
         return (Memory.getInt(copy + FORM) & AWAY) == 0
                 ? null
@@ -130,9 +137,25 @@ final class Copies implements Cut.Saver {
 
     // ---- reading
 
-    /** Returns the address of the first copy that is not serialised yet, or 0 if there is none. */
-    long next() {
-        return next == end ? 0 : next;
+    /**
+     * Returns the first copy that is not serialised yet as a SET, or null if there is none. The next call reuses the
+     * object.
+     *
+     * @param withSlot false saves the work of finding the key's hash slot, which RDB does not need
+     */
+    @Nullable Change next(boolean withSlot) {
+        if (next == end) {
+            return null;
+        }
+        long key = next + HEAD_BYTES;
+        int keyLength = Memory.getInt(next + KEY_LENGTH);
+        int form = Memory.getInt(next + FORM);
+        return entry.begin(Change.Effect.SET, Change.Cause.COMMAND, db(next), withSlot ? Slots.of(key, keyLength) : 0)
+                .key(key, keyLength)
+                .value(form & 15, form >>> 4 & 15, value(next), valueLength(next))
+                .expireAtMs(Memory.getLong(next + EXPIRE_AT))
+                .extension(Memory.getInt(next + EXTENSION_LENGTH) == 0 ? 0 : value(next) + valueLength(next))
+                .history(Memory.getInt(next + HISTORY));
     }
 
     /** Moves on to the next copy. */
@@ -156,44 +179,15 @@ final class Copies implements Cut.Saver {
         large = null;
     }
 
-    static int db(long copy) {
+    private static int db(long copy) {
         return Memory.getInt(copy + DB);
     }
 
-    static int type(long copy) {
-        return Memory.getInt(copy + FORM) & 15;
+    private static long value(long copy) {
+        return copy + HEAD_BYTES + Memory.getInt(copy + KEY_LENGTH);
     }
 
-    static int encoding(long copy) {
-        return Memory.getInt(copy + FORM) >>> 4 & 15;
-    }
-
-    static int history(long copy) {
-        return Memory.getInt(copy + HISTORY);
-    }
-
-    static long expireAtMs(long copy) {
-        return Memory.getLong(copy + EXPIRE_AT);
-    }
-
-    static long key(long copy) {
-        return copy + HEAD_BYTES;
-    }
-
-    static int keyLength(long copy) {
-        return Memory.getInt(copy + KEY_LENGTH);
-    }
-
-    static long value(long copy) {
-        return key(copy) + keyLength(copy);
-    }
-
-    /** Returns the address of a copy's extension, or 0 if it has none. */
-    static long extension(long copy) {
-        return Memory.getInt(copy + EXTENSION_LENGTH) == 0 ? 0 : value(copy) + valueLength(copy);
-    }
-
-    static int valueLength(long copy) {
+    private static int valueLength(long copy) {
         return Memory.getInt(copy + VALUE_LENGTH);
     }
 }

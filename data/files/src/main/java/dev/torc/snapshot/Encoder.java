@@ -14,9 +14,6 @@ sealed interface Encoder extends AutoCloseable permits FileEncoder, EntryEncoder
      */
     void end(Block block, SnapshotSink sink) throws IOException;
 
-    /** Returns the number of bytes written so far. Any thread may call this. */
-    long bytesWritten();
-
     @Override
     void close();
 }

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a snapshot as an {@link EntryFile}. Its blocks hold effects already, and large entries follow in pieces. */
@@ -22,7 +21,6 @@ final class EntryEncoder implements Encoder {
     private final boolean compress;
     private final List<Notes.Note> notes;
     private final EntryPieces pieces;
-    private final AtomicLong bytesWritten = new AtomicLong();
     private @Nullable EntryFileWriter writer;
     private SnapshotSink sink = (_, _) -> {};
 
@@ -31,7 +29,7 @@ final class EntryEncoder implements Encoder {
         this.keyspace = keyspace;
         this.facts = new LinkedHashMap<>(options.aux());
         this.compress = options.compress();
-        this.notes = keyspace.invalidations().notesOfCopy();
+        this.notes = keyspace.invalidations().notesOfSnapshot();
         this.pieces = new EntryPieces(keyspace.pages());
         for (int db = 0; db < keyspace.databases(); db++) {
             if (keyspace.size(db) > 0) {
@@ -44,7 +42,8 @@ final class EntryEncoder implements Encoder {
     private EntryFileWriter writer(SnapshotSink to) throws IOException {
         sink = to;
         if (writer == null) {
-            writer = new EntryFileWriter(keyspace.pages(), this::put, facts, compress);
+            writer = new EntryFileWriter(
+                    keyspace.pages(), (address, length) -> sink.write(address, length), facts, compress);
             for (Notes.Note note : notes) {
                 try (NativeBuffer text = NativeBuffer.copyOf(note.text())) {
                     writer.add(new Change().ofNote(note, text));
@@ -53,11 +52,6 @@ final class EntryEncoder implements Encoder {
             writer.flush();
         }
         return writer;
-    }
-
-    private void put(long address, long length) throws IOException {
-        sink.write(address, length);
-        bytesWritten.addAndGet(length);
     }
 
     @Override
@@ -81,11 +75,6 @@ final class EntryEncoder implements Encoder {
     @Override
     public void end(Block block, SnapshotSink to) throws IOException {
         writer(to).end();
-    }
-
-    @Override
-    public long bytesWritten() {
-        return bytesWritten.get();
     }
 
     @Override

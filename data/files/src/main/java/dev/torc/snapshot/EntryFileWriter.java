@@ -103,11 +103,6 @@ public final class EntryFileWriter implements AutoCloseable {
         block(EntryFile.END, head.address(), 0, 0);
     }
 
-    /** Returns the number of bytes that the sink has got. */
-    public long bytesWritten() {
-        return offset;
-    }
-
     /** Frees the memory, and writes nothing. */
     @Override
     public void close() {

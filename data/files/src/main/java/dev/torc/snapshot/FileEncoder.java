@@ -13,7 +13,6 @@ import dev.torc.store.SsdTier;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +37,10 @@ final class FileEncoder implements Encoder {
     /** When the first field of the hash that is being written expires. */
     private long earliestMs;
 
-    private final AtomicLong bytesWritten = new AtomicLong();
+    private SnapshotSink sink = (_, _) -> {};
+
+    /** The memory of the current block, in which {@link #rdb} gathers bytes until the next {@link #flush}. */
+    private long gathered;
 
     FileEncoder(PageHeap pages, @Nullable SsdTier tier, Snapshot.Options options) {
         this.tier = tier;
@@ -49,13 +51,9 @@ final class FileEncoder implements Encoder {
     }
 
     @Override
-    public long bytesWritten() {
-        return bytesWritten.get();
-    }
-
-    @Override
-    public void write(Block block, SnapshotSink sink) throws IOException {
-        put(sink, block.address, block.used);
+    public void write(Block block, SnapshotSink to) throws IOException {
+        begin(block, to);
+        put(block.address, block.used);
         Cut.Large large = block.large;
         if (large == null) {
             return;
@@ -63,77 +61,85 @@ final class FileEncoder implements Encoder {
         int type = Record.type(large.record());
         long layout = Record.layout(large.record());
         if (type == Record.STRING) {
-            rdb.to(block.address, Block.BYTES).entryHead(type, Record.keyLength(layout));
-            key(sink, large, block.address);
+            rdb.entryHead(type, Record.keyLength(layout));
+            key(large);
             if (Record.isAway(large.record())) {
-                away(sink, large, block.address);
+                away(large);
             } else {
-                value(sink, Record.valueAddress(large.record(), layout), Record.valueLength(layout), block.address);
+                value(Record.valueAddress(large.record(), layout), Record.valueLength(layout));
             }
             return;
         }
         Kind kind = Kind.of(type);
         try (FrozenCollection collection = FrozenCollection.of(large, RdbWriter.isBackwards(kind), pages)) {
-            rdb.to(block.address, Block.BYTES);
             if (kind == Kind.STREAM) {
                 collection.read(rows -> rdb.streamHead(streams.begin(rows), Record.keyLength(layout)));
-                key(sink, large, block.address);
-                streamPieces(sink, collection, block.address);
+                key(large);
+                streamPieces(collection);
                 streams.beginActiveTimes();
-                streamPieces(sink, collection, block.address);
+                streamPieces(collection);
             } else {
                 rdb.entryHead(type, Record.keyLength(layout));
-                key(sink, large, block.address);
-                elements(sink, kind, collection, block.address);
+                key(large);
+                elements(kind, collection);
             }
         }
     }
 
+    private void begin(Block block, SnapshotSink to) {
+        sink = to;
+        gathered = block.address;
+        rdb.to(gathered, Block.BYTES);
+    }
+
+    private void flush() throws IOException {
+        put(gathered, rdb.position() - gathered);
+        rdb.to(gathered, Block.BYTES);
+    }
+
     /** Writes the entry's head, which the block's memory holds, and then its key. */
-    private void key(SnapshotSink sink, Cut.Large large, long block) throws IOException {
+    private void key(Cut.Large large) throws IOException {
         long layout = Record.layout(large.record());
-        put(sink, block, rdb.position() - block);
-        put(sink, Record.keyAddress(large.record(), layout), Record.keyLength(layout));
-        rdb.to(block, Block.BYTES);
+        flush();
+        put(Record.keyAddress(large.record(), layout), Record.keyLength(layout));
     }
 
     /** Writes a string that is on the SSD only. */
-    private void away(SnapshotSink sink, Cut.Large large, long block) throws IOException {
+    private void away(Cut.Large large) throws IOException {
         try (PackedValue value = new PackedValue(pages)) {
             value.of(large.partition(), large.record());
             if (value.isLost() && tier != null) {
                 tier.drop(SsdTier.place(large.partition(), large.db(), large.record()));
                 throw new IOException("a value on the SSD cannot be read");
             }
-            value(sink, value.address(), value.length(), block);
+            value(value.address(), value.length());
         }
     }
 
     /** Writes a stream's pieces. Each piece is made under the partition's lock, which takes some microseconds. */
-    private void streamPieces(SnapshotSink sink, FrozenCollection collection, long block) throws IOException {
+    private void streamPieces(FrozenCollection collection) throws IOException {
         boolean[] hasMore = {true};
         while (hasMore[0]) {
             collection.read(rows -> hasMore[0] = streams.next(rows));
             if (hasMore[0] && streams.isString()) {
-                value(sink, streams.address(), (int) streams.length(), block);
-                rdb.to(block, Block.BYTES);
+                value(streams.address(), (int) streams.length());
             } else if (hasMore[0]) {
-                put(sink, streams.address(), streams.length());
+                put(streams.address(), streams.length());
             }
         }
     }
 
     /** Writes a collection's elements one by one. The block's memory gathers them into larger writes. */
-    private void elements(SnapshotSink sink, Kind kind, FrozenCollection collection, long block) throws IOException {
+    private void elements(Kind kind, FrozenCollection collection) throws IOException {
         if (kind == Kind.EXPIRING_HASH) {
             collection.read(hash -> earliestMs = earliestMs(hash));
             rdb.time(earliestMs);
         }
         rdb.length(collection.count());
         for (Collection piece = collection.next(); piece != null; piece = collection.next()) {
-            elements(sink, kind, piece, block);
+            elements(kind, piece);
         }
-        put(sink, block, rdb.position() - block);
+        flush();
     }
 
     private static long earliestMs(Collection hash) {
@@ -141,16 +147,16 @@ final class FileEncoder implements Encoder {
         return first == Kind.NEVER ? 0 : (long) first;
     }
 
-    private void elements(SnapshotSink sink, Kind kind, Collection piece, long block) throws IOException {
+    private void elements(Kind kind, Collection piece) throws IOException {
         boolean backwards = RdbWriter.isBackwards(kind);
         for (int n = 0; n < piece.count(); n++) {
             long entry = piece.entry(backwards ? piece.count() - 1 - n : n);
             if (kind == Kind.EXPIRING_HASH) {
                 rdb.fieldTime(piece.score(entry), earliestMs);
             }
-            string(sink, piece.name(entry), piece.nameLength(entry), block);
+            string(piece.name(entry), piece.nameLength(entry));
             if (kind.hasValue()) {
-                string(sink, piece.value(entry), piece.valueLength(entry), block);
+                string(piece.value(entry), piece.valueLength(entry));
             }
             if (kind.isScored() && kind != Kind.EXPIRING_HASH) {
                 rdb.score(piece.score(entry));
@@ -158,21 +164,18 @@ final class FileEncoder implements Encoder {
         }
     }
 
-    private void string(SnapshotSink sink, long address, int length, long block) throws IOException {
-        if (rdb.position() - block + length + RdbWriter.ITEM_ROOM > Block.BYTES) {
-            put(sink, block, rdb.position() - block);
-            rdb.to(block, Block.BYTES);
+    private void string(long address, int length) throws IOException {
+        if (rdb.position() - gathered + length + RdbWriter.ITEM_ROOM > Block.BYTES) {
+            flush();
         }
         if (length + RdbWriter.ITEM_ROOM > Block.BYTES) {
-            value(sink, address, length, block);
-            rdb.to(block, Block.BYTES);
+            value(address, length);
         } else {
             rdb.string(address, length);
         }
     }
 
-    /** @param head memory for the bytes that stand before the value */
-    private void value(SnapshotSink sink, long value, int length, long head) throws IOException {
+    private void value(long value, int length) throws IOException {
         long from = value;
         int stored =
                 options.compress() ? rdb.compress(value, length, compressed.room(COMPRESSED_MAX), COMPRESSED_MAX) : 0;
@@ -180,27 +183,27 @@ final class FileEncoder implements Encoder {
             rdb.compressedHead(stored, length);
             from = compressed.room(stored);
         } else {
-            rdb.stringHead(length);
+            rdb.length(length);
             stored = length;
         }
-        put(sink, head, rdb.position() - head);
-        put(sink, from, stored);
+        flush();
+        put(from, stored);
     }
 
     @Override
-    public void end(Block block, SnapshotSink sink) throws IOException {
-        rdb.to(block.address, Block.BYTES).end();
-        put(sink, block.address, 1);
+    public void end(Block block, SnapshotSink to) throws IOException {
+        begin(block, to);
+        rdb.end();
+        flush();
         rdb.checksum(crc);
-        put(sink, block.address + 1, rdb.position() - block.address - 1);
+        flush();
     }
 
-    private void put(SnapshotSink sink, long address, long length) throws IOException {
+    private void put(long address, long length) throws IOException {
         if (options.checksum()) {
             crc = Crc64.update(crc, address, length);
         }
         sink.write(address, length);
-        bytesWritten.addAndGet(length);
     }
 
     @Override

@@ -14,11 +14,8 @@ final class PeekedSource implements SnapshotSource {
     PeekedSource(SnapshotSource source, int bytes) throws IOException {
         this.source = source;
         try (NativeBuffer buffer = NativeBuffer.confined(bytes)) {
-            int filled = 0;
-            for (int read = 0; read >= 0 && filled < bytes; filled += Math.max(read, 0)) {
-                read = source.read(buffer.address() + filled, bytes - filled);
-            }
-            this.first = buffer.toArray(0, filled);
+            long filled = source.beginRead(buffer.address(), bytes).complete();
+            this.first = buffer.toArray(0, (int) filled);
         }
     }
 

@@ -105,6 +105,7 @@ public final class Snapshot {
     private boolean released;
 
     private final AtomicLong saved = new AtomicLong();
+    private final AtomicLong bytesWritten = new AtomicLong();
 
     /**
      * Numbers of partitions that are not fully copied and that no thread is copying now. This object's lock guards all
@@ -187,7 +188,7 @@ public final class Snapshot {
     }
 
     private void writeNotes() {
-        List<Notes.Note> notes = keyspace.invalidations().notesOfCopy();
+        List<Notes.Note> notes = keyspace.invalidations().notesOfSnapshot();
         if (notes.isEmpty()) {
             return;
         }
@@ -430,16 +431,20 @@ public final class Snapshot {
         if (failed != null) {
             throw new IOException("snapshot failed: " + failed, failed);
         }
+        SnapshotSink counting = (address, length) -> {
+            sink.write(address, length);
+            bytesWritten.addAndGet(length);
+        };
         Block block = blocks.poll();
         if (block != null) {
-            file.write(block, sink);
+            file.write(block, counting);
             finish(block);
             return Written.SOME;
         }
         if (!complete) {
             return Written.NOTHING_YET;
         }
-        file.end(Objects.requireNonNull(blocks.take()), sink);
+        file.end(Objects.requireNonNull(blocks.take()), counting);
         close();
         return Written.ALL;
     }
@@ -541,7 +546,7 @@ public final class Snapshot {
     }
 
     public long bytesWritten() {
-        return file.bytesWritten();
+        return bytesWritten.get();
     }
 
     /** Returns the snapshot's peak memory in bytes: its blocks and the old records that it held. */

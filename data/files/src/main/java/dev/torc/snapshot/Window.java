@@ -17,9 +17,6 @@ final class Window implements AutoCloseable {
      */
     private static final long BYTES_MAX = 4L << 30;
 
-    /** A single read asks for at most this many bytes. */
-    private static final int READ_MAX = 1 << 30;
-
     private final PageHeap pages;
     private long address;
     private long size = BYTES;
@@ -41,14 +38,8 @@ final class Window implements AutoCloseable {
 
     /** Reads until the window is full. Returns true if the source has ended. */
     boolean fill(SnapshotSource source) throws IOException {
-        while (filled < size) {
-            int read = source.read(address + filled, (int) Math.min(size - filled, READ_MAX));
-            if (read < 0) {
-                return true;
-            }
-            filled += read;
-        }
-        return false;
+        filled += source.beginRead(address + filled, size - filled).complete();
+        return filled < size;
     }
 
     /**
@@ -68,14 +59,10 @@ final class Window implements AutoCloseable {
         size *= 2;
     }
 
-    private MemoryRange range() {
-        return new MemoryRange().set(address, size);
-    }
-
     /** Drops the first {@code used} bytes, and moves the rest to the start. */
     void drop(long used) {
         filled -= used;
-        range().copy(address + used, address, filled);
+        new MemoryRange().set(address, size).copy(address + used, address, filled);
     }
 
     @Override

@@ -145,12 +145,12 @@ public final class FileStorage implements Storage {
     @Override
     public StorageFile create(String name) throws IOException {
         requireSameDirectory();
+        return open(name, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    private ChannelFile open(String name, OpenOption... options) throws IOException {
         try {
-            return new ChannelFile(FileChannel.open(
-                    directory.resolve(name),
-                    StandardOpenOption.CREATE_NEW,
-                    StandardOpenOption.READ,
-                    StandardOpenOption.WRITE));
+            return new ChannelFile(FileChannel.open(directory.resolve(name), options));
         } catch (FileSystemException e) {
             throw explained(e);
         }
@@ -186,11 +186,7 @@ public final class FileStorage implements Storage {
 
     @Override
     public StorageFile open(String name) throws IOException {
-        try {
-            return new ChannelFile(FileChannel.open(directory.resolve(name), StandardOpenOption.READ));
-        } catch (FileSystemException e) {
-            throw explained(e);
-        }
+        return open(name, StandardOpenOption.READ);
     }
 
     @Override

@@ -98,7 +98,7 @@ final class JournalFixture implements AutoCloseable {
     /** The position of a storage's first frame. */
     static long oldest(Storage storage) throws IOException {
         return JournalFiles.list(storage).stream()
-                .mapToLong(JournalFiles.Named::firstPosition)
+                .mapToLong(LogSegment::firstPosition)
                 .findFirst()
                 .orElse(0);
     }

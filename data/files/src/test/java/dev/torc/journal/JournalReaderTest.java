@@ -42,7 +42,7 @@ class JournalReaderTest {
 
             assertThatThrownBy(() -> slow.poll((frame, length, position, next) -> {}))
                     .isInstanceOfSatisfying(PositionGoneException.class, e -> {
-                        assertThat(e.oldestPosition()).isEqualTo(f.journal.oldestPosition());
+                        assertThat(e).hasMessageContaining("at least " + f.journal.oldestPosition() + ",");
                     });
             assertThatThrownBy(() -> f.journal.reader(0)).isInstanceOf(PositionGoneException.class);
 

@@ -53,7 +53,7 @@ class ReplicaAppenderTest {
 
     private static void take(ReplicaAppender to, long frame, long length, long next) {
         try {
-            long bytes = ReplicaAppender.frameBytes(Memory.getLong(frame), 1 << 20);
+            long bytes = Frame.padded(Frame.length(Memory.getLong(frame)));
             assertThat(bytes).isBetween(length, length + 7);
             assertThat(to.check(frame, bytes)).isEqualTo(bytes);
         } catch (BadFrameException e) {

@@ -55,7 +55,6 @@ class EntryFileTest {
                 }
             }
             writer.end();
-            assertThat(writer.bytesWritten()).isEqualTo(out.size());
         }
         return out.toByteArray();
     }

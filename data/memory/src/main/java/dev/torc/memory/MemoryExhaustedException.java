@@ -5,8 +5,6 @@ package dev.torc.memory;
  * again, or answer its client with an out-of-memory error.
  */
 public final class MemoryExhaustedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public MemoryExhaustedException(String message) {
         super(message);
     }

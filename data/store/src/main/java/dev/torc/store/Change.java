@@ -200,7 +200,11 @@ public final class Change {
      * @param text a copy of the note's text
      */
     public Change ofNote(Notes.Note note, NativeBuffer text) {
-        return begin(Effect.NOTE, Cause.COMMAND, note.db(), 0)
+        return ofNote(note, text, Cause.COMMAND);
+    }
+
+    Change ofNote(Notes.Note note, NativeBuffer text, Cause cause) {
+        return begin(Effect.NOTE, cause, note.db(), 0)
                 .value(0, 0, text.address(), (int) text.size())
                 .number(note.number());
     }

@@ -93,6 +93,13 @@ public final class ChangeReplay {
     }
 
     private static void repeat(Partition partition, Key key, Change change, long nowMs) {
+        WaitingPatterns patterns = partition.keyspace().patterns();
+        if (patterns != null && change.effect() == Change.Effect.DELETE && change.cause() == Change.Cause.EXPIRED) {
+            int db = partition.inner(change.db());
+            if (partition.findDeadOrAlive(db, key) == 0) {
+                patterns.wasMissing(db, key);
+            }
+        }
         long extension = change.extension();
         long covering = partition.tags().ending(extension);
         if (covering == 0) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeReporter {
     private final Keyspace keyspace;
+    private final Partition partition;
     private final PartitionStats stats;
     private final SampledKeys sampled;
     private final Change change = new Change();
@@ -30,8 +31,9 @@ final class ChangeReporter {
     private @Nullable KeyListener listener;
     private @Nullable KeyListener observer;
 
-    ChangeReporter(Keyspace keyspace, PartitionStats stats, SampledKeys sampled) {
+    ChangeReporter(Keyspace keyspace, Partition partition, PartitionStats stats, SampledKeys sampled) {
         this.keyspace = keyspace;
+        this.partition = partition;
         this.stats = stats;
         this.sampled = sampled;
     }
@@ -91,7 +93,7 @@ final class ChangeReporter {
     }
 
     /** Reports an invalidated tag that keys of this partition may have. */
-    void invalidated(int tag) {
+    void invalidated(long tag) {
         if (observer != null) {
             observer.invalidated(tag);
         }
@@ -101,6 +103,13 @@ final class ChangeReporter {
     void invalidatedWithin(int reach) {
         if (observer != null) {
             observer.invalidatedWithin(reach);
+        }
+    }
+
+    /** Reports that a pattern has outdated its keys. */
+    void matched(byte[] pattern) {
+        if (observer != null) {
+            observer.matched(pattern);
         }
     }
 
@@ -127,6 +136,7 @@ final class ChangeReporter {
     /** Counts a command's change and tells the key listeners. */
     private void count(int db, Key key) {
         stats.addChanges(1);
+        partition.noteChange(db, key);
         tell(db, key.hash(), key.address(), key.length(), Cause.COMMAND);
     }
 
@@ -226,6 +236,7 @@ final class ChangeReporter {
     void edit(int db, Key key, int type, int sizeBefore, Operations operations, Collection edited, Cause cause) {
         if (cause == Cause.COMMAND) {
             stats.addChanges(edited.countedChanges());
+            partition.noteChange(db, key);
         }
         if (edited.changesContents() || sizeBefore == Change.MISSING || edited.isEmpty()) {
             tell(db, key.hash(), key.address(), key.length(), cause);
@@ -267,6 +278,14 @@ final class ChangeReporter {
             Change c = describe(effect, Cause.COMMAND, db, key.hash(), key.address(), key.length());
             c.expireAtMs = record == 0 ? Record.NEVER : Record.expireAtMs(record, Record.layout(record));
             sink.changed(c);
+        }
+    }
+
+    /** Reports only to the sink that a key is missing, as its expiry. */
+    void missing(int db, Key key) {
+        ChangeSink sink = keyspace.sink();
+        if (sink != null) {
+            sink.changed(describe(Effect.DELETE, Cause.EXPIRED, db, key.hash(), key.address(), key.length()));
         }
     }
 

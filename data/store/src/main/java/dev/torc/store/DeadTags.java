@@ -19,12 +19,22 @@ final class DeadTags {
         int rows;
         long newest;
         boolean isInSweep;
+        boolean hasFamilies;
 
         /** The number of an invalidation of all tags, or 0. */
         long ofAll;
 
         Layer(TagMemory memory) {
             this.parts = TagTable.parts(PARTS, memory);
+        }
+
+        long numberOf(long tag) {
+            long ofFamily = hasFamilies ? highest(TagHash.familyOf(tag)) : 0;
+            return Math.max(Math.max(ofAll, ofFamily), highest(tag));
+        }
+
+        private long highest(long hash) {
+            return parts[TagTable.partOf(hash, PARTS)].highest(hash);
         }
     }
 
@@ -51,6 +61,7 @@ final class DeadTags {
 
     void add(long tag, long number) {
         Layer layer = layerFor(number);
+        layer.hasFamilies |= TagHash.isFamily(tag);
         TagTable part = layer.parts[TagTable.partOf(tag, PARTS)];
         if (part.put(tag, Math.max(number, part.get(tag)))) {
             countRow(layer);
@@ -94,8 +105,7 @@ final class DeadTags {
     private static long numberIn(List<Layer> some, long tag) {
         long number = 0;
         for (int i = 0; i < some.size(); i++) {
-            Layer layer = some.get(i);
-            number = Math.max(number, Math.max(layer.ofAll, layer.parts[TagTable.partOf(tag, PARTS)].highest(tag)));
+            number = Math.max(number, some.get(i).numberOf(tag));
         }
         return number;
     }

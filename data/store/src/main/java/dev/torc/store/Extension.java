@@ -158,6 +158,10 @@ public final class Extension {
         return true;
     }
 
+    long tagged() {
+        return tagged;
+    }
+
     /** Updates the tags of a live entry as if they were set now. */
     public void retag(long lastInvalidation) {
         tagged = lastInvalidation;
@@ -182,7 +186,7 @@ public final class Extension {
         return (int) tags[i];
     }
 
-    long tagHash(int i) {
+    public long tagHash(int i) {
         return tags[i];
     }
 

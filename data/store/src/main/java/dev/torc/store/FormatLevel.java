@@ -17,6 +17,9 @@ public final class FormatLevel {
     /** The level from which streams have producers and claim queues. */
     public static final int STREAM_EXTRAS = ANNOUNCED;
 
+    /** The level from which a family of tags can be invalidated. */
+    public static final int TAG_FAMILIES = ANNOUNCED;
+
     /** The level of this version. */
     public static final int CURRENT = ANNOUNCED;
 

@@ -25,7 +25,7 @@ public final class History {
     public static int of(Partition partition, int state, long nowMs) {
         Evictor evictor = partition.evictor();
         EvictionPolicy policy = evictor.policy();
-        if (policy == EvictionPolicy.ALLKEYS_LRU || policy == EvictionPolicy.VOLATILE_LRU) {
+        if (policy.evictsByIdleTime()) {
             return ofIdleSeconds(evictor.idleMs(state, nowMs) / 1000);
         }
         return policy.countsFrequency() ? ofFrequency(evictor.frequency(state, nowMs)) : NONE;

@@ -40,6 +40,16 @@ public final class InvalidatedTags {
         return upper << 32 | TagHash.narrow(Memory.getInt(effect.value() + (long) i * Integer.BYTES));
     }
 
+    /** Returns whether one of an effect's hashes is that of a family. */
+    public static boolean hasFamily(Change effect) {
+        for (int i = 0; i < count(effect); i++) {
+            if (TagHash.isFamily(tag(effect, i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns how many bytes {@link #write} needs for so many tags. */
     static int bytesFor(int count) {
         return (2 * count + 1) * Integer.BYTES;

@@ -262,9 +262,33 @@ public final class Invalidations {
         return isUnknown(tag, since, voidedLeases);
     }
 
+    /** Returns the highest number with which a tag may have been invalidated, but at least {@code since}. */
+    long lastOf(long tag, long since) {
+        if (recent.mayHaveLost(tag, since)) {
+            return last();
+        }
+        long unknown = Math.max(clearedAt, keyspace.notes().numberOf(0, Notes.PAST_TAGS));
+        return Math.max(Math.max(since, unknown), Math.max(recent.highest(tag), recent.highest(TagHash.familyOf(tag))));
+    }
+
     /** Returns whether another region's value must be dropped, because later invalidations were forgotten early. */
     boolean refusesLateValue(long tag, long number) {
         return isUnknown(tag, number, refusedValues);
+    }
+
+    /** Returns whether invalidations with a lower number than this may still come. Counts a refused value if so. */
+    boolean refusesRaise(long number, long heardMs) {
+        boolean mayCome = number >>> COUNT_BITS >= heardMs;
+        if (mayCome) {
+            refusedValues.incrementAndGet();
+        }
+        return mayCome;
+    }
+
+    /** Returns the notes of a snapshot. All partitions are locked. */
+    public List<Notes.Note> notesOfSnapshot() {
+        return Stream.concat(notesOfCopy().stream(), keyspace.notes().spared().notes().stream())
+                .toList();
     }
 
     /**

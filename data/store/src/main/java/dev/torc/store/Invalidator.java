@@ -128,7 +128,7 @@ final class Invalidator {
                 int first = Integer.numberOfTrailingZeros(areas) * inArea;
                 for (int p = first; p < first + inArea; p++) {
                     keyspace.partition(p).tags().dead().add(tags[i], number);
-                    keyspace.partition(p).reporter().invalidated((int) tags[i]);
+                    keyspace.partition(p).reporter().invalidated(tags[i]);
                 }
             }
             if (reaches[i] != 0) {

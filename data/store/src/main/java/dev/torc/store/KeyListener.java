@@ -42,15 +42,21 @@ public interface KeyListener {
      * Called when a tag was invalidated that keys of this partition may have, so that they count as absent. Each key is
      * reported separately when it is freed. Only observers receive this.
      *
-     * @param tag the lower half of its {@link TagHash}
+     * @param tag the {@link TagHash} of the tag, or of a family of tags
      */
-    default void invalidated(int tag) {}
+    default void invalidated(long tag) {}
 
     /**
      * Called when an invalidation may have ended keys within a {@link TagReach}, in any partition. Only the observer of
      * the first partition receives this.
      */
     default void invalidatedWithin(int reach) {}
+
+    /**
+     * Called when INVALIDATE MATCH has outdated the keys of a pattern, with all partitions locked. Each key is reported
+     * separately when it is deleted. Only observers receive this.
+     */
+    default void matched(byte[] pattern) {}
 
     /**
      * Called before {@code db} is emptied ({@code by} is the same) or swapped with {@code by}. All partitions are

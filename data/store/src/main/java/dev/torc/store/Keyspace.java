@@ -3,8 +3,10 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.Change.Cause;
 import dev.torc.store.curve.CurveSampler;
 import dev.torc.values.EncodingLimits;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ public final class Keyspace {
     private final Invalidations invalidations;
     private final UniqueNumbers uniqueNumbers = new UniqueNumbers();
     private final Notes notes = new Notes();
+    private volatile @Nullable WaitingPatterns patterns;
     private volatile LongWait longWait = LongWait.NOBODY;
     private final EncodingLimits encodingLimits = new EncodingLimits();
     private volatile @Nullable LargeValueListener largeValues;
@@ -344,6 +347,27 @@ public final class Keyspace {
         return notes;
     }
 
+    /** Sets who knows the keys that patterns have outdated. */
+    public void patterns(WaitingPatterns to) {
+        patterns = to;
+    }
+
+    /** Returns the patterns that wait, or null if none does. */
+    @Nullable WaitingPatterns patterns() {
+        return notes.hasPatterns() ? patterns : null;
+    }
+
+    /** Returns whether a record waits to be deleted for a pattern, and must not be shown. Its partition is locked. */
+    public boolean isOutdated(int db, long record, long nowMs) {
+        WaitingPatterns waiting = patterns();
+        if (waiting == null) {
+            return false;
+        }
+        long layout = Record.layout(record);
+        Key key = new Key().set(Record.keyAddress(record, layout), Record.keyLength(layout), hasher);
+        return waiting.outdates(partitionOf(key), db, key, nowMs);
+    }
+
     /**
      * Adds, changes or removes one of the {@link #notes}. The caller holds the locks of all partitions.
      *
@@ -352,13 +376,25 @@ public final class Keyspace {
      * @return false if there is no room for another text or the text is too long
      */
     public boolean note(int db, String text, long number) {
+        return note(db, text, number, Cause.COMMAND);
+    }
+
+    /** Like the other method of this name. Relays tell other regions only of the notes that a command has caused. */
+    public boolean note(int db, String text, long number, Cause cause) {
+        boolean isNewPattern = text.startsWith(Notes.MATCH) && number != 0 && notes.numberOf(db, text) != number;
         if (!notes.put(db, text, number)) {
             return false;
+        }
+        if (isNewPattern) {
+            byte[] pattern = text.substring(Notes.MATCH.length()).getBytes(StandardCharsets.ISO_8859_1);
+            for (Partition partition : partitions) {
+                partition.reporter().matched(pattern);
+            }
         }
         ChangeSink to = sink;
         if (to != null) {
             try (NativeBuffer bytes = NativeBuffer.copyOf(text)) {
-                to.changed(new Change().ofNote(new Notes.Note(db, text, number), bytes));
+                to.changed(new Change().ofNote(new Notes.Note(db, text, number), bytes, cause));
             }
         }
         return true;

@@ -33,7 +33,7 @@ public record Marks(String log, int partitions, SortedMap<Integer, Mark> byParti
     /**
      * @param offset no event before this one needs to be applied any more
      * @param timeMs the data has all changes that the source made before this Unix time
-     * @param isMending whether events were lost, and the source has yet to send its replicated keys again
+     * @param isMending whether events or own writes were lost, and the source has yet to send its replicated keys again
      */
     public record Mark(long offset, long timeMs, boolean isMending) {
         public static final Mark NONE = new Mark(0, 0, false);
@@ -71,6 +71,12 @@ public record Marks(String log, int partitions, SortedMap<Integer, Mark> byParti
         return byPartition.getOrDefault(partition, Mark.NONE);
     }
 
+    /** Whether a partition is mending. One that the source has added since takes its slots from those that are. */
+    public boolean isMending(int partition) {
+        return of(partition).isMending
+                || partition >= partitions && byPartition.values().stream().anyMatch(Mark::isMending);
+    }
+
     /** Whether the offsets count in this log. */
     public boolean fit(String otherLog) {
         return log.equals(otherLog) || log.equals(NONE.log);
@@ -91,7 +97,7 @@ public record Marks(String log, int partitions, SortedMap<Integer, Mark> byParti
         long heardMs = heardMs();
         for (int partition = partitions; partition < count; partition++) {
             Mark mark = of(partition);
-            marks.put(partition, new Mark(mark.offset, Math.max(mark.timeMs, heardMs), mark.isMending));
+            marks.put(partition, new Mark(mark.offset, Math.max(mark.timeMs, heardMs), isMending(partition)));
         }
         return new Marks(log, Math.max(partitions, count), marks);
     }

@@ -5,8 +5,6 @@ package dev.torc.store;
  * A part of the change may have been applied. The key must not be used any more.
  */
 public final class MisfitException extends IllegalStateException {
-    private static final long serialVersionUID = 1;
-
     public MisfitException(String reason) {
         super(reason);
     }

@@ -25,6 +25,9 @@ public final class Notes {
     /** First word of texts that are patterns whose keys INVALIDATE MATCH has yet to delete. */
     public static final String MATCH = "match ";
 
+    /** First word of texts that carry a pattern's {@link SparedKeys}. They are not kept as notes. */
+    public static final String SPARED = "spared ";
+
     /** First word of texts that are earlier invalidations, which values from other regions are checked against. */
     public static final String PAST = "past ";
 
@@ -54,6 +57,8 @@ public final class Notes {
     /** The notes, oldest first. */
     private final Map<Name, Note> byName = new LinkedHashMap<>();
 
+    private final SparedNotes spared = new SparedNotes();
+
     private int characters;
     private volatile int patterns;
 
@@ -80,6 +85,16 @@ public final class Notes {
         return patterns > 0;
     }
 
+    public SparedNotes spared() {
+        return spared;
+    }
+
+    /** Lets the patterns spare nothing, because older values may be loaded. All partitions are locked. */
+    public synchronized void forgetSpared() {
+        spared.forget();
+        all = null;
+    }
+
     /** Returns a text's number, or 0. */
     public synchronized long numberOf(int db, String text) {
         Note note = byName.get(new Name(db, text));
@@ -99,6 +114,10 @@ public final class Notes {
      * text or the text is too long.
      */
     synchronized boolean put(int db, String text, long number) {
+        if (text.startsWith(SPARED)) {
+            spared.follow(db, text, number);
+            return true;
+        }
         Name name = new Name(db, text);
         boolean isKnown = byName.containsKey(name);
         if (number == 0) {
@@ -110,6 +129,7 @@ public final class Notes {
         } else {
             return false;
         }
+        spared.follow(db, text, number);
         all = null;
         if (text.startsWith(MATCH)) {
             patterns = of(MATCH).size();

@@ -101,7 +101,7 @@ public final class Partition extends PartitionLock {
         this.evictor = new Evictor(heap, firstHash, keyspace.partitionBits(), seed, nowMs);
         this.memory = new PartitionMemory(this, keyspace, heap, collections.nodes(), evictor);
         this.sampled = new SampledKeys(keyspace, this);
-        this.reporter = new ChangeReporter(keyspace, stats, sampled);
+        this.reporter = new ChangeReporter(keyspace, this, stats, sampled);
         this.strings = new StringEditor(this, databases, heap, reporter);
         this.extensions = new ExtensionEditor(keyspace, this, databases, heap, reporter);
         this.largeWriter = new LargeCollectionWriter(keyspace, this, collections, reporter);
@@ -292,7 +292,10 @@ public final class Partition extends PartitionLock {
         return record == 0 || !Record.isAway(record) || tier == null || tier.fetchNow(this, db, key, record) != 0;
     }
 
-    /** Returns the record of a live key, or 0. Its value may be on the SSD: {@link Record#isAway}. */
+    /**
+     * Returns the record of a live key, or 0. Its value may be on the SSD: {@link Record#isAway}. A read does not find
+     * a key that {@link WaitingPatterns} have outdated.
+     */
     public long find(int db, Key key, long nowMs, Access access) {
         long slot = access == Access.OBSERVE ? observe(db, key) : locate(db, key);
         if (slot == 0) {
@@ -304,6 +307,12 @@ public final class Partition extends PartitionLock {
             if (access != Access.OBSERVE) {
                 expire(db, key, record, slot);
             }
+            return miss(db, key, nowMs, access);
+        }
+        WaitingPatterns patterns = keyspace.patterns();
+        if (patterns != null
+                && (access == Access.READ || access == Access.INSPECT)
+                && patterns.outdates(this, db, key, nowMs)) {
             return miss(db, key, nowMs, access);
         }
         if (Record.type(record) == Record.EXPIRING_HASH && fields.areDue(record, nowMs)) {
@@ -335,6 +344,15 @@ public final class Partition extends PartitionLock {
             sampled.read(db, key.hash(), 0, access == Access.READ, nowMs);
         }
         return 0;
+    }
+
+    /** Counts a change of a key as its use, under the policies that count nothing else. */
+    void noteChange(int db, Key key) {
+        long slot = evictor.policy().countsOnlyChanges() ? observe(db, key) : 0;
+        if (slot != 0) {
+            long value = Memory.getLong(slot);
+            Index.setState(slot, value, evictor.onChange(Index.state(value)));
+        }
     }
 
     /** Returns a key's eviction state, or -1 if the key is absent. */
@@ -635,6 +653,13 @@ public final class Partition extends PartitionLock {
             outdate(db, key);
         }
         reporter.unchanged(db, key, record);
+    }
+
+    /** Tells replicas if a key is missing, see {@link WaitingPatterns#wasMissing}. Other regions do not hear of it. */
+    public void reportIfMissing(int db, Key key) {
+        if (findDeadOrAlive(db, key) == 0) {
+            reporter.missing(db, key);
+        }
     }
 
     /**

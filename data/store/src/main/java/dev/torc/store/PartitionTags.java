@@ -1,5 +1,7 @@
 package dev.torc.store;
 
+import java.util.function.LongSupplier;
+
 /**
  * One partition's part in {@link Invalidations}: it reports the tags that its entries get, and tells which entries are
  * dead. Guarded by the partition's lock.
@@ -39,6 +41,28 @@ public final class PartitionTags {
         if (Extension.hasTags(extension)) {
             add(extension, TagReach.of(key.hash(), key.address(), key.length()));
         }
+    }
+
+    /**
+     * Raises the number in a living entry's extension, so that it outlives the earlier invalidations of a tag that it
+     * is about to get. A replicated entry gets no higher number than it needs: another region's invalidation of its
+     * older tags may be on its way.
+     *
+     * @param heardMs the time before which all invalidations of other regions are here
+     * @return false if the entry needs a number that would save it from an invalidation on its way. It must end then
+     */
+    public boolean prepareFor(Key key, Extension extension, long tag, LongSupplier heardMs) {
+        long kept = invalidations.hashFor(key, tag);
+        if (kept == tag || extension.tagCount() == 0) {
+            extension.retag(invalidations.last());
+        } else if (!extension.hasTag(tag)) {
+            long needed = Math.max(invalidations.lastOf(kept, extension.tagged()), dead.numberOf(kept));
+            if (needed > extension.tagged() && invalidations.refusesRaise(needed, heardMs.getAsLong())) {
+                return false;
+            }
+            extension.retag(needed);
+        }
+        return true;
     }
 
     /** Reports the tags of a living record again, for the current round of sweeps. */

@@ -37,6 +37,10 @@ final class RecentTags {
     private final LongUnaryOperator needed = value -> isNeeded(value) ? value : 0;
 
     private volatile long allAbove = Long.MAX_VALUE;
+
+    /** The highest number of an invalidated family. Later values need not look for their families. */
+    private volatile long lastOfFamily;
+
     private long hitsAbove;
     private int nextToTidy;
 
@@ -74,6 +78,9 @@ final class RecentTags {
         long value = number << 1 | (hadEntries ? 1 : 0);
         if (!isNeeded(value)) {
             return;
+        }
+        if (TagHash.isFamily(tag) && number > lastOfFamily) {
+            lastOfFamily = number;
         }
         int index = TagTable.partOf(tag, PARTS);
         TagTable part = parts[index];
@@ -144,14 +151,23 @@ final class RecentTags {
 
     /** Returns whether an invalidation with a higher number than this one is known to concern a tag. */
     boolean hasAfter(long tag, long number) {
+        return highest(tag) > number || number < lastOfFamily && highest(TagHash.familyOf(tag)) > number;
+    }
+
+    /** Returns the highest number in the rows that concern a hash, or 0. */
+    long highest(long tag) {
         TagTable part = parts[TagTable.partOf(tag, PARTS)];
         synchronized (part) {
-            return part.highest(tag) >>> 1 > number;
+            return part.highest(tag) >>> 1;
         }
     }
 
     /** Returns whether an invalidation with a higher number than this one was dropped, and may be needed. */
     boolean mayHaveLost(long tag, long number) {
+        return mayHaveLostRow(tag, number) || number < lastOfFamily && mayHaveLostRow(TagHash.ALL_FAMILIES, number);
+    }
+
+    private boolean mayHaveLostRow(long tag, long number) {
         int index = TagTable.partOf(tag, PARTS);
         synchronized (parts[index]) {
             return lost[index] > Math.max(number, allAbove);

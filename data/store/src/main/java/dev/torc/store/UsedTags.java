@@ -34,8 +34,14 @@ final class UsedTags {
         }
     }
 
-    /** Returns the reach of the entries that an invalidation of this tag may concern, or 0 if there are none. */
+    /**
+     * Returns the reach of the entries that an invalidation of this tag may concern, or 0 if there are none. Families
+     * are seldom invalidated, so writes do not report them, and they reach all keys.
+     */
     int reach(long tag) {
+        if (TagHash.isFamily(tag)) {
+            return TagReach.ALL;
+        }
         TagTable part = parts[TagTable.partOf(tag, PARTS)];
         synchronized (part) {
             long both = part.union(tag);

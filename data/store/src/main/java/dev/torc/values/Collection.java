@@ -1,13 +1,13 @@
 package dev.torc.values;
 
 import dev.torc.memory.Memory;
-import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.NativeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A list, set, sorted set, hash or stream. {@link #open} points this object at one collection after another.
- * {@link CollectionCursor} finds and reads entries, and this class changes them.
+ * {@link CollectionCursor} finds and reads entries, {@link CollectionShapes} makes room for them, and this class
+ * changes them.
  *
  * <p><b>Entries.</b> Each entry has a name: a set's or sorted set's member, a hash's field, or a list's element. In a
  * sorted set the score (a double, or see {@link ShortScores}) stands before the name. In a hash the value follows it.
@@ -32,12 +32,11 @@ import org.jspecify.annotations.Nullable;
  * to a method must not lie in this collection. A change takes time in proportion to the bytes of a packed collection,
  * or to those of a few nodes of about 1 KB in a large one.
  */
-public final class Collection extends CollectionCursor {
+public final class Collection extends CollectionShapes {
     /** Lowest first byte of the name of a stream's entry. Rows with lower ones hold groups and other details. */
     public static final int STREAM_ENTRY_MIN = 16;
 
     private @Nullable Operations log;
-    private boolean changed;
     private int changes;
     private boolean changesContents;
 
@@ -71,24 +70,6 @@ public final class Collection extends CollectionCursor {
         hasAddedText = false;
         openHead(of);
         return this;
-    }
-
-    private void writeHeader() {
-        long base = space.base();
-        CollectionHead.write(base, count, isLarge, form);
-        if (isLarge) {
-            tree.writeHeader(base + CollectionHead.TREE);
-            if (kind.isScored()) {
-                names.writeHeader(base + CollectionHead.NAMES);
-            }
-        }
-        changed = true;
-        forgetPositions();
-    }
-
-    /** Returns whether the collection was changed since {@link #open}. */
-    public boolean isChanged() {
-        return changed;
     }
 
     /** Returns the number of changes since {@link #open}. */
@@ -468,37 +449,6 @@ public final class Collection extends CollectionCursor {
         note(Operations.PUT, 0, score, name, length, value, valueLength);
     }
 
-    /** @param isSought whether a search has already found the entry's place */
-    private void insertInTree(double score, long name, int code, long value, int valueLength, boolean isSought) {
-        long size = kind.form.sizeFor(code, valueLength);
-        long at;
-        if (kind == Kind.STREAM) {
-            if (!isSought) {
-                tree.seek(score, name, code);
-            }
-            at = tree.splice(tree.offsetOfSought(), 0, size, 1);
-        } else if (kind.isScored()) {
-            long hash = tree.hash(name, code);
-            tree.seek(score, name, code);
-            int leaf = tree.leaf();
-            int offset = tree.offsetOfSought();
-            names.add(hash, leaf);
-            try {
-                at = tree.splice(offset, 0, size, 1);
-            } catch (MemoryExhaustedException e) {
-                names.remove(hash, leaf);
-                throw e;
-            }
-        } else {
-            if (!isSought) {
-                tree.seekName(name, code);
-            }
-            at = tree.insertName(size);
-        }
-        kind.form.write(at, score, name, code, value, valueLength);
-        tree.balance();
-    }
-
     /** Removes an entry by its name. Returns false if there is none. */
     public boolean remove(long name, int length) {
         long entry = find(name, length);
@@ -529,30 +479,6 @@ public final class Collection extends CollectionCursor {
         writeHeader();
         shrinkIfSmall();
         return true;
-    }
-
-    /** Prepares {@link #removeFromTree}, so that it needs no memory. */
-    private void ownMember(double score, long name, int code) {
-        if (kind.isScored()) {
-            names.own(tree.hash(name, code));
-            tree.seek(score, name, code);
-        }
-        tree.own(); // without scores, find has led to the entry's leaf already
-    }
-
-    private void removeFromTree(double score, long name, int code) {
-        int offset;
-        if (kind == Kind.STREAM) {
-            offset = tree.offsetOfSought();
-        } else if (kind.isScored()) {
-            tree.seek(score, name, code);
-            names.remove(tree.hash(name, code), tree.leaf());
-            offset = tree.offsetOfSought();
-        } else {
-            offset = (int) (tree.findName(name, code) - tree.start());
-        }
-        tree.splice(offset, form.size(tree.start() + offset), 0, -1);
-        tree.balance();
     }
 
     // ---- by position
@@ -641,41 +567,7 @@ public final class Collection extends CollectionCursor {
         shrinkIfSmall();
     }
 
-    private void clear() {
-        space.resize(CollectionHead.PACKED);
-        discardTrees();
-        isLarge = false;
-        count = 0;
-    }
-
-    private void discardTrees() {
-        if (isLarge) {
-            tree.discard();
-            if (kind.isScored()) {
-                names.discard();
-            }
-        }
-    }
-
-    private void cutTree(int from, int entries) {
-        int left = entries;
-        while (left > 0) {
-            int index = from - tree.seekPosition(from);
-            int n = Math.min(left, tree.count() - index);
-            int start = tree.offsetOf(index);
-            int end = tree.offsetOf(index + n);
-            tree.own();
-            if (kind.isScored()) {
-                tree.forgetNames(start, n);
-            }
-            tree.splice(start, end - start, 0, -n);
-            count -= n;
-            left -= n;
-            tree.balance();
-        }
-    }
-
-    // ---- memory
+    // ---- the record of changes
 
     private void reserveLog(long bytes) {
         if (log != null) {
@@ -690,126 +582,5 @@ public final class Collection extends CollectionCursor {
             long to = log.entry(operation, position, (int) kind.form.sizeFor(length, valueLength));
             kind.form.write(to, score, name, length, value, valueLength);
         }
-    }
-
-    /**
-     * Replaces {@code removed} bytes of a packed collection by room for {@code inserted} bytes. Returns the address of
-     * that room, which the caller fills.
-     */
-    private long splice(int at, int removed, int inserted) {
-        int before = Math.max(space.length(), CollectionHead.PACKED);
-        int after = before - removed + inserted;
-        int behind = before - at - removed;
-        if (after > before) {
-            space.resize(after);
-            Memory.copy(space.base() + at + removed, space.base() + at + inserted, behind);
-        } else {
-            space.own();
-            if (after < before) {
-                Memory.copy(space.base() + at + removed, space.base() + at + inserted, behind);
-                space.resize(after);
-            }
-        }
-        return space.base() + at;
-    }
-
-    /** Returns the offset of an entry in a packed collection. {@link #count} is the end. */
-    private int packedOffset(int position) {
-        return position == count
-                ? Math.max(space.length(), CollectionHead.PACKED)
-                : (int) (entry(position) - space.base());
-    }
-
-    /** Updates tree and header after an entry was written. */
-    private void finish() {
-        if (isLarge) {
-            tree.balance();
-        }
-        writeHeader();
-    }
-
-    private boolean fitsPacked(int moreEntries, long moreBytes) {
-        return sizes.fitsPacked(kind, count + moreEntries, space.length() + moreBytes);
-    }
-
-    /** Makes sure that one more entry fits: a packed collection that would be too large becomes a tree. */
-    private void prepareInsert(long size) {
-        if (!isLarge && !fitsPacked(1, size)) {
-            enlarge();
-        }
-        if (isLarge) {
-            space.own();
-        }
-    }
-
-    /** Changes a packed collection into a large one. */
-    public void enlarge() {
-        enlarge(seed);
-    }
-
-    private void enlarge(int seed) {
-        Nodes nodes = space.nodes();
-        tree.kind(kind, seed);
-        tree.create(nodes);
-        try {
-            if (kind.isScored()) {
-                names.create(nodes);
-            }
-        } catch (MemoryExhaustedException e) {
-            tree.discard();
-            throw e;
-        }
-        isLarge = true;
-        long to;
-        try {
-            long at = space.base() + CollectionHead.PACKED;
-            for (int i = 0; i < count; i++) {
-                plant(at, i);
-                at += form.size(at);
-            }
-            to = space.renew(CollectionHead.bytes(kind));
-        } catch (MemoryExhaustedException e) {
-            discardTrees();
-            isLarge = false;
-            throw e;
-        }
-        form = kind.form;
-        Memory.putInt(to + CollectionHead.SEED, seed);
-        space.settle();
-        writeHeader();
-    }
-
-    /** Copies an entry of the packed collection into the new tree. */
-    private void plant(long entry, int position) {
-        if (kind != Kind.LIST) {
-            double score = kind.scoreBytes > 0 ? score(entry) : 0;
-            long value = kind.hasValue ? value(entry) : 0;
-            int valueLength = kind.hasValue ? valueLength(entry) : 0;
-            insertInTree(score, form.name(entry), form.nameCode(entry), value, valueLength, false);
-            return;
-        }
-        int size = form.size(entry);
-        tree.seekPosition(position);
-        Memory.copy(entry, tree.splice(tree.length(), 0, size, 1), size);
-        tree.balance();
-    }
-
-    /**
-     * Packs a large collection again once it uses at most a quarter of what the packed shape allows. The gap avoids
-     * frequent changes of shape.
-     */
-    private void shrinkIfSmall() {
-        if (!isLarge || count == 0 || !sizes.fitsPacked(kind, 4 * count, 4 * tree.entryBytes())) {
-            return;
-        }
-        try {
-            copyPacked(0, count, space.renew(packedLength()));
-        } catch (MemoryExhaustedException e) {
-            return; // the collection stays a tree
-        }
-        discardTrees();
-        space.settle();
-        isLarge = false;
-        writeHeader();
     }
 }

@@ -55,7 +55,7 @@ class HitCurveTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"ALLKEYS_TINYLFU", "ALLKEYS_LRU"})
+    @EnumSource(names = {"ALLKEYS_TINYLFU", "ALLKEYS_LRU", "ALLKEYS_LRM"})
     void isWithinTwoPointsOfAStoreOfThatSize(EvictionPolicy policy) {
         HitCurve curve = curveOf(policy, 2 * MB, HitCurveTest::mixedLoad);
         assertThat(curve.oneKeyIn()).isGreaterThan(1);

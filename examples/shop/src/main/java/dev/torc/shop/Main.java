@@ -13,6 +13,7 @@ final class Main {
     private static final Duration EXPIRY = Duration.ofSeconds(4);
 
     private static final String ROW = "| %-52s | %18s | %18s |%n";
+    private static final String RULE = "|" + "-".repeat(54) + ("|" + "-".repeat(19) + ":").repeat(2) + "|";
 
     /** What database and customers noticed of one way to cache. */
     record Result(Load database, Experience customers) {}
@@ -45,7 +46,7 @@ final class Main {
 
     /** Plain cache-aside first, then Torc's client, each with a cluster of its own. */
     static List<Result> run(Duration time, int customers) throws Exception {
-        System.out.println("Starting PostgreSQL");
+        System.err.println("Starting PostgreSQL");
         try (Database database = new Database()) {
             return List.of(
                     run("plain cache-aside", CacheAside::new, database, time, customers),
@@ -55,24 +56,24 @@ final class Main {
 
     private static Result run(String name, Cached cached, Database database, Duration time, int customers)
             throws Exception {
-        System.out.println("Starting a cluster: a primary, a replica and three managers");
+        System.err.println("Starting a cluster: a primary, a replica and three managers");
         try (TestCluster cluster = TestCluster.start(1, 1);
                 Products shop = cached.open(database, EXPIRY, cluster.uris())) {
-            System.out.printf("%d customers for %d s, with %s%n", customers, time.toSeconds(), name);
+            System.err.printf("%d customers for %d s, with %s%n", customers, time.toSeconds(), name);
             database.load();
             Experience experience = new Customers()
                     .visit(
                             shop,
                             customers,
                             time,
-                            () -> System.out.println("Killing the primary, port " + cluster.killPrimary()));
+                            () -> System.err.println("Killing the primary, port " + cluster.killPrimary()));
             return new Result(database.load(), experience);
         }
     }
 
     /** Torc's client while a job changes prices: with a TTL alone first, then with {@code torc follow} too. */
     static List<OldPrices.Result> changePrices(Duration expiry, Duration time, int customers) throws Exception {
-        System.out.println("Starting PostgreSQL for the price job");
+        System.err.println("Starting PostgreSQL for the price job");
         try (Database database = new Database()) {
             return List.of(
                     OldPrices.count(database, false, expiry, time, customers),
@@ -83,7 +84,7 @@ final class Main {
     private static void print(List<Result> results) {
         System.out.println();
         System.out.printf(ROW, "", "plain cache-aside", "Torc's client");
-        System.out.printf(ROW, "---", "---:", "---:");
+        System.out.println(RULE);
         Load[] loads = results.stream().map(Result::database).toArray(Load[]::new);
         Experience[] seen = results.stream().map(Result::customers).toArray(Experience[]::new);
         row("pages seen", seen[0].pages(), seen[1].pages());
@@ -104,7 +105,7 @@ final class Main {
         System.out.println("returned before the page was asked for. Both shops use Torc's client with its near cache.");
         System.out.println();
         System.out.printf(ROW, "", "a TTL of " + EXPIRY.toSeconds() + " s alone", "with torc follow");
-        System.out.printf(ROW, "---", "---:", "---:");
+        System.out.println(RULE);
         row("prices changed", ttl.changes(), follow.changes());
         row("pages seen", ttl.pages(), follow.pages());
         row("pages with an old price", ttl.old(), follow.old());

@@ -47,7 +47,7 @@ final class OldPrices implements Products {
                 Connection connection = database.connect();
                 OldPrices seen = new OldPrices(new WithTorc(database, expiry, server.uri()), new PriceJob(connection));
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            System.out.printf(
+            System.err.printf(
                     "%d customers and the price job for %d s, with %s%n",
                     customers, time.toSeconds(), follows ? "torc follow" : "a TTL alone");
             seen.shop.get(Customers.PRODUCT_OF_THE_DAY); // so that even the job's first change meets a cached price

@@ -3,6 +3,7 @@ package dev.torc.commands;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -159,6 +160,11 @@ public final class CommandFixture implements AutoCloseable {
         reply.begin(output, by.protocol());
         dispatcher.goOn(by, nowMs);
         return text(output);
+    }
+
+    /** Ends a client's turn. Returns whether a session would hold its replies until replicas have confirmed them. */
+    public boolean endTurn(Client of) {
+        return TurnWrites.of(call).end(of);
     }
 
     /** Ends waits whose time is over, as an event loop does each few milliseconds. */

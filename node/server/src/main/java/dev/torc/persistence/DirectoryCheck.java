@@ -3,6 +3,7 @@ package dev.torc.persistence;
 import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalDamagedException;
 import dev.torc.journal.JournalFiles;
+import dev.torc.journal.LogSegment;
 import dev.torc.journal.StringLengths;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
@@ -153,8 +154,8 @@ public final class DirectoryCheck {
     private Start journal(Storage storage, Start snapshot) throws IOException {
         JournalDirectory directory = new JournalDirectory(storage);
         long voidFrom = directory.voidFrom();
-        List<JournalFiles.Named> files = new ArrayList<>();
-        for (JournalFiles.Named file : JournalFiles.list(storage)) {
+        List<LogSegment> files = new ArrayList<>();
+        for (LogSegment file : JournalFiles.list(storage)) {
             if (file.firstPosition() < voidFrom) {
                 files.add(file);
             } else {
@@ -175,7 +176,7 @@ public final class DirectoryCheck {
                     : new Start(Outcome.REFUSES, "refuses " + foreign + ": it is Redis's, and not for this version");
         }
         long position = base.getAsLong();
-        for (JournalFiles.Named file : files) {
+        for (LogSegment file : files) {
             contents.put(file.name(), "from position " + file.firstPosition());
         }
         String baseName = JournalDirectory.baseName(position);

@@ -3,7 +3,6 @@ package dev.torc.persistence;
 import dev.torc.journal.Journal;
 import dev.torc.transport.thread.Joining;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** The thread that writes the journal to disk. */
@@ -11,20 +10,20 @@ final class JournalThread {
     /** The longest wait. Longer ones are cut to it, so that a wake-up that came just before costs no more. */
     private static final long WAIT_MAX_NS = 50_000_000;
 
+    private final Journal driven;
     private final Runnable afterRound;
     private final Logger log;
     private final Thread thread = Thread.ofPlatform().name("torc-journal").unstarted(this::run);
-    private volatile @Nullable Journal journal;
     private volatile boolean stopped;
 
     /** @param afterRound called by the thread after each round of writing */
-    JournalThread(Runnable afterRound, Logger log) {
+    JournalThread(Journal driven, Runnable afterRound, Logger log) {
+        this.driven = driven;
         this.afterRound = afterRound;
         this.log = log;
     }
 
-    void start(Journal toDrive) {
-        journal = toDrive;
+    void start() {
         thread.start();
     }
 
@@ -34,9 +33,8 @@ final class JournalThread {
     }
 
     private void run() {
-        Journal driven = journal;
         boolean refusing = false;
-        while (driven != null && !stopped) {
+        while (!stopped) {
             long waitNs = WAIT_MAX_NS;
             try {
                 waitNs = driven.runOnce(System.nanoTime());

@@ -85,9 +85,9 @@ final class LiveJournal {
     }
 
     private void startThread(Journal driven) {
-        JournalThread writer = new JournalThread(this::afterRound, server.log());
+        JournalThread writer = new JournalThread(driven, () -> backpressure.afterRound(driven), server.log());
         thread = writer;
-        writer.start(driven);
+        writer.start();
     }
 
     private void stopThread() {
@@ -210,13 +210,6 @@ final class LiveJournal {
     }
 
     // ---- while it is open
-
-    private void afterRound() {
-        Journal current = journal;
-        if (current != null) {
-            backpressure.afterRound(current);
-        }
-    }
 
     /** Wakes the journal's thread to look for work. */
     void wake() {

@@ -99,6 +99,12 @@ public final class LoopLog implements WriteLog {
         return sink.endPosition();
     }
 
+    /** Returns where the changes of all threads end; {@link Long#MIN_VALUE} if they go to no journal. */
+    public long endOfAll() {
+        JournalSink sink = live.sink();
+        return sink == null ? Long.MIN_VALUE : sink.journal().endPosition();
+    }
+
     /** Whether changes before a position are as safe as the settings ask, so that replies may tell of them. */
     public boolean mayTellOf(long position) {
         return isSynced(position) && server.replication().gate().isOpen(position);

@@ -215,6 +215,7 @@ final class Reload {
         JournalSink current = live.sink();
         keyspace.lockAll();
         keyspace.sink(null);
+        keyspace.notes().forgetSpared();
         if (flush) {
             keyspace.clear();
             keyspace.freeDiscarded();

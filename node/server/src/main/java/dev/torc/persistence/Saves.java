@@ -7,9 +7,6 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.PersistenceSettings;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +16,8 @@ import org.slf4j.Logger;
  * Runs snapshots and rewrites of the journal one at a time, when a command asks for one or {@link SaveRules} says so,
  * and records how they ended.
  *
- * <p><b>Lock.</b> One of its own, the innermost of this package. {@link #flushed} is called with partitions locked, so
- * no other lock may be taken under it. It is not held while a snapshot is made.
+ * <p><b>Lock.</b> This object's monitor, the innermost of this package. {@link #flushed} is called with partitions
+ * locked, so no other lock may be taken under it. It is not held while a snapshot is made.
  *
  * <p><b>Threads.</b> {@code torc-save} makes what is wanted in the background. Callers of {@link #saveNow} and
  * {@link #transfer} make theirs themselves.
@@ -44,8 +41,6 @@ final class Saves {
     private final LongSupplier wallMs;
     private final Logger log;
     private final Thread thread = Thread.ofPlatform().name("torc-save").unstarted(this::run);
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
 
     // all guarded by the lock
 
@@ -127,66 +122,51 @@ final class Saves {
 
     // ---- wishes
 
-    Answer saveInBackground(boolean schedule) {
-        lock.lock();
-        try {
-            if (running == Kind.SNAPSHOT && givesWay) {
-                saveScheduled = true; // it begins as soon as that has ended
-                return Answer.STARTED;
-            }
-            if (running == Kind.SNAPSHOT) {
-                return Answer.RUNNING_ALREADY;
-            }
-            if (running == null) {
-                flushed = false;
-                begin(Kind.SNAPSHOT, true);
-                return Answer.STARTED;
-            }
-            saveScheduled |= schedule;
-            return schedule ? Answer.SCHEDULED : Answer.BUSY;
-        } finally {
-            lock.unlock();
+    synchronized Answer saveInBackground(boolean schedule) {
+        if (running == Kind.SNAPSHOT && givesWay) {
+            saveScheduled = true; // it begins as soon as that has ended
+            return Answer.STARTED;
         }
+        if (running == Kind.SNAPSHOT) {
+            return Answer.RUNNING_ALREADY;
+        }
+        if (running == null) {
+            flushed = false;
+            begin(Kind.SNAPSHOT, true);
+            return Answer.STARTED;
+        }
+        saveScheduled |= schedule;
+        return schedule ? Answer.SCHEDULED : Answer.BUSY;
     }
 
     /** The snapshot after FLUSHALL is not cancelled: without it a restart would bring the old data back. */
-    Cancelled cancel() {
-        lock.lock();
-        try {
-            if (running == Kind.SNAPSHOT && inBackground && !givesWay) {
-                maker.cancel();
-                return Cancelled.RUNNING;
-            }
-            if (saveScheduled && !flushed) {
-                saveScheduled = false;
-                return Cancelled.SCHEDULED;
-            }
-            return Cancelled.NOTHING;
-        } finally {
-            lock.unlock();
+    synchronized Cancelled cancel() {
+        if (running == Kind.SNAPSHOT && inBackground && !givesWay) {
+            maker.cancel();
+            return Cancelled.RUNNING;
         }
+        if (saveScheduled && !flushed) {
+            saveScheduled = false;
+            return Cancelled.SCHEDULED;
+        }
+        return Cancelled.NOTHING;
     }
 
-    Answer rewrite() {
-        lock.lock();
-        try {
-            if (running == Kind.REWRITE) {
-                return Answer.RUNNING_ALREADY;
-            }
-            if (running == null) {
-                if (!maker.canRewrite()) {
-                    rewrites.failures++;
-                    rewrites.triedMs = wallMs.getAsLong();
-                    return Answer.IMPOSSIBLE;
-                }
-                begin(Kind.REWRITE, true);
-                return Answer.STARTED;
-            }
-            rewriteScheduled = true;
-            return Answer.SCHEDULED;
-        } finally {
-            lock.unlock();
+    synchronized Answer rewrite() {
+        if (running == Kind.REWRITE) {
+            return Answer.RUNNING_ALREADY;
         }
+        if (running == null) {
+            if (!maker.canRewrite()) {
+                rewrites.failures++;
+                rewrites.triedMs = wallMs.getAsLong();
+                return Answer.IMPOSSIBLE;
+            }
+            begin(Kind.REWRITE, true);
+            return Answer.STARTED;
+        }
+        rewriteScheduled = true;
+        return Answer.SCHEDULED;
     }
 
     /** Begins something. It counts as running even if the thread has not begun it yet. */
@@ -207,7 +187,7 @@ final class Saves {
         if (byThread) {
             record.begun++;
         }
-        changed.signalAll();
+        notifyAll();
     }
 
     private Record record(Kind kind) {
@@ -225,8 +205,7 @@ final class Saves {
      * @param counted whether {@code rdb_saves} counts it, as Redis does for SAVE only
      */
     boolean saveNow(boolean counted) {
-        lock.lock();
-        try {
+        synchronized (this) {
             if (held) {
                 log.warn("No snapshot is taken while data is copied from the primary");
                 return false;
@@ -235,19 +214,14 @@ final class Saves {
             if (counted) {
                 saves.begun++;
             }
-        } finally {
-            lock.unlock();
         }
         return make(Kind.SNAPSHOT, false);
     }
 
     /** Writes a base for the journal on the calling thread. What is being made in the background is given up. */
     boolean rewriteNow() {
-        lock.lock();
-        try {
+        synchronized (this) {
             beginInstead(Kind.REWRITE);
-        } finally {
-            lock.unlock();
         }
         return make(Kind.REWRITE, false);
     }
@@ -258,8 +232,7 @@ final class Saves {
      * @param wanted asked once the snapshot counts as running; from then on {@link #abortLast} makes it fail
      */
     boolean saveLast(BooleanSupplier wanted) {
-        lock.lock();
-        try {
+        synchronized (this) {
             if (held) {
                 log.warn(
                         "No last snapshot is taken: data is being copied from the primary, and the files have what was before");
@@ -270,21 +243,14 @@ final class Saves {
             if (!wanted.getAsBoolean()) {
                 maker.cancel();
             }
-        } finally {
-            lock.unlock();
         }
         return make(Kind.SNAPSHOT, false);
     }
 
     /** Makes {@link #saveLast} fail soon, if it is under way. */
-    void abortLast() {
-        lock.lock();
-        try {
-            if (last) {
-                maker.cancel();
-            }
-        } finally {
-            lock.unlock();
+    synchronized void abortLast() {
+        if (last) {
+            maker.cancel();
         }
     }
 
@@ -292,28 +258,18 @@ final class Saves {
      * Forbids snapshots and rewrites because part of the data is another server's, and gives up the current one. This
      * may last, unlike a load, so whoever wants a snapshot gets a failure.
      */
-    void hold() {
-        lock.lock();
-        try {
-            if (!held) {
-                beginInstead(Kind.LOADING);
-                held = true;
-            }
-        } finally {
-            lock.unlock();
+    synchronized void hold() {
+        if (!held) {
+            beginInstead(Kind.LOADING);
+            held = true;
         }
     }
 
-    void resume() {
-        lock.lock();
-        try {
-            if (held) {
-                held = false;
-                running = null;
-                changed.signalAll();
-            }
-        } finally {
-            lock.unlock();
+    synchronized void resume() {
+        if (held) {
+            held = false;
+            running = null;
+            notifyAll();
         }
     }
 
@@ -321,23 +277,13 @@ final class Saves {
      * Forbids snapshots and rewrites until {@link #endLoading}, because they would have half of the data, and gives up
      * the current one.
      */
-    void beginLoading() {
-        lock.lock();
-        try {
-            beginInstead(Kind.LOADING);
-        } finally {
-            lock.unlock();
-        }
+    synchronized void beginLoading() {
+        beginInstead(Kind.LOADING);
     }
 
-    void endLoading() {
-        lock.lock();
-        try {
-            running = null;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void endLoading() {
+        running = null;
+        notifyAll();
     }
 
     private void beginInstead(Kind kind) {
@@ -352,31 +298,21 @@ final class Saves {
     }
 
     /** Called after all data was deleted. A snapshot in the background must not bring it back. */
-    void flushed() {
-        lock.lock();
-        try {
-            if (running == Kind.SNAPSHOT && inBackground) {
-                maker.cancel();
-                givesWay = true;
-            }
-            flushed = !settings.save.value().isEmpty();
-            saveScheduled |= flushed;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+    synchronized void flushed() {
+        if (running == Kind.SNAPSHOT && inBackground) {
+            maker.cancel();
+            givesWay = true;
         }
+        flushed = !settings.save.value().isEmpty();
+        saveScheduled |= flushed;
+        notifyAll();
     }
 
     /** Gives up a rewrite, and returns when nothing of it goes on. */
-    void giveUpRewrite() {
-        lock.lock();
-        try {
-            rewriteScheduled = false;
-            while (running == Kind.REWRITE) {
-                giveUp();
-            }
-        } finally {
-            lock.unlock();
+    synchronized void giveUpRewrite() {
+        rewriteScheduled = false;
+        while (running == Kind.REWRITE) {
+            giveUp();
         }
     }
 
@@ -396,8 +332,7 @@ final class Saves {
      * server ends.
      */
     boolean transfer() {
-        lock.lock();
-        try {
+        synchronized (this) {
             while (running != null && !stopped) {
                 awaitChange();
             }
@@ -405,8 +340,6 @@ final class Saves {
                 return false;
             }
             begin(Kind.TRANSFER, false);
-        } finally {
-            lock.unlock();
         }
         return make(Kind.TRANSFER, true);
     }
@@ -414,7 +347,7 @@ final class Saves {
     @SuppressWarnings("WaitNotInLoop") // the callers loop, and look at everything again each time
     private void awaitChange() {
         try {
-            changed.await(TICK_MS, TimeUnit.MILLISECONDS);
+            wait(TICK_MS);
         } catch (InterruptedException e) {
             log.debug("interrupted while waiting for a snapshot, which goes on");
         }
@@ -423,23 +356,12 @@ final class Saves {
     // ---- the thread
 
     private void run() {
-        Kind next = nextWork();
-        while (next != null) {
+        for (Kind next = awaitWork(); next != null; next = awaitWork()) {
             make(next, true);
-            next = nextWork();
         }
     }
 
-    private @Nullable Kind nextWork() {
-        lock.lock();
-        try {
-            return awaitWork();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private @Nullable Kind awaitWork() {
+    private synchronized @Nullable Kind awaitWork() {
         while (!stopped) {
             if (running == null && waiting == 0) {
                 if (rewriteScheduled || rules.isRewriteDue(rewrites.failures, rewrites.triedMs)) {
@@ -474,17 +396,14 @@ final class Saves {
             log.error("{} failed: {}", what, e.getMessage(), e instanceof RuntimeException ? e : null);
         } finally {
             long seconds = (System.nanoTime() - startNs) / 1_000_000_000;
-            lock.lock();
-            try {
+            synchronized (this) {
                 running = null;
                 last = false;
                 if (!cancelled) {
                     record.ended(good, inBackground, seconds, wallMs.getAsLong());
                 }
                 lastSaveFailed = saves.failures > 0;
-                changed.signalAll();
-            } finally {
-                lock.unlock();
+                notifyAll();
             }
         }
         return good;
@@ -492,56 +411,33 @@ final class Saves {
 
     /** Gives up the current job and ends the thread. */
     void stop() {
-        lock.lock();
-        try {
+        synchronized (this) {
             stopped = true;
             while (running != null && !held) {
                 giveUp();
             }
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            notifyAll();
         }
         Joining.await(thread);
     }
 
     // ---- how they went
 
-    Job saves() {
-        lock.lock();
-        try {
-            return saves.job(running == Kind.SNAPSHOT && !givesWay);
-        } finally {
-            lock.unlock();
-        }
+    synchronized Job saves() {
+        return saves.job(running == Kind.SNAPSHOT && !givesWay);
     }
 
-    void resetCounters() {
-        lock.lock();
-        try {
-            saves.begun = 0;
-            rewrites.begun = 0;
-        } finally {
-            lock.unlock();
-        }
+    synchronized void resetCounters() {
+        saves.begun = 0;
+        rewrites.begun = 0;
     }
 
-    Job rewrites() {
-        lock.lock();
-        try {
-            return rewrites.job(running == Kind.REWRITE);
-        } finally {
-            lock.unlock();
-        }
+    synchronized Job rewrites() {
+        return rewrites.job(running == Kind.REWRITE);
     }
 
-    boolean isRewriteScheduled() {
-        lock.lock();
-        try {
-            return rewriteScheduled;
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean isRewriteScheduled() {
+        return rewriteScheduled;
     }
 
     /**
@@ -554,12 +450,7 @@ final class Saves {
         return refuse ? Errors.SNAPSHOT_FAILED.text() : null;
     }
 
-    int rewriteFailures() {
-        lock.lock();
-        try {
-            return rewrites.failures;
-        } finally {
-            lock.unlock();
-        }
+    synchronized int rewriteFailures() {
+        return rewrites.failures;
     }
 }

@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotJob {
     /** Thrown when a snapshot was cancelled before it was complete. */
     static final class CancelledException extends IOException {
-        private static final long serialVersionUID = 1;
-
         CancelledException() {
             super("cancelled");
         }

@@ -6,8 +6,6 @@ import dev.torc.store.Keyspace;
 
 /** Thrown when a journal has more databases than this server. The journal is intact; the setting is too low. */
 final class UnknownDatabaseException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private UnknownDatabaseException(int database, int databases, long position) {
         super("database, " + database + " (expected: below " + databases
                 + ", see the setting databases), in the group at position " + position);

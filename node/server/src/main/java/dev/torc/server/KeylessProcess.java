@@ -4,13 +4,10 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.server.info.InfoCommand;
 import dev.torc.commands.feature.server.info.InfoText;
-import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;
-import dev.torc.server.session.NetworkMemory;
 import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
 import dev.torc.transport.Listener;
-import dev.torc.transport.Transport;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,30 +20,18 @@ import org.slf4j.LoggerFactory;
 public final class KeylessProcess extends JvmProcess {
     private static final int PARTITIONS = 16;
 
-    /**
-     * How the process serves its clients.
-     *
-     * @param threads the beginning of the event loops' names
-     * @param listener the first one for clients
-     */
-    public record Service(
-            Transport transport,
-            String threads,
-            int loops,
-            Listener listener,
-            PageHeap pages,
-            NetworkMemory.Budget network) {}
-
     private final String version;
-    private final Service service;
+    private final Listener listener;
     private final ServerState empty;
 
-    public KeylessProcess(String version, Service service) {
+    /** @param listener the first one for clients */
+    public KeylessProcess(String version, Serving serving, Listener listener) {
+        super(serving);
         this.version = version;
-        this.service = service;
+        this.listener = listener;
         TorcServer.Surroundings system = TorcServer.Surroundings.none();
         ServerState.World world = system.world();
-        Keyspace keyspace = new Keyspace(PARTITIONS, 1, service.pages, world::random, world.wallMs());
+        Keyspace keyspace = new Keyspace(PARTITIONS, 1, serving.pages(), world::random, world.wallMs());
         empty = new ServerState(
                 keyspace,
                 CommandRegistry.builder().build(),
@@ -73,33 +58,8 @@ public final class KeylessProcess extends JvmProcess {
     }
 
     @Override
-    public long pageBytesResident() {
-        return service.pages.residentBytes();
-    }
-
-    @Override
-    public long loopUserCpuMicros() {
-        return ProcessFacts.threadCpuMicros(service.threads, true);
-    }
-
-    @Override
-    public long loopSystemCpuMicros() {
-        return ProcessFacts.threadCpuMicros(service.threads, false);
-    }
-
-    @Override
-    public String transport() {
-        return service.transport.name();
-    }
-
-    @Override
-    public int eventLoops() {
-        return service.loops;
-    }
-
-    @Override
     public int port() {
-        return service.listener.port();
+        return listener.port();
     }
 
     @Override
@@ -108,18 +68,8 @@ public final class KeylessProcess extends JvmProcess {
     }
 
     @Override
-    public long networkBytes() {
-        return service.network.used();
-    }
-
-    @Override
-    public long networkBytesMax() {
-        return service.network.limit();
-    }
-
-    @Override
     public List<String> listeners() {
-        return List.of(service.listener.endpoint().toString());
+        return List.of(listener.endpoint().toString());
     }
 
     @Override

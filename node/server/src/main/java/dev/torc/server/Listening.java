@@ -1,6 +1,7 @@
 package dev.torc.server;
 
 import dev.torc.settings.NetworkSettings;
+import dev.torc.settings.Setting;
 import dev.torc.settings.Settings;
 import dev.torc.settings.TextSetting;
 import dev.torc.settings.TlsSettings;
@@ -63,6 +64,34 @@ final class Listening {
             listeners.add(transport.listen(
                     new Endpoint.Unix(tlsSocket, 0, "", settings.network.tcpBacklog.intValue(), true)));
         }
+    }
+
+    /**
+     * Applies changed certificates and TLS settings. CONFIG SET reads the files again, and new connections use them.
+     */
+    void followTls(TlsTransport transport) {
+        TlsSettings tls = settings.tls;
+        Setting.Listener listener = () -> {
+            try {
+                transport.tls(tls(tls));
+                return null;
+            } catch (IOException e) {
+                log.warn("TLS settings refused: {}", e.toString());
+                return "Unable to update TLS configuration. Check server logs.";
+            }
+        };
+        List.of(
+                        tls.certificateFile,
+                        tls.keyFile,
+                        tls.keyFilePassword,
+                        tls.authorityFile,
+                        tls.authorityDirectory,
+                        tls.clientAuthentication,
+                        tls.dhParametersFile,
+                        tls.protocols,
+                        tls.ciphers,
+                        tls.cipherSuites)
+                .forEach(setting -> setting.onChange(listener));
     }
 
     /** Binds plain TCP as the settings say now, in place of the old addresses. */
@@ -148,10 +177,7 @@ final class Listening {
                         ? List.of()
                         : List.of(tls.protocols.value().split(" ", -1)),
                 textOrNull(tls.ciphers.value()),
-                textOrNull(tls.cipherSuites.value()),
-                false,
-                20_480,
-                300);
+                textOrNull(tls.cipherSuites.value()));
     }
 
     private static @Nullable String textOrNull(String text) {

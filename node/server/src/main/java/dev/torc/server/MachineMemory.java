@@ -1,5 +1,6 @@
 package dev.torc.server;
 
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 
 /**
@@ -12,7 +13,13 @@ public final class MachineMemory {
     /** Returns the bytes, or 0 if they are unknown. */
     public static long bytes() {
         long bytes = bytes(Path.of("/"));
-        return bytes > 0 ? bytes : ProcessFacts.machineMemoryBytes();
+        return bytes > 0 ? bytes : askJvm();
+    }
+
+    static long askJvm() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
+                ? system.getTotalMemorySize()
+                : 0;
     }
 
     /** @param root the directory of {@code proc} and {@code sys} */

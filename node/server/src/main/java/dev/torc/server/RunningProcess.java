@@ -2,7 +2,6 @@ package dev.torc.server;
 
 import dev.torc.commands.feature.users.UserLine;
 import dev.torc.commands.feature.users.Users;
-import dev.torc.server.session.NetworkMemory;
 import dev.torc.settings.Settings;
 import dev.torc.settings.SettingsException;
 import dev.torc.storage.FileNames;
@@ -16,12 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class RunningProcess extends JvmProcess {
     private final TorcServer server;
     private final TorcServer.Surroundings surroundings;
-    private final NetworkMemory.Budget network;
 
-    RunningProcess(TorcServer server, TorcServer.Surroundings surroundings, NetworkMemory.Budget network) {
+    RunningProcess(TorcServer server, TorcServer.Surroundings surroundings, Serving serving) {
+        super(serving);
         this.server = server;
         this.surroundings = surroundings;
-        this.network = network;
     }
 
     @Override
@@ -35,31 +33,6 @@ final class RunningProcess extends JvmProcess {
     }
 
     @Override
-    public long pageBytesResident() {
-        return server.pages().residentBytes();
-    }
-
-    @Override
-    public long loopUserCpuMicros() {
-        return ProcessFacts.threadCpuMicros(surroundings.loopThreads(), true);
-    }
-
-    @Override
-    public long loopSystemCpuMicros() {
-        return ProcessFacts.threadCpuMicros(surroundings.loopThreads(), false);
-    }
-
-    @Override
-    public String transport() {
-        return server.transport().name();
-    }
-
-    @Override
-    public int eventLoops() {
-        return server.loops();
-    }
-
-    @Override
     public int port() {
         Settings settings = server.state().settings();
         int port = settings.network.port.intValue();
@@ -69,16 +42,6 @@ final class RunningProcess extends JvmProcess {
     @Override
     public String configFile() {
         return FileNames.value(surroundings.configFile());
-    }
-
-    @Override
-    public long networkBytes() {
-        return network.used();
-    }
-
-    @Override
-    public long networkBytesMax() {
-        return network.limit();
     }
 
     @Override

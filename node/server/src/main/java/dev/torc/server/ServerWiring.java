@@ -64,7 +64,8 @@ final class ServerWiring {
                 List.of(settings.network.networkMemory, settings.network.maxMemoryClients, memory.maxMemory));
     }
 
-    private static void follow(Runnable apply, List<Setting<?>> settings) {
+    /** Applies settings now, and after each CONFIG SET of one of them. */
+    static void follow(Runnable apply, List<Setting<?>> settings) {
         apply.run();
         Setting.Listener listener = () -> {
             apply.run();

@@ -2,7 +2,6 @@ package dev.torc.server;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.settings.MemorySettings;
-import dev.torc.settings.Setting;
 import dev.torc.storage.FileNames;
 import dev.torc.store.SsdTier;
 import dev.torc.store.eviction.EvictionPolicy;
@@ -11,6 +10,7 @@ import dev.torc.tier.FileDrive;
 import dev.torc.tier.TierStats;
 import dev.torc.tier.ValueLog;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
@@ -91,13 +91,7 @@ final class SsdThreads implements AutoCloseable {
                     "Nothing goes to ssd-dir without eviction (expected: maxmemory, and a maxmemory-policy that evicts,"
                             + " such as allkeys-tinylfu)");
         }
-        apply(settings);
-        Setting.Listener changed = () -> {
-            apply(settings);
-            return null;
-        };
-        settings.ssdDailyWrites.onChange(changed);
-        settings.ssdMinValue.onChange(changed);
+        ServerWiring.follow(() -> apply(settings), List.of(settings.ssdDailyWrites, settings.ssdMinValue));
         state.keyspace().ssd(tier);
         writer.start();
     }

@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.scripting.RunningScripts;
@@ -43,6 +44,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,9 @@ public final class TorcServer implements AutoCloseable {
     private static final int PARTITIONS_MIN = 16;
     private static final int PARTITIONS_MAX = 1024;
     private static final long DRAIN_MS = 3_000;
+
+    /** How long a former primary goes on redirecting clients at most, before it stops. */
+    private static final long LEAVING_MS = 6_000;
 
     private static final long PAUSE_CHECK_MS = 10;
 
@@ -188,7 +193,8 @@ public final class TorcServer implements AutoCloseable {
                 sessions,
                 loop -> sessions.housekeeping(loop, loop.index(), loops)));
         sessions.attend(transport);
-        state.process(new RunningProcess(this, surroundings, network));
+        Serving serving = new Serving(transport, surroundings.loopThreads(), pages, network);
+        state.process(new RunningProcess(this, surroundings, serving));
         new ServerWiring(state, eviction).connect();
         String fault = LocalRegion.of(state).fault();
         if (fault != null) {
@@ -338,7 +344,7 @@ public final class TorcServer implements AutoCloseable {
         }
         tlsTransport = tls;
         sessions.attend(tls);
-        new TlsReload(settings.tls, tls, LOG).follow();
+        listening.followTls(tls);
         tls.start();
     }
 
@@ -364,6 +370,10 @@ public final class TorcServer implements AutoCloseable {
         return state;
     }
 
+    PageHeap pages() {
+        return pages;
+    }
+
     /**
      * Returns the certificates for connections to other servers.
      *
@@ -375,18 +385,6 @@ public final class TorcServer implements AutoCloseable {
 
     public DiskPersistence persistence() {
         return persistence;
-    }
-
-    Transport transport() {
-        return transport;
-    }
-
-    PageHeap pages() {
-        return pages;
-    }
-
-    int loops() {
-        return loops;
     }
 
     Listening listening() {
@@ -519,11 +517,14 @@ public final class TorcServer implements AutoCloseable {
         }
         try {
             state.pause().end(Pause.Reason.COMMAND);
-            awaitFailover();
+            // Waiting commands are to be redirected to a new primary. Executed here, they would never be acknowledged.
+            awaitEndOf(() -> state.pause().isOn(state.wallMs()));
             state.pause().end(Pause.Reason.FAILOVER);
             Maintenance.of(state).end();
+            awaitEndOf(HandOverNotices.of(state)::areClientsLeaving, LEAVING_MS);
             RunningScripts.of(state).ending(true);
-            if (!transport.drain(DRAIN_MS) && !awaitScripts()) {
+            // Scripts that have written get a last while.
+            if (!transport.drain(DRAIN_MS) && !awaitEndOf(RunningScripts.of(state)::isRunning)) {
                 LOG.warn("A script that has written goes on without end. The process ends as in a crash, without any of"
                         + " the script's changes");
                 state.process().halt();
@@ -560,25 +561,17 @@ public final class TorcServer implements AutoCloseable {
         }
     }
 
-    /** Gives scripts that have written a last while. Returns whether all have ended. */
-    private boolean awaitScripts() throws InterruptedException {
-        RunningScripts scripts = RunningScripts.of(state);
-        long deadlineNs = state.nanoTime() + DRAIN_MS * 1_000_000;
-        while (scripts.isRunning() && state.nanoTime() - deadlineNs < 0) {
-            Thread.sleep(PAUSE_CHECK_MS);
-        }
-        return !scripts.isRunning();
+    /** Waits while a condition holds, for {@link #DRAIN_MS} at most. Returns whether it has ended. */
+    private boolean awaitEndOf(BooleanSupplier condition) throws InterruptedException {
+        return awaitEndOf(condition, DRAIN_MS);
     }
 
-    /**
-     * Waits for a new primary, so that waiting commands are redirected to it. Executed here, they would never be
-     * acknowledged.
-     */
-    private void awaitFailover() throws InterruptedException {
-        long deadlineNs = state.nanoTime() + DRAIN_MS * 1_000_000;
-        while (state.pause().isOn(state.wallMs()) && state.nanoTime() - deadlineNs < 0) {
+    private boolean awaitEndOf(BooleanSupplier condition, long limitMs) throws InterruptedException {
+        long deadlineNs = state.nanoTime() + limitMs * 1_000_000;
+        while (condition.getAsBoolean() && state.nanoTime() - deadlineNs < 0) {
             Thread.sleep(PAUSE_CHECK_MS);
         }
+        return !condition.getAsBoolean();
     }
 
     private static final class SystemWorld implements ServerState.World {

@@ -4,6 +4,7 @@ import static dev.torc.server.Notices.listening;
 import static dev.torc.server.Notices.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.feature.maintenance.Destination;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.maintenance.Maintenance.Cause;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which clients get which notices of maintenance. */
 @Timeout(60)
@@ -94,6 +97,76 @@ class MaintenanceTest {
 
         assertThat(notice(late)).startsWith("FAILING_OVER");
         assertThat(notice(late)).startsWith("FAILED_OVER");
+    }
+
+    /** @param commands what the client sends after its handshake, separated by semicolons */
+    @ParameterizedTest
+    @CsvSource({
+        "node-redis, ping, true",
+        "node-redis, multi; exec, true",
+        "node-redis, watch a; unwatch, true",
+        "node-redis, select 1; client maint_notifications on, true",
+        "Lettuce, select 1, true",
+        "Lettuce, acl setuser other on nopass +@all; auth other x, true",
+        "node-redis, select 1, false",
+        "node-redis, acl setuser other on nopass +@all; auth other x, false",
+        "Lettuce, multi, false",
+        "Lettuce, watch a, false",
+        "Lettuce, watch a; set a 1, false",
+        "Lettuce, subscribe news, false",
+        "Lettuce, monitor, false",
+        "Lettuce, client tracking on, false",
+        "Lettuce, client capa redirect, false",
+        "Lettuce, hello 2, false",
+        "Lettuce, client maint_notifications off, false",
+        "Lettuce, client maint_notifications on moving-endpoint-type none, false"
+    })
+    void movingIsForConnectionsThatLoseNothingByIt(String library, String commands, boolean moves) throws IOException {
+        TestClient client = listenerOf(library, "internal-ip");
+
+        client.send(commands.replace("; ", "\r\n") + "\r\necho done\r\n");
+        for (String reply = ""; !reply.equals("done") && !reply.equals("+QUEUED"); reply = client.reply()) {
+            assertThat(reply).doesNotStartWith("-");
+        }
+
+        assertThat(maintenance.whoCanMove(new Destination("127.0.0.1", 7000, false, false)))
+                .hasSize(moves ? 1 : 0);
+    }
+
+    /** @param port 0 for this server's */
+    @ParameterizedTest
+    @CsvSource({
+        "Lettuce, internal-ip, 127.0.0.1, 7000, false, false, true",
+        "Lettuce, internal-ip, 192.0.2.1, 7000, false, true, true",
+        "Lettuce, external-fqdn, cache.example, 7000, false, true, true",
+        "redis-py, internal-ip, 192.0.2.1, 0, false, true, true",
+        "redis-py, internal-ip, 192.0.2.1, 7000, false, true, false",
+        "Lettuce, internal-ip, 192.0.2.1, 7000, false, false, false",
+        "Lettuce, external-fqdn, 192.0.2.1, 7000, false, true, false",
+        "Lettuce, internal-ip, 2001:db8::1, 7000, false, true, false",
+        "Lettuce, internal-ip, 127.0.0.1, 7000, true, true, false"
+    })
+    void movingNamesOnlyAnAddressThatTheClientCanUse(
+            String library, String type, String host, int port, boolean isTls, boolean isAnnounced, boolean moves)
+            throws IOException {
+        TestClient client = listenerOf(library, type);
+        Destination to = new Destination(host, port == 0 ? server.server().port() : port, isTls, isAnnounced);
+
+        maintenance.move(maintenance.whoCanMove(to), to);
+
+        if (moves) {
+            assertThat(notice(client)).isEqualTo("MOVING :1 :15 " + to);
+        }
+        server.server().awaitLoops();
+        assertThat(client.ask("ping")).isEqualTo("+PONG");
+    }
+
+    private TestClient listenerOf(String library, String endpointType) throws IOException {
+        TestClient client = connect(3);
+        assertThat(client.ask("client setinfo lib-name " + library)).isEqualTo("+OK");
+        assertThat(client.ask("client maint_notifications on moving-endpoint-type " + endpointType))
+                .isEqualTo("+OK");
+        return client;
     }
 
     @Test

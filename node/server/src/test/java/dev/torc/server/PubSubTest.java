@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Publishers and subscribers on several event loops. */
 @Timeout(60)
@@ -144,8 +146,9 @@ class PubSubTest {
         }
     }
 
-    @Test
-    void anInvalidatedTagIsToldAtOnceToWhoHasReadItsKeys() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"invalidate tag red", "invalidate family red"})
+    void anInvalidatedTagIsToldAtOnceToWhoHasReadItsKeys(String invalidation) throws Exception {
         try (RunningServer server = new RunningServer();
                 TestClient writer = server.connect();
                 TestClient reader = server.connect();
@@ -159,7 +162,7 @@ class PubSubTest {
             while (!reader.reply().equals("+PONG")) {}
             while (!all.reply().equals("+PONG")) {}
 
-            assertThat(writer.ask("invalidate tag red")).isEqualTo("+OK");
+            assertThat(writer.ask(invalidation)).isEqualTo("+OK");
             assertThat(writer.ask("mget a b c d")).isEqualTo("*4");
             Map<String, String> cache = new HashMap<>(Map.of("a", "", "b", "", "c", "", "d", ""));
             assertThat(hears(reader, cache, reader.ask("ping"))).isEqualTo("+PONG");

@@ -11,7 +11,6 @@ import dev.torc.journal.Journal;
 import dev.torc.journal.JournalReader;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.journal.ReplicaAppender;
-import dev.torc.memory.Memory;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.server.TorcServer.Surroundings;
 import dev.torc.store.ChangeReplay;
@@ -154,7 +153,7 @@ class ReplicationJournalTest {
 
     private static void check(ReplicaAppender appender, long frame) {
         try {
-            appender.check(frame, ReplicaAppender.frameBytes(Memory.getLong(frame), 1 << 20));
+            appender.check(frame, 1 << 20);
         } catch (BadFrameException e) {
             throw new AssertionError(e);
         }

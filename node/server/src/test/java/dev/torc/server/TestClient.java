@@ -1,20 +1,29 @@
 package dev.torc.server;
 
-import dev.torc.peers.RespConnection;
+import dev.torc.transport.ClientSockets;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /** A blocking client in RESP2. */
 public final class TestClient implements AutoCloseable {
-    private final RespConnection connection;
+    private final Socket socket;
     private final InputStream in;
 
     public TestClient(int port) throws IOException {
-        connection = new RespConnection("127.0.0.1", port, 60_000);
-        in = connection.input();
+        this(port, null);
+    }
+
+    /** @param tls null for a plain connection */
+    public TestClient(int port, @Nullable SSLSocketFactory tls) throws IOException {
+        socket = ClientSockets.connect("127.0.0.1", port, tls, 60_000, 60_000);
+        in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
     }
 
     public void send(String text) throws IOException {
@@ -22,7 +31,7 @@ public final class TestClient implements AutoCloseable {
     }
 
     void send(byte[] bytes) throws IOException {
-        connection.socket().getOutputStream().write(bytes);
+        socket.getOutputStream().write(bytes);
     }
 
     /** Sends text for which the server may close the connection before all of it is sent. */
@@ -36,7 +45,7 @@ public final class TestClient implements AutoCloseable {
 
     /** Closes the sending side; replies can still be read. */
     public void endOutput() throws IOException {
-        connection.socket().shutdownOutput();
+        socket.shutdownOutput();
     }
 
     /** Sends an inline command and returns its reply. */
@@ -98,6 +107,6 @@ public final class TestClient implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        connection.close();
+        socket.close();
     }
 }

@@ -2,8 +2,6 @@ package dev.torc.settings;
 
 /** Thrown for a value that a setting refuses. The message is Redis's reason, without a prefix. */
 final class InvalidValueException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     InvalidValueException(String reason) {
         super(reason, null, false, false);
     }

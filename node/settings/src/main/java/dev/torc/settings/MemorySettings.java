@@ -29,9 +29,11 @@ public final class MemorySettings extends SettingGroup {
             "volatile-lfu",
             "volatile-random",
             "volatile-ttl",
+            "volatile-lrm",
             "allkeys-lru",
             "allkeys-lfu",
             "allkeys-random",
+            "allkeys-lrm",
             "noeviction",
             "allkeys-tinylfu");
 

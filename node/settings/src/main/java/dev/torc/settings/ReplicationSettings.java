@@ -25,6 +25,7 @@ public final class ReplicationSettings extends SettingGroup {
     public final NumberSetting minReplicasMaxLag;
     public final NumberSetting minReplicasToAck;
     public final NumberSetting ackTimeout;
+    public final ChoiceSetting replicasConfirm;
 
     ReplicationSettings() {
         super("Replication");
@@ -108,6 +109,13 @@ public final class ReplicationSettings extends SettingGroup {
                 5000,
                 1,
                 INT_MAX);
+        replicasConfirm = choice(
+                own("replicas-confirm", "Which replies wait until the replicas that keep up have their changes"),
+                "invalidations",
+                "none",
+                "invalidations",
+                "deletes",
+                "writes");
         choice(
                 notYet("propagation-error-behavior", "What a change that cannot be replicated does"),
                 "ignore",

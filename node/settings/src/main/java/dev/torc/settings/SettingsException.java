@@ -7,8 +7,6 @@ import java.util.List;
  * line with its number or the option if one is to blame, then the reason.
  */
 public final class SettingsException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private static final String TITLE = "Torc cannot start with these settings.\n";
 
     private static final int SHOWN_MAX = 50;

@@ -338,7 +338,12 @@ class ConfigSetDifferentialTest {
 
     @Test
     void listsItsOwnPolicyAfterRediss() {
-        String complaint = redis.text("CONFIG", "SET", "maxmemory-policy", "x") + ", allkeys-tinylfu";
+        String complaint = redis.text("CONFIG", "SET", "maxmemory-policy", "x")
+                        .replace(
+                                "volatile-ttl",
+                                "volatile-ttl, volatile-lrm") // these two are newer than this test's Redis
+                        .replace("allkeys-random", "allkeys-random, allkeys-lrm")
+                + ", allkeys-tinylfu";
         assertThat("-" + settings.set(List.of("maxmemory-policy", "x"), true)).isEqualTo(complaint);
         assertThat(settings.set(List.of("maxmemory-policy", "Allkeys-TinyLFU"), true))
                 .isNull();

@@ -5,6 +5,7 @@ import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
+import java.util.HexFormat;
 import java.util.function.IntBinaryOperator;
 
 /** {@code bit}: operations on 32 bits. Results are signed. */
@@ -16,10 +17,10 @@ public final class BitLibrary {
 
     public static LuaTable create() {
         LuaTable bit = new LuaTable();
-        bit.set("tobit", LuaFunction.of(args -> number(bits(args, 1))));
-        bit.set("bnot", LuaFunction.of(args -> number(~bits(args, 1))));
-        bit.set("bswap", LuaFunction.of(args -> number(Integer.reverseBytes(bits(args, 1)))));
-        bit.set("tohex", LuaFunction.of(BitLibrary::hex));
+        bit.define("tobit", args -> LuaNumber.of(bits(args, 1)));
+        bit.define("bnot", args -> LuaNumber.of(~bits(args, 1)));
+        bit.define("bswap", args -> LuaNumber.of(Integer.reverseBytes(bits(args, 1))));
+        bit.define("tohex", BitLibrary::hex);
         bit.set("band", folding((a, b) -> a & b));
         bit.set("bor", folding((a, b) -> a | b));
         bit.set("bxor", folding((a, b) -> a ^ b));
@@ -37,7 +38,7 @@ public final class BitLibrary {
             for (int i = 2; i <= args.count(); i++) {
                 result = operator.applyAsInt(result, bits(args, i));
             }
-            return number(result);
+            return LuaNumber.of(result);
         });
     }
 
@@ -45,7 +46,7 @@ public final class BitLibrary {
     private static LuaFunction shift(IntBinaryOperator operator) {
         return LuaFunction.of(args -> {
             int value = bits(args, 1);
-            return number(operator.applyAsInt(value, bits(args, 2)));
+            return LuaNumber.of(operator.applyAsInt(value, bits(args, 2)));
         });
     }
 
@@ -54,19 +55,11 @@ public final class BitLibrary {
         int digits = args.count() < 2 ? 8 : bits(args, 2);
         boolean upperCase = digits < 0;
         int shown = Math.min(8, Math.abs(Math.max(digits, -8)));
-        char[] text = new char[shown];
-        for (int i = shown - 1; i >= 0; i--, value >>>= 4) {
-            char digit = Character.forDigit(value & 15, 16);
-            text[i] = upperCase ? Character.toUpperCase(digit) : digit;
-        }
-        return LuaString.of(new String(text));
+        HexFormat hex = upperCase ? HexFormat.of().withUpperCase() : HexFormat.of();
+        return LuaString.of(hex.toHexDigits(value, shown));
     }
 
     private static int bits(Arguments args, int index) {
         return (int) Double.doubleToRawLongBits(args.number(index) + ROUNDING);
-    }
-
-    private static Double number(int bits) {
-        return LuaNumber.of(bits);
     }
 }

@@ -45,15 +45,15 @@ public final class JsonLibrary {
         library.set("_NAME", LuaString.of("cjson"));
         library.set("_VERSION", LuaString.of("2.1.0"));
         library.set("null", NULL);
-        library.set("new", LuaFunction.of(args -> create(new JsonSettings())));
-        library.set("encode", LuaFunction.of(args -> {
+        library.define("new", args -> create(new JsonSettings()));
+        library.define("encode", args -> {
             requireOne(args);
             return new JsonWriter(args.lua(), view(args)).write(args.get(1));
-        }));
-        library.set("decode", LuaFunction.of(args -> {
+        });
+        library.define("decode", args -> {
             requireOne(args);
             return new JsonReader(args.lua(), view(args), args.string(1)).read();
-        }));
+        });
         library.set("encode_sparse_array", setter(3, this::sparse));
         library.set("encode_max_depth", number(JsonSetting.ENCODE_DEPTH_MAX, Integer.MAX_VALUE));
         library.set("decode_max_depth", number(JsonSetting.DECODE_DEPTH_MAX, Integer.MAX_VALUE));

@@ -68,25 +68,16 @@ final class JsonReader {
     private LuaTable readObject() {
         LuaTable table = descend();
         advance();
-        if (token == Token.OBJ_END) {
-            depth--;
-            return table;
-        }
-        while (true) {
+        for (boolean more = token != Token.OBJ_END; more; more = hasMore(Token.OBJ_END, "comma or object end")) {
             expect(Token.STRING, "object key string");
             Object key = value;
             advance();
             expect(Token.COLON, "colon");
             advance();
             table.set(key, readValue());
-            advance();
-            if (token == Token.OBJ_END) {
-                depth--;
-                return table;
-            }
-            expect(Token.COMMA, "comma or object end");
-            advance();
         }
+        depth--;
+        return table;
     }
 
     private LuaTable readList() {
@@ -95,20 +86,23 @@ final class JsonReader {
             JsonLibrary.markAsList(lua, table);
         }
         advance();
-        if (token == Token.ARR_END) {
-            depth--;
-            return table;
+        int index = 1;
+        for (boolean more = token != Token.ARR_END; more; more = hasMore(Token.ARR_END, "comma or array end")) {
+            table.set(index++, readValue());
         }
-        for (int i = 1; ; i++) {
-            table.set(i, readValue());
-            advance();
-            if (token == Token.ARR_END) {
-                depth--;
-                return table;
-            }
-            expect(Token.COMMA, "comma or array end");
-            advance();
+        depth--;
+        return table;
+    }
+
+    /** Goes on behind an element. Returns false at the end of its list or object, and true at the next element. */
+    private boolean hasMore(Token end, String expected) {
+        advance();
+        if (token == end) {
+            return false;
         }
+        expect(Token.COMMA, expected);
+        advance();
+        return true;
     }
 
     private LuaTable descend() {

@@ -2,7 +2,6 @@ package dev.torc.script.formats;
 
 import dev.torc.script.value.Arguments;
 import dev.torc.script.value.LuaError;
-import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
@@ -24,10 +23,10 @@ public final class MessagePackLibrary {
         library.set("_NAME", LuaString.of("cmsgpack"));
         library.set("_VERSION", LuaString.of("lua-cmsgpack 0.4.0"));
         library.set("_DESCRIPTION", LuaString.of("MessagePack for Lua"));
-        library.set("pack", LuaFunction.of(MessagePackLibrary::pack));
-        library.set("unpack", LuaFunction.of(args -> unpack(args, 0, 0)));
-        library.set("unpack_one", LuaFunction.of(args -> unpack(args, 1, args.integer(2, 0))));
-        library.set("unpack_limit", LuaFunction.of(args -> unpack(args, args.integer(2), args.integer(3, 0))));
+        library.define("pack", MessagePackLibrary::pack);
+        library.define("unpack", args -> unpack(args, 0, 0));
+        library.define("unpack_one", args -> unpack(args, 1, args.integer(2, 0)));
+        library.define("unpack_limit", args -> unpack(args, args.integer(2), args.integer(3, 0)));
         return library;
     }
 

@@ -2,7 +2,6 @@ package dev.torc.script.formats;
 
 import dev.torc.script.value.Arguments;
 import dev.torc.script.value.LuaError;
-import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
@@ -23,9 +22,9 @@ public final class StructLibrary {
 
     public static LuaTable create() {
         LuaTable struct = new LuaTable();
-        struct.set("pack", LuaFunction.of(StructLibrary::pack));
-        struct.set("unpack", LuaFunction.of(StructLibrary::unpack));
-        struct.set("size", LuaFunction.of(StructLibrary::size));
+        struct.define("pack", StructLibrary::pack);
+        struct.define("unpack", StructLibrary::unpack);
+        struct.define("size", StructLibrary::size);
         return struct;
     }
 

@@ -17,7 +17,7 @@ final class ChunkName {
      * Returns the name to show. "=name" and "@name" are names. Anything else is the source, whose first line is shown.
      */
     static String shown(LuaString given, int length) {
-        String name = upTo(given.toString(), "\0");
+        String name = given.upToNul().toString();
         if (name.startsWith("=")) {
             return name.substring(1, Math.min(name.length(), length));
         }

@@ -36,11 +36,6 @@ final class Closure extends LuaFunction {
     }
 
     @Override
-    public @Nullable Object call(LuaState lua) {
-        return invoke(lua, NONE);
-    }
-
-    @Override
     public @Nullable Object call(LuaState lua, @Nullable Object first) {
         if (prototype.parameters < 1) {
             return invoke(lua, new Object[] {first});

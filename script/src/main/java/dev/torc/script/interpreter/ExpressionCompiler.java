@@ -126,7 +126,7 @@ class ExpressionCompiler {
         if (isReadLate(index.object(), index.key())) {
             int slot = slots++;
             return new Indexing.Element(
-                    new Logic.ReadLate(object, key, slot), new Logic.Kept(slot), site, index.object());
+                    new Logic.ReadLate(object, key, slot), new Variables.Local(slot), site, index.object());
         }
         return new Indexing.Element(object, key, site, index.object());
     }
@@ -177,14 +177,14 @@ class ExpressionCompiler {
         for (Binary binary : chain) {
             if (links++ == Binary.NESTED_MAX) {
                 pieces.add(left);
-                left = new Logic.Kept(carry);
+                left = new Variables.Local(carry);
                 links = 1;
             }
             Node right = compile(binary.right());
             if (isReadLate(binary.left(), binary.right())) {
                 int slot = slots++;
                 left = new Logic.ReadLate(left, right, slot);
-                right = new Logic.Kept(slot);
+                right = new Variables.Local(slot);
             }
             left = combine(binary, left, right);
         }

@@ -138,7 +138,7 @@ final class Logic {
 
     /**
      * A variable that the other operand may change. Lua reads a variable when it needs the value, so this node reads it
-     * after the other operand has run. {@link Kept} has the other operand's value.
+     * after the other operand has run. The slot has the other operand's value.
      */
     static final class ReadLate extends Node {
         private final Node variable;
@@ -155,19 +155,6 @@ final class Logic {
         @Nullable Object eval(Frame frame) {
             frame.slots[slot] = other.eval(frame);
             return variable.eval(frame);
-        }
-    }
-
-    static final class Kept extends Node {
-        private final int slot;
-
-        Kept(int slot) {
-            this.slot = slot;
-        }
-
-        @Override
-        @Nullable Object eval(Frame frame) {
-            return frame.slots[slot];
         }
     }
 }

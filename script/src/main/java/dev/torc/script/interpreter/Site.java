@@ -75,8 +75,6 @@ record Site(String chunk, int function, int line) {
     }
 
     private static String upToNul(LuaString name) {
-        String text = name.toString();
-        int end = text.indexOf('\0');
-        return end < 0 ? text : text.substring(0, end);
+        return name.upToNul().toString();
     }
 }

@@ -28,53 +28,49 @@ final class BaseLibrary {
     static void addTo(LuaTable globals) {
         globals.set("_G", globals);
         globals.set("_VERSION", LuaString.of("Lua 5.1"));
-        set(globals, "assert", BaseLibrary::check);
-        set(globals, "collectgarbage", BaseLibrary::collectGarbage);
-        set(globals, "gcinfo", args -> kilobytes(args.lua()));
-        set(globals, "error", args -> {
+        globals.define("assert", BaseLibrary::check);
+        globals.define("collectgarbage", BaseLibrary::collectGarbage);
+        globals.define("gcinfo", args -> kilobytes(args.lua()));
+        globals.define("error", args -> {
             int level = args.smallInteger(2, 1);
             Object value = args.get(1);
             throw new LuaError(level > 0 && value instanceof Double number ? Values.textOf(number) : value, level);
         });
-        set(globals, "getmetatable", args -> {
+        globals.define("getmetatable", args -> {
             LuaTable metatable = Operations.metatable(args.lua(), args.any(1));
             Object shown = metatable == null ? null : metatable.get(PROTECTED);
             return shown == null ? metatable : shown;
         });
-        set(globals, "setmetatable", BaseLibrary::setMetatable);
+        globals.define("setmetatable", BaseLibrary::setMetatable);
         globals.set("next", Iteration.NEXT);
-        set(globals, "pairs", args -> LuaFunction.values(Iteration.NEXT, args.table(1), null));
-        set(globals, "ipairs", args -> LuaFunction.values(Iteration.NEXT_ITEM, args.table(1), LuaNumber.of(0)));
-        set(globals, "rawequal", args -> Values.rawEquals(args.any(1), args.any(2)));
-        set(globals, "rawget", args -> args.table(1).get(args.any(2)));
-        set(globals, "rawset", args -> {
+        globals.define("pairs", args -> LuaFunction.values(Iteration.NEXT, args.table(1), null));
+        globals.define("ipairs", args -> LuaFunction.values(Iteration.NEXT_ITEM, args.table(1), LuaNumber.of(0)));
+        globals.define("rawequal", args -> Values.rawEquals(args.any(1), args.any(2)));
+        globals.define("rawget", args -> args.table(1).get(args.any(2)));
+        globals.define("rawset", args -> {
             LuaTable table = args.table(1);
             args.any(2);
             table.set(args.get(2), args.any(3));
             return table;
         });
-        set(globals, "select", BaseLibrary::select);
-        set(globals, "tonumber", BaseLibrary::toNumber);
-        set(globals, "tostring", args -> Operations.tostring(args.lua(), args.any(1)));
-        set(globals, "type", args -> LuaString.of(Values.typeName(args.any(1))));
-        set(globals, "unpack", BaseLibrary::unpack);
-        set(globals, "load", args -> load(args, globals));
-        set(globals, "loadstring", args -> {
+        globals.define("select", BaseLibrary::select);
+        globals.define("tonumber", BaseLibrary::toNumber);
+        globals.define("tostring", args -> Operations.tostring(args.lua(), args.any(1)));
+        globals.define("type", args -> LuaString.of(Values.typeName(args.any(1))));
+        globals.define("unpack", BaseLibrary::unpack);
+        globals.define("load", args -> load(args, globals));
+        globals.define("loadstring", args -> {
             LuaString source = args.string(1);
             return compile(args.lua(), source, args.string(2, source), globals);
         });
-        set(globals, "pcall", args -> {
+        globals.define("pcall", args -> {
             Object function = args.any(1);
             return attempt(args.lua(), function, args.from(2), null);
         });
-        set(globals, "xpcall", args -> {
+        globals.define("xpcall", args -> {
             Object handler = args.any(2);
             return attempt(args.lua(), args.get(1), LuaFunction.NONE, handler);
         });
-    }
-
-    private static void set(LuaTable globals, String name, LuaFunction.Body body) {
-        globals.set(name, LuaFunction.of(body));
     }
 
     private static @Nullable Object check(Arguments args) {

@@ -16,8 +16,8 @@ final class CoroutineLibrary {
 
     static LuaTable create() {
         LuaTable library = new LuaTable();
-        library.set("create", LuaFunction.of(CoroutineLibrary::create));
-        library.set("resume", LuaFunction.of(args -> {
+        library.define("create", CoroutineLibrary::create);
+        library.define("resume", args -> {
             Coroutine coroutine = coroutine(args);
             if (coroutine.status() != Coroutine.Status.SUSPENDED) {
                 return LuaFunction.values(false, refusal(coroutine));
@@ -27,20 +27,20 @@ final class CoroutineLibrary {
             } catch (LuaError error) {
                 return LuaFunction.values(false, error.value());
             }
-        }));
-        library.set("running", LuaFunction.of(args -> args.lua().current()));
-        library.set("status", LuaFunction.of(args -> LuaString.of(name(coroutine(args)))));
-        library.set("wrap", LuaFunction.of(args -> {
+        });
+        library.define("running", args -> args.lua().current());
+        library.define("status", args -> LuaString.of(name(coroutine(args))));
+        library.define("wrap", args -> {
             Coroutine coroutine = create(args);
             return LuaFunction.of(call -> resume(coroutine, call));
-        }));
-        library.set("yield", LuaFunction.of(args -> {
+        });
+        library.define("yield", args -> {
             Coroutine current = args.lua().current();
             if (current == null) {
                 throw Coroutine.cannotYield();
             }
             return current.suspend(args.from(1));
-        }));
+        });
         return library;
     }
 

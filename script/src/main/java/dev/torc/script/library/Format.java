@@ -8,21 +8,14 @@ import dev.torc.script.value.Values;
 import java.io.ByteArrayOutputStream;
 import java.util.Locale;
 
-/** {@code string.format} with the conversions of C's {@code printf} that Lua supports. */
-final class Format {
+/**
+ * {@code string.format} with the conversions of C's {@code printf} that Lua supports. An instance is one conversion.
+ *
+ * @param precision number of digits after the point, or maximum length of a string; -1 if the format has none
+ */
+record Format(String flags, int width, int precision) {
     private static final String FLAGS = "-+ #0";
     private static final int LONG_TEXT = 100;
-
-    private final String flags;
-    private final int width;
-    /** Number of digits after the point, or maximum length of a string; -1 if the format has none. */
-    private final int precision;
-
-    private Format(String flags, int width, int precision) {
-        this.flags = flags;
-        this.width = width;
-        this.precision = precision;
-    }
 
     static Object format(Arguments args) {
         LuaString template = args.string(1);

@@ -42,27 +42,25 @@ final class MathLibrary {
         set(library, "tanh", Math::tanh);
         library.set("huge", Double.POSITIVE_INFINITY);
         library.set("pi", Math.PI);
-        library.set("frexp", LuaFunction.of(MathLibrary::split));
-        library.set("ldexp", LuaFunction.of(args -> LuaNumber.of(scale(args.number(1), args.smallInteger(2)))));
-        library.set("max", LuaFunction.of(args -> extreme(args, 1)));
-        library.set("min", LuaFunction.of(args -> extreme(args, -1)));
-        library.set("modf", LuaFunction.of(MathLibrary::wholeAndFraction));
-        library.set(
-                "random",
-                LuaFunction.of(args -> random(args, args.lua().view(random).next())));
-        library.set("randomseed", LuaFunction.of(args -> {
+        library.define("frexp", MathLibrary::split);
+        library.define("ldexp", args -> LuaNumber.of(Math.scalb(args.number(1), args.smallInteger(2))));
+        library.define("max", args -> extreme(args, 1));
+        library.define("min", args -> extreme(args, -1));
+        library.define("modf", MathLibrary::wholeAndFraction);
+        library.define("random", args -> random(args, args.lua().view(random).next()));
+        library.define("randomseed", args -> {
             args.lua().view(random).seed(args.smallInteger(1));
             return LuaFunction.NONE;
-        }));
+        });
         return library;
     }
 
     private static void set(LuaTable library, String name, DoubleUnaryOperator function) {
-        library.set(name, LuaFunction.of(args -> LuaNumber.of(function.applyAsDouble(args.number(1)))));
+        library.define(name, args -> LuaNumber.of(function.applyAsDouble(args.number(1))));
     }
 
     private static void set(LuaTable library, String name, DoubleBinaryOperator function) {
-        library.set(name, LuaFunction.of(args -> LuaNumber.of(function.applyAsDouble(args.number(1), args.number(2)))));
+        library.define(name, args -> LuaNumber.of(function.applyAsDouble(args.number(1), args.number(2))));
     }
 
     /**
@@ -107,11 +105,7 @@ final class MathLibrary {
         if (Math.abs(number) < Double.MIN_NORMAL) {
             exponent = Math.getExponent(number * 0x1p54) - 53;
         }
-        return LuaFunction.values(LuaNumber.of(scale(number, -exponent)), LuaNumber.of(exponent));
-    }
-
-    private static double scale(double number, int exponent) {
-        return Math.scalb(number, exponent);
+        return LuaFunction.values(LuaNumber.of(Math.scalb(number, -exponent)), LuaNumber.of(exponent));
     }
 
     private static Object random(Arguments args, double random) {

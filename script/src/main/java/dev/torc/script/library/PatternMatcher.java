@@ -26,7 +26,6 @@ final class PatternMatcher {
     private final LuaState lua;
     private final byte[] text;
     private final byte[] pattern;
-    private final int patternEnd;
     private int level;
     private final int[] starts = new int[MAX_CAPTURES];
     private final int[] lengths = new int[MAX_CAPTURES];
@@ -34,12 +33,7 @@ final class PatternMatcher {
     PatternMatcher(LuaState lua, LuaString text, LuaString pattern) {
         this.lua = lua;
         this.text = text.bytes();
-        this.pattern = pattern.bytes();
-        int end = 0;
-        while (end < this.pattern.length && this.pattern[end] != 0) {
-            end++;
-        }
-        patternEnd = end;
+        this.pattern = pattern.upToNul().bytes();
     }
 
     /**
@@ -62,7 +56,7 @@ final class PatternMatcher {
     private int matchRest(int start, int from) {
         int s = start;
         int p = from;
-        while (p < patternEnd) {
+        while (p < pattern.length) {
             switch (pattern[p]) {
                 case '(' -> {
                     return at(p + 1) == ')' ? open(s, p + 2, POSITION) : open(s, p + 1, OPEN);
@@ -71,7 +65,7 @@ final class PatternMatcher {
                     return close(s, p + 1);
                 }
                 case '$' -> {
-                    if (p + 1 == patternEnd) {
+                    if (p + 1 == pattern.length) {
                         return s == text.length ? s : FAILED;
                     }
                 }
@@ -145,7 +139,7 @@ final class PatternMatcher {
 
     /** Returns a character of the pattern, or 0 after its end. */
     private int at(int p) {
-        return p < patternEnd ? pattern[p] & 0xff : 0;
+        return p < pattern.length ? pattern[p] & 0xff : 0;
     }
 
     private int longest(int s, int p, int end) {
@@ -211,7 +205,7 @@ final class PatternMatcher {
     }
 
     private int balanced(int s, int p) {
-        if (p + 1 >= patternEnd) {
+        if (p + 1 >= pattern.length) {
             throw new LuaError("unbalanced pattern");
         }
         if (s == text.length || text[s] != pattern[p]) {
@@ -242,19 +236,15 @@ final class PatternMatcher {
         if (length < 0 || text.length - s < length) {
             return FAILED;
         }
-        for (int i = 0; i < length; i++) {
-            if (text[starts[capture] + i] != text[s + i]) {
-                return FAILED;
-            }
-        }
-        return s + length;
+        int from = starts[capture];
+        return Arrays.equals(text, from, from + length, text, s, s + length) ? s + length : FAILED;
     }
 
     private int classEnd(int start) {
         int p = start;
         int c = at(p++);
         if (c == '%') {
-            if (p >= patternEnd) {
+            if (p >= pattern.length) {
                 throw new LuaError("malformed pattern (ends with '%')");
             }
             return p + 1;
@@ -266,10 +256,10 @@ final class PatternMatcher {
             p++;
         }
         do {
-            if (p >= patternEnd) {
+            if (p >= pattern.length) {
                 throw new LuaError("malformed pattern (missing ']')");
             }
-            if (at(p++) == '%' && p < patternEnd) {
+            if (at(p++) == '%' && p < pattern.length) {
                 p++;
             }
         } while (at(p) != ']');
@@ -335,9 +325,6 @@ final class PatternMatcher {
             default -> {
                 return name == c;
             }
-        }
-        if (name < 'A' || name > 'z' || name > 'Z' && name < 'a') {
-            return name == c;
         }
         return name >= 'a' == result;
     }

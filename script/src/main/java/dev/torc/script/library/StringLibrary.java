@@ -19,34 +19,30 @@ final class StringLibrary {
 
     static LuaTable create(LuaState lua) {
         LuaTable library = new LuaTable();
-        set(library, "byte", StringLibrary::bytes);
-        set(library, "char", StringLibrary::fromBytes);
-        set(library, "dump", args -> {
+        library.define("byte", StringLibrary::bytes);
+        library.define("char", StringLibrary::fromBytes);
+        library.define("dump", args -> {
             args.function(1);
             throw new LuaError("unable to dump given function");
         });
-        set(library, "find", args -> find(args, true));
-        set(library, "format", Format::format);
+        library.define("find", args -> find(args, true));
+        library.define("format", Format::format);
         LuaFunction gmatch = LuaFunction.of(StringLibrary::gmatch);
         library.set("gfind", gmatch);
         library.set("gmatch", gmatch);
-        set(library, "gsub", Substitution::gsub);
-        set(library, "len", args -> LuaNumber.of(args.string(1).length()));
-        set(library, "lower", args -> changeCase(args, 'A', 'Z'));
-        set(library, "match", args -> find(args, false));
-        set(library, "rep", StringLibrary::repeat);
-        set(library, "reverse", StringLibrary::reverse);
-        set(library, "sub", StringLibrary::sub);
-        set(library, "upper", args -> changeCase(args, 'a', 'z'));
+        library.define("gsub", Substitution::gsub);
+        library.define("len", args -> LuaNumber.of(args.string(1).length()));
+        library.define("lower", args -> changeCase(args, 'A', 'Z'));
+        library.define("match", args -> find(args, false));
+        library.define("rep", StringLibrary::repeat);
+        library.define("reverse", StringLibrary::reverse);
+        library.define("sub", StringLibrary::sub);
+        library.define("upper", args -> changeCase(args, 'a', 'z'));
 
         LuaTable metatable = new LuaTable();
         metatable.set("__index", library);
         lua.setStringMetatable(metatable);
         return library;
-    }
-
-    private static void set(LuaTable library, String name, LuaFunction.Body body) {
-        library.set(name, LuaFunction.of(body));
     }
 
     /** Converts a negative position, which counts from the end. Returns 0 for positions before the first byte. */

@@ -74,17 +74,13 @@ final class Substitution {
     }
 
     private void replace(int start, int end) {
-        Object value = switch (replacement) {
-            case LuaString template -> {
-                expand(template, start, end);
-                yield null;
-            }
-            case LuaFunction function -> LuaFunction.first(lua.call(function, matcher.captures(start, end)));
-            case null, default -> Operations.index(lua, replacement, matcher.capture(0, start, end));
-        };
-        if (replacement instanceof LuaString) {
+        if (replacement instanceof LuaString template) {
+            expand(template, start, end);
             return;
         }
+        Object value = replacement instanceof LuaFunction function
+                ? LuaFunction.first(lua.call(function, matcher.captures(start, end)))
+                : Operations.index(lua, replacement, matcher.capture(0, start, end));
         switch (value) {
             case LuaString string -> write(string);
             case Double number -> write(Values.textOf(number));

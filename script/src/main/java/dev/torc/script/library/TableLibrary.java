@@ -16,23 +16,19 @@ final class TableLibrary {
 
     static LuaTable create() {
         LuaTable library = new LuaTable();
-        set(library, "concat", TableLibrary::concat);
-        set(library, "foreach", TableLibrary::forEach);
-        set(library, "foreachi", TableLibrary::forEachItem);
-        set(library, "getn", args -> LuaNumber.of(args.table(1).length()));
-        set(library, "insert", TableLibrary::insert);
-        set(library, "maxn", TableLibrary::largestKey);
-        set(library, "remove", TableLibrary::remove);
-        set(library, "setn", args -> {
+        library.define("concat", TableLibrary::concat);
+        library.define("foreach", TableLibrary::forEach);
+        library.define("foreachi", TableLibrary::forEachItem);
+        library.define("getn", args -> LuaNumber.of(args.table(1).length()));
+        library.define("insert", TableLibrary::insert);
+        library.define("maxn", TableLibrary::largestKey);
+        library.define("remove", TableLibrary::remove);
+        library.define("setn", args -> {
             args.table(1);
             throw new LuaError("'setn' is obsolete");
         });
-        set(library, "sort", Sort::sort);
+        library.define("sort", Sort::sort);
         return library;
-    }
-
-    private static void set(LuaTable library, String name, LuaFunction.Body body) {
-        library.set(name, LuaFunction.of(body));
     }
 
     private static Object concat(Arguments args) {

@@ -10,9 +10,7 @@ final class WholeNumbers {
 
     /** Returns the number, or null if {@code text} is not one. A minus sign negates the number in 64 bits, as in C. */
     static @Nullable Double parse(LuaString text, int base) {
-        String digits = text.toString();
-        int end = digits.indexOf('\0');
-        digits = trim(end < 0 ? digits : digits.substring(0, end));
+        String digits = text.upToNul().stripped().toString();
         boolean negative = digits.startsWith("-");
         int at = negative || digits.startsWith("+") ? 1 : 0;
         if (base == 16 && digits.regionMatches(true, at, "0x", 0, 2) && digit(digits, at + 2, base) >= 0) {
@@ -41,21 +39,5 @@ final class WholeNumbers {
     private static double unsigned(long value) {
         // Halves the number but keeps the lost bit, so that it is rounded only once.
         return value >= 0 ? value : 2.0 * (value >>> 1 | value & 1);
-    }
-
-    private static String trim(String text) {
-        int start = 0;
-        int end = text.length();
-        while (start < end && isSpace(text.charAt(start))) {
-            start++;
-        }
-        while (end > start && isSpace(text.charAt(end - 1))) {
-            end--;
-        }
-        return text.substring(start, end);
-    }
-
-    private static boolean isSpace(char c) {
-        return c == ' ' || c >= 9 && c <= 13;
     }
 }

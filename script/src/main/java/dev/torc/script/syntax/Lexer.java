@@ -86,7 +86,7 @@ final class Lexer {
     LuaError error(String message, int near) {
         String shown = switch (near) {
             case Token.NAME, Token.STRING, Token.NUMBER ->
-                upToNul(LuaString.wrap(text.toByteArray()).toString());
+                LuaString.wrap(text.toByteArray()).upToNul().toString();
             default -> Token.text(near);
         };
         return error(message + " near '" + shown + "'");
@@ -94,12 +94,6 @@ final class Lexer {
 
     LuaError error(String message) {
         return new LuaError(LuaString.of(chunk + ":" + line + ": " + message), 0);
-    }
-
-    /** Cuts a text at its first zero byte, as Lua's error texts do. */
-    private static String upToNul(String text) {
-        int end = text.indexOf('\0');
-        return end < 0 ? text : text.substring(0, end);
     }
 
     private int read() {

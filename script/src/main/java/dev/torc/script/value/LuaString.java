@@ -44,6 +44,32 @@ public final class LuaString implements Comparable<LuaString> {
         return start == 0 && end == bytes.length ? this : wrap(Arrays.copyOfRange(bytes, start, end));
     }
 
+    /** Returns the bytes before the first zero byte, which is all that C's functions see of a string. */
+    public LuaString upToNul() {
+        int end = 0;
+        while (end < bytes.length && bytes[end] != 0) {
+            end++;
+        }
+        return slice(0, end);
+    }
+
+    /** Returns the string without white space at its ends. */
+    public LuaString stripped() {
+        int start = 0;
+        int end = bytes.length;
+        while (start < end && isSpace(bytes[start])) {
+            start++;
+        }
+        while (end > start && isSpace(bytes[end - 1])) {
+            end--;
+        }
+        return slice(start, end);
+    }
+
+    private static boolean isSpace(byte c) {
+        return c == ' ' || c >= 9 && c <= 13;
+    }
+
     /** Compares unsigned bytes, as Redis does, because its locale is C. */
     @Override
     public int compareTo(LuaString other) {

@@ -167,6 +167,11 @@ public final class LuaTable extends LuaObject {
         insert(key, value);
     }
 
+    /** Sets a key to a function in Java, as libraries do. */
+    public void define(String name, LuaFunction.Body body) {
+        set(name, LuaFunction.of(body));
+    }
+
     /**
      * Sets the value of a number in the array part. Returns false without a change if the key is elsewhere, or if the
      * table has a metatable or is read-only.

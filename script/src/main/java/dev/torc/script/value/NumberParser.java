@@ -24,37 +24,26 @@ final class NumberParser {
     private NumberParser() {}
 
     static @Nullable Double parse(LuaString string) {
-        byte[] bytes = string.bytes();
-        int end = 0;
-        while (end < bytes.length && bytes[end] != 0) {
-            end++;
-        }
-        int start = 0;
-        while (start < end && isSpace(bytes[start])) {
-            start++;
-        }
-        while (end > start && isSpace(bytes[end - 1])) {
-            end--;
-        }
-        if (start == end) {
+        LuaString text = string.upToNul().stripped();
+        if (text.length() == 0) {
             return null;
         }
-        Double plain = parsePlain(bytes, start, end);
-        return plain != null ? plain : parse(string.slice(start, end).toString());
+        Double plain = parsePlain(text.bytes());
+        return plain != null ? plain : parse(text.toString());
     }
 
     /**
      * Reads a few digits with a minus and a point, or returns null. Most numbers are like that, and need no general
      * parser: a division of two exact doubles is rounded correctly.
      */
-    private static @Nullable Double parsePlain(byte[] bytes, int start, int end) {
-        int first = bytes[start] == '-' ? start + 1 : start;
-        if (first == end || end - first > DIGITS_MAX) {
+    private static @Nullable Double parsePlain(byte[] bytes) {
+        int first = bytes[0] == '-' ? 1 : 0;
+        if (first == bytes.length || bytes.length - first > DIGITS_MAX) {
             return null;
         }
         long number = 0;
         long divisor = 0; // until the point has come
-        for (int i = first; i < end; i++) {
+        for (int i = first; i < bytes.length; i++) {
             int digit = bytes[i] - '0';
             if (digit >= 0 && digit <= 9) {
                 number = 10 * number + digit;
@@ -69,7 +58,7 @@ final class NumberParser {
             return null;
         }
         double size = divisor > 1 ? (double) number / (double) divisor : (double) number;
-        return LuaNumber.of(first > start ? -size : size);
+        return LuaNumber.of(first > 0 ? -size : size);
     }
 
     private static @Nullable Double parse(String text) {
@@ -86,9 +75,5 @@ final class NumberParser {
         }
         double size = text.toLowerCase(Locale.ROOT).contains("nan") ? Double.NaN : Double.POSITIVE_INFINITY;
         return "-".equals(special.group(1)) ? -size : size;
-    }
-
-    private static boolean isSpace(byte c) {
-        return c == ' ' || c >= 9 && c <= 13;
     }
 }

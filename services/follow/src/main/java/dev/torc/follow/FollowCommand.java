@@ -13,14 +13,13 @@ import dev.torc.nodes.ServerOptions;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -46,7 +45,7 @@ import picocli.CommandLine.Spec;
             "  torc follow --database postgresql://db/shop --server localhost:7000 rules.yml",
             "  torc follow --kafka broker:9092 --topic-prefix shop --server localhost:7000 rules.yml"
         })
-public final class FollowCommand implements Callable<Integer> {
+public final class FollowCommand extends TerminalCommand {
     private static final long LOOK_MS = 100;
     private static final int REPLAY_SECONDS_MAX = 3_600;
     private static final int PORT_MAX = 65_535;
@@ -91,18 +90,12 @@ public final class FollowCommand implements Callable<Integer> {
     @Mixin
     private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() throws InterruptedException {
+    protected int work() throws IOException, InterruptedException {
         if (rulesFile == null) {
             throw terminal.wrongOption("RULES is missing (expected: a file, as `torc follow init` proposes it)");
         }
-        if (replaySeconds < 0 || replaySeconds > REPLAY_SECONDS_MAX) {
-            throw terminal.wrongOption(
-                    "--replay-seconds " + replaySeconds + " (expected: 0 to " + REPLAY_SECONDS_MAX + ")");
-        }
+        requireWithin("--replay-seconds", replaySeconds, 0, REPLAY_SECONDS_MAX);
         requireOneSource();
         try {
             Cluster cluster = server.cluster();
@@ -119,9 +112,6 @@ public final class FollowCommand implements Callable<Integer> {
             return follow(postgres(postgres, name, rules, status), rules, cluster, status);
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 
@@ -156,16 +146,12 @@ public final class FollowCommand implements Callable<Integer> {
         try (AdminServer _ = metrics == null ? null : serve(metrics, status);
                 Follower follower = Follower.start(source, rules, cluster, status);
                 Interruption _ = new Interruption(end::countDown)) {
-            terminal.out().println("Following " + status.source() + " into " + cluster + ".");
+            terminal.println("Following " + status.source() + " into " + cluster + ".");
             rules.stream()
-                    .filter(rule ->
-                            rule.tags().stream().anyMatch(tag -> !tag.columns().isEmpty()))
-                    .findFirst()
-                    .ifPresent(rule -> terminal.out()
-                            .println("Give values with a row's tag the tag of its table too, such as "
-                                    + rule.tableTags().getFirst()
-                                    + ". Only that one ends them after a TRUNCATE or a gap."));
-            terminal.out().flush();
+                    .filter(rule -> rule.tagFamilies().contains(Rule.ALL_FAMILIES))
+                    .forEach(rule -> terminal.println(
+                            "A TRUNCATE of " + rule.table() + " ends all values that have any tag. To spare"
+                                    + " the others, begin its tags with a word and a colon: category:{id}."));
             while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                 if (!follower.isAlive()) {
                     throw new IOException("the follower has failed. The log says why");
@@ -173,8 +159,7 @@ public final class FollowCommand implements Callable<Integer> {
                 line.showIfDue(() -> status.line(System.currentTimeMillis()));
             }
             line.end();
-            terminal.out().println("Stopped. " + status.line(System.currentTimeMillis()));
-            terminal.out().flush();
+            terminal.println("Stopped. " + status.line(System.currentTimeMillis()));
             return ExitCode.OK;
         }
     }

@@ -3,14 +3,13 @@ package dev.torc.follow;
 import dev.torc.follow.init.Proposal;
 import dev.torc.follow.init.Table;
 import dev.torc.follow.postgres.Database;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -22,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = "Print rules that fit the primary keys of a PostgreSQL database.",
         footer = {"", "It only reads. An example:", "  torc follow init --database postgresql://db/shop > rules.yml"})
-final class InitCommand implements Callable<Integer> {
+final class InitCommand extends TerminalCommand {
     @Parameters(paramLabel = "TABLE", description = "a table's name, or SCHEMA.NAME (default: all tables)")
     private List<String> names = new ArrayList<>();
 
@@ -35,11 +34,8 @@ final class InitCommand implements Callable<Integer> {
             description = "keys: plain keys (default); caches: those of the Java client; spring: those of @Cacheable")
     private String form = "keys";
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() throws IOException {
         Proposal.Form chosen = Arrays.stream(Proposal.Form.values())
                 .filter(each -> each.name().equalsIgnoreCase(form))
                 .findFirst()
@@ -57,13 +53,9 @@ final class InitCommand implements Callable<Integer> {
                 throw new IOException(postgres + " has no table for a rule" + String.join("", reasons));
             }
             terminal.out().print(proposal.yaml());
-            terminal.out().flush();
             return ExitCode.OK;
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 

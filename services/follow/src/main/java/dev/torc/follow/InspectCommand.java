@@ -10,7 +10,7 @@ import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Age;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.VisibleText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -37,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "It only reads, and needs no follower. --database may be a jdbc: address whose driver is in TORC_PLUGINS.",
             "Exit code 1: a value was too old, or the inspection failed. 3: some could not be compared, or none was."
         })
-final class InspectCommand implements Callable<Integer> {
+final class InspectCommand extends TerminalCommand {
     private static final int INCOMPLETE = 3;
     private static final int SAMPLES_MAX = 100_000;
     private static final Duration GRACE_MAX = Duration.ofHours(1);
@@ -70,14 +69,9 @@ final class InspectCommand implements Callable<Integer> {
     @Mixin
     private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
-        if (samples < 1 || samples > SAMPLES_MAX) {
-            throw terminal.wrongOption("--samples " + samples + " (expected: 1 to " + SAMPLES_MAX + ")");
-        }
+    protected int work() throws IOException {
+        requireWithin("--samples", samples, 1, SAMPLES_MAX);
         if (rate < 1) {
             throw terminal.wrongOption("--rate " + rate + " (expected: at least 1)");
         }
@@ -93,9 +87,6 @@ final class InspectCommand implements Callable<Integer> {
             return conclude(rules, inspect(rules, server.cluster()));
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 
@@ -119,7 +110,7 @@ final class InspectCommand implements Callable<Integer> {
                     all.add(inspector.inspect(rule));
                     line.end();
                     if (!asJson) {
-                        all.getLast().lines(withValues).forEach(this::print);
+                        all.getLast().lines(withValues).forEach(terminal::println);
                     }
                 }
             }
@@ -150,7 +141,7 @@ final class InspectCommand implements Callable<Integer> {
         int compared = tooOld + all.stream().mapToInt(Findings::right).sum();
         int notComparable = all.stream().mapToInt(Findings::notComparable).sum();
         if (asJson) {
-            print(Json.indented(new Json()
+            terminal.println(Json.indented(new Json()
                     .put("compared", compared)
                     .put("too_old", tooOld)
                     .put("not_comparable", notComparable)
@@ -159,18 +150,15 @@ final class InspectCommand implements Callable<Integer> {
                             all.stream().map(each -> each.json(withValues)).toList())
                     .put("not_inspected", leftOut)));
         } else {
-            leftOut.forEach(table -> print(VisibleText.of(table) + ": not inspected, since it lacks keys or a query"));
-            print((compared == 0 ? "No value was compared." : "Too old: " + tooOld + " of " + compared + " compared.")
-                    + (notComparable == 0 ? "" : " Not comparable: " + notComparable + "."));
+            leftOut.forEach(table ->
+                    terminal.println(VisibleText.of(table) + ": not inspected, since it lacks keys or a query"));
+            terminal.println(
+                    (compared == 0 ? "No value was compared." : "Too old: " + tooOld + " of " + compared + " compared.")
+                            + (notComparable == 0 ? "" : " Not comparable: " + notComparable + "."));
         }
         if (tooOld > 0) {
             return ExitCode.SOFTWARE;
         }
         return compared == 0 || notComparable > 0 ? INCOMPLETE : ExitCode.OK;
-    }
-
-    private void print(String line) {
-        terminal.out().println(line);
-        terminal.out().flush();
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.proxy;
 
 import dev.torc.memory.PageHeap;
 import dev.torc.proxy.client.ClientLoop;
+import dev.torc.proxy.client.ProxyMetrics;
 import dev.torc.proxy.client.ProxyState;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.link.LoopMemory;
@@ -10,6 +11,7 @@ import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.server.KeylessProcess;
+import dev.torc.server.Serving;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.server.session.NetworkMemory;
 import dev.torc.transport.BindAddress;
@@ -83,9 +85,7 @@ public final class ProxyServer implements AutoCloseable {
         memcached = listen(settings.memcachedPort(), false);
         Listener first = plain == null ? encrypted : plain;
         if (first != null) {
-            int threads = settings.loops();
-            state.process(new KeylessProcess(
-                    version, new KeylessProcess.Service(transport, THREADS, threads, first, pages, budget)));
+            state.process(new KeylessProcess(version, new Serving(transport, THREADS, pages, budget), first));
         }
         transport.start();
         moveTo(topology.first()); // passes the topology to the event loops too
@@ -94,7 +94,7 @@ public final class ProxyServer implements AutoCloseable {
                 : new AdminServer(
                         settings.bind().equals("*") ? "0.0.0.0" : settings.bind(),
                         Math.max(0, settings.adminPort()),
-                        new ProxyMetrics(state, loops.values(), _ -> budget.used())::text,
+                        new ProxyMetrics(state, loops.values(), budget::used)::text,
                         this::isReady,
                         LOG);
     }

@@ -173,6 +173,18 @@ class OwnConnectionsTest {
         assertThat(client.say("CLIENT CACHING NO")).startsWith("-ERR CLIENT CACHING NO");
     }
 
+    /** This node refuses CLIENT CAPA, as an earlier release does. */
+    @Test
+    void theWishForConfirmedDeletesIsPassedOnAndMayBeRefused() {
+        server.command("CONFIG", "RESETSTAT");
+        other.say("SET a 1");
+        assertThat(client.say("CLIENT CAPA confirmed-deletes")).isEqualTo("+OK ");
+
+        assertThat(client.say("DEL a")).isEqualTo(":1 ");
+
+        assertThat(server.text("INFO", "everything")).contains("errorstat_ERR:count=1");
+    }
+
     @Test
     void aLostNodeInvalidatesAllKeys() {
         track("");

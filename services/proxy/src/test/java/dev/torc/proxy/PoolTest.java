@@ -58,7 +58,7 @@ class PoolTest {
         for (int i = 0; i < servers.size(); i++) {
             pool.add(PoolServer.parse("127.0.0.1:" + servers.get(i).port() + ":" + (i + 1)));
         }
-        return new PoolPlacement(pool, KeyHash.parse(hash), tag);
+        return new PoolPlacement(pool, KeyHash.parse(hash), tag, false);
     }
 
     /** Returns keys, some of them with bytes above 127, which are negative in C, and some with hash tags. */

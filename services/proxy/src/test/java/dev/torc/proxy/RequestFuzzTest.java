@@ -99,7 +99,7 @@ class RequestFuzzTest {
         SimulatedLoop loop = new SimulatedLoop(random, (_, socket) -> nodes.put(socket, ""));
         NetworkMemory.Budget budget = new NetworkMemory.Budget(64L << 20);
         ClientLoop proxy = new ClientLoop(loop, STATE, new LoopMemory(PAGES, budget));
-        SimulatedLoop.Socket client = loop.accept("client", proxy::open);
+        SimulatedLoop.Socket client = loop.accept("client", socket -> proxy.open(socket, false));
         client.send(input);
         for (int i = 0; i < 400; i++) {
             loop.step();

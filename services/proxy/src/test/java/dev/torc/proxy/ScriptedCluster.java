@@ -103,7 +103,7 @@ final class ScriptedCluster {
     }
 
     Peer client() {
-        return new Peer(loop.accept("client", proxy::open), 0);
+        return new Peer(loop.accept("client", socket -> proxy.open(socket, false)), 0);
     }
 
     /** Tells the proxy that the nodes of these ports share the slots. */

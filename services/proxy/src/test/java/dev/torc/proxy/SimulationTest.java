@@ -93,7 +93,7 @@ class SimulationTest {
 
         void play() {
             for (int i = 0; i < CLIENTS; i++) {
-                users.add(new User(i, random, loop.accept("client " + i, proxy::open)));
+                users.add(new User(i, random, loop.accept("client " + i, socket -> proxy.open(socket, false))));
             }
             int steps = 0;
             while (users.stream().anyMatch(user -> !user.isDone())) {

@@ -2,6 +2,8 @@ package dev.torc.relay;
 
 import dev.torc.nodes.ClusterClient;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.relay.Event.Forget.Reason;
+import dev.torc.store.TagHash;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -63,7 +65,10 @@ final class Delivery {
 
     /** Has all shards forget slots. Returns the error if they must be asked again. */
     @Nullable String forget(Event.Forget slots) throws IOException {
-        boolean alsoTagged = slots.hasLostTags() && !findsOlderNode();
+        if (slots.reason() == Reason.FAMILY && !asksForOlderNode()) {
+            return null; // the nodes end the family by its tags
+        }
+        boolean alsoTagged = slots.reason() == Reason.LOST_TAGS && !findsOlderNode();
         String refusal = null;
         for (int first = slots.firstSlot(); first <= slots.lastSlot() && refusal == null; first += SLOTS_AT_ONCE) {
             int last = Math.min(slots.lastSlot(), first + SLOTS_AT_ONCE - 1);
@@ -88,21 +93,28 @@ final class Delivery {
                 return reply;
             }
         }
+        if (event.tags().stream().anyMatch(tag -> TagHash.isFamily(tag.hash()))) {
+            traffic.refused("a node is too old to follow INVALIDATE FAMILY for replicated keys");
+        }
         List<Object> command = new ArrayList<>(List.of("REGION", "FORGET", "TAG"));
         event.tags().forEach(tag -> command.add((int) tag.hash()));
         return runAnywhere(command);
     }
 
+    private boolean findsOlderNode() {
+        try {
+            return asksForOlderNode();
+        } catch (IOException e) {
+            return false; // the command for all shards reports the node that is down
+        }
+    }
+
     /** Asks each primary itself, because a command for all shards takes seconds to fail. */
-    private boolean findsOlderNode() throws IOException {
+    private boolean asksForOlderNode() throws IOException {
         for (Node primary : nodes.slots().primaries()) {
-            try {
-                RespValue reply = nodes.callAt(primary, "REGION", "SHARDS");
-                if (reply.isError() && ShardLayout.isOfOlderNode(reply.text())) {
-                    return true;
-                }
-            } catch (IOException e) {
-                return false; // the command for all shards reports this one
+            RespValue reply = nodes.callAt(primary, "REGION", "SHARDS");
+            if (reply.isError() && ShardLayout.isOfOlderNode(reply.text())) {
+                return true;
             }
         }
         return false;

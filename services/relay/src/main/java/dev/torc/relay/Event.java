@@ -132,26 +132,40 @@ sealed interface Event {
     }
 
     /**
-     * The region cannot know which keys have changed in some slots. Others forget what they have there, unless it is
+     * The region cannot name the keys that have changed in some slots. Others forget what they have there, unless it is
      * replicated.
-     *
-     * @param hasLostTags whether invalidations of tags may be lost too. Then replicated values with tags go as well
      */
-    record Forget(int firstSlot, int lastSlot, boolean hasLostTags) implements Event {
+    record Forget(int firstSlot, int lastSlot, Reason reason) implements Event {
         private static final char TYPE = 'F';
 
+        /** The record's key has the reason. Released relays ignore it. */
+        enum Reason {
+            LOST_KEYS,
+            /** Invalidations of tags may be lost too, so replicated values with tags go as well. */
+            LOST_TAGS,
+            /** A family of tags was invalidated. Only a region with a released relay or node forgets. */
+            FAMILY
+        }
+
+        private static final byte[] TAGS_KEY = "tags".getBytes(StandardCharsets.US_ASCII);
+        private static final byte[] FAMILY_KEY = "family".getBytes(StandardCharsets.US_ASCII);
+
         Forget(int firstSlot, int lastSlot) {
-            this(firstSlot, lastSlot, false);
+            this(firstSlot, lastSlot, Reason.LOST_KEYS);
         }
 
         /** Returns the same event for other slots. */
         Forget of(int first, int last) {
-            return new Forget(first, last, hasLostTags);
+            return new Forget(first, last, reason);
         }
 
         @Override
         public byte @Nullable [] recordKey() {
-            return hasLostTags ? "tags".getBytes(StandardCharsets.US_ASCII) : null;
+            return switch (reason) {
+                case LOST_KEYS -> null;
+                case LOST_TAGS -> TAGS_KEY;
+                case FAMILY -> FAMILY_KEY;
+            };
         }
 
         @Override
@@ -159,10 +173,12 @@ sealed interface Event {
             return concat(TYPE, (firstSlot + " " + lastSlot).getBytes(StandardCharsets.US_ASCII));
         }
 
-        static Forget read(String text, boolean hasLostTags) {
+        static Forget read(byte @Nullable [] key, String text) {
+            Reason reason =
+                    key == null ? Reason.LOST_KEYS : Arrays.equals(key, FAMILY_KEY) ? Reason.FAMILY : Reason.LOST_TAGS;
             String[] words = text.split(" ", 2);
             int first = slot(words[0]);
-            return new Forget(first, Math.max(first, slot(words[words.length - 1])), hasLostTags);
+            return new Forget(first, Math.max(first, slot(words[words.length - 1])), reason);
         }
     }
 
@@ -253,7 +269,7 @@ sealed interface Event {
                 case Key.TYPE -> key == null ? null : new Key(key, body);
                 case Tags.TYPE -> Tags.read(key, ByteBuffer.wrap(body));
                 case Clock.TYPE -> Clock.read(body);
-                case Forget.TYPE -> Forget.read(new String(body, StandardCharsets.US_ASCII), key != null);
+                case Forget.TYPE -> Forget.read(key, new String(body, StandardCharsets.US_ASCII));
                 case Match.TYPE -> key == null ? null : Match.read(key, new String(body, StandardCharsets.US_ASCII));
                 case Digests.TYPE -> Digests.read(new String(body, StandardCharsets.US_ASCII));
                 default -> null;

@@ -1,5 +1,6 @@
 package dev.torc.relay;
 
+import dev.torc.nodes.Work;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -107,8 +108,7 @@ final class EventSender implements OwnTopic {
                     wait();
                 }
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted");
+                throw Work.interrupted();
             }
             requireNoFailure();
             return List.copyOf(tooLarge);

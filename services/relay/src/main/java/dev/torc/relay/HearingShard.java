@@ -1,6 +1,5 @@
 package dev.torc.relay;
 
-import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Marks;
@@ -20,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class HearingShard {
     /** Thrown if a shard has lost data or got other slots, so that what was applied to it may be gone. */
     static final class ChangedException extends IOException {
-        private static final long serialVersionUID = 1;
-
         ChangedException(String what) {
             super(what);
         }
@@ -71,17 +68,15 @@ final class HearingShard {
                     SlotSet.parse(reply.item(1).text()),
                     Marks.parse(reply.item(2).text()));
         } catch (IllegalArgumentException e) {
-            throw new IOException(NodeAccess.address(primary) + ": " + e.getMessage(), e);
+            throw new IOException(primary.address() + ": " + e.getMessage(), e);
         }
     }
 
     private static RespValue checked(Node primary, RespValue reply) throws IOException {
-        if (reply.isError()) {
-            throw reply.text().startsWith("CHANGED ")
-                    ? new ChangedException(NodeAccess.address(primary) + " has other data or slots now")
-                    : new RefusedException(NodeAccess.address(primary), reply.text());
+        if (reply.isError() && reply.text().startsWith("CHANGED ")) {
+            throw new ChangedException(primary.address() + " has other data or slots now");
         }
-        return reply;
+        return RefusedException.check(primary.address(), reply);
     }
 
     SlotSet slots() {
@@ -103,7 +98,7 @@ final class HearingShard {
         boolean adopts = mark.offset() == 0 && (!extent.isMarked() || !keepsMarks());
         long offset = adopts ? extent.committed() : mark.offset();
         log = extent.log();
-        marks.put(partition, new Marks.Mark(offset, found.fit(log) ? mark.timeMs() : 0, mark.isMending()));
+        marks.put(partition, new Marks.Mark(offset, found.fit(log) ? mark.timeMs() : 0, found.isMending(partition)));
         return found.fit(log)
                 && offset >= extent.start()
                 && offset <= extent.end()
@@ -134,6 +129,11 @@ final class HearingShard {
             RespValue reply = nodes.callAt(primary, "REGION", "MARKS", source, "GAP", token, news(), count);
             token = checked(primary, reply).item(0).text();
         }
+    }
+
+    /** Lets the shard count as behind until the source has sent the replicated keys of its slots again. */
+    void awaitKeys() throws IOException {
+        storeGap(Math.max(1, found.partitions()));
     }
 
     private Marks news() {
@@ -167,6 +167,6 @@ final class HearingShard {
 
     @Override
     public String toString() {
-        return NodeAccess.address(primary);
+        return primary.address();
     }
 }

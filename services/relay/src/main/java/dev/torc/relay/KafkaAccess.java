@@ -40,7 +40,7 @@ public record KafkaAccess(String brokers, Properties given) {
     private Properties with(Map<String, Object> defaults, Map<String, Object> musts) {
         Properties all = new Properties();
         all.putAll(Map.of("client.id", RELAY, "reconnect.backoff.max.ms", 2_000));
-        all.put("ssl.engine.factory.class", PemStores.class);
+        all.put("ssl.engine.factory.class", KafkaTls.class);
         all.putAll(defaults);
         all.putAll(given);
         all.putAll(musts);

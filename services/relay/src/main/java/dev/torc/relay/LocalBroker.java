@@ -1,8 +1,8 @@
 package dev.torc.relay;
 
+import dev.torc.nodes.Work;
 import java.io.File;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URISyntaxException;
@@ -129,19 +129,8 @@ public final class LocalBroker implements AutoCloseable {
                 socket.connect(new InetSocketAddress(HOST, port), CONNECT_MS);
                 return;
             } catch (IOException e) {
-                pause(e);
+                Work.pause(LOOK_MS, TimeUnit.MILLISECONDS);
             }
-        }
-    }
-
-    private static void pause(IOException why) throws IOException {
-        try {
-            Thread.sleep(LOOK_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            InterruptedIOException interrupted = new InterruptedIOException("interrupted");
-            interrupted.initCause(why);
-            throw interrupted;
         }
     }
 

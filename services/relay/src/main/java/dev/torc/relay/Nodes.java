@@ -5,9 +5,7 @@ import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The own region's cluster, as the parts of a relay that decide see it. A simulator can stand in for it. For one
@@ -25,13 +23,4 @@ interface Nodes {
 
     /** Runs a command at one node, once. A {@code byte[]} stays as it is, and any other word becomes its text. */
     RespValue callAt(Node node, Object... words) throws IOException;
-
-    /** Runs a command at each primary, and returns their replies. */
-    default Map<Node, RespValue> callAll(Object... words) throws IOException {
-        Map<Node, RespValue> replies = new LinkedHashMap<>();
-        for (Node primary : slots().primaries()) {
-            replies.put(primary, callAt(primary, words));
-        }
-        return replies;
-    }
 }

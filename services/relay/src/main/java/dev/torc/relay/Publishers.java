@@ -94,6 +94,15 @@ final class Publishers implements ShardShares.Work, ShardChanges.Listener {
     }
 
     @Override
+    public void fetching(String shard, String region) {
+        LOG.warn(
+                "Shard {} has lost writes that {} may have. It counts as behind until it has that region's replicated"
+                        + " keys again",
+                shard,
+                region);
+    }
+
+    @Override
     public void resend(SlotSet slots) {
         slots.forEachRange(repair::resend);
     }

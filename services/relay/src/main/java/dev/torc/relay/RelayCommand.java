@@ -4,10 +4,9 @@ import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Option;
             "work. docs/regions.md says what the nodes need. An example:",
             "  torc relay --region eu --server 10.0.0.1:6379 --kafka broker1:9092,broker2:9092"
         })
-public final class RelayCommand implements Callable<Integer> {
+public final class RelayCommand extends TerminalCommand {
     private static final int PARTITIONS_MAX = 1_000;
     private static final int COPIES_MAX = 100;
     private static final long LOOK_MS = 100;
@@ -75,16 +74,11 @@ public final class RelayCommand implements Callable<Integer> {
     @Mixin
     private ServerOptions server = ServerOptions.server().alias("--cluster").required();
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() throws InterruptedException {
-        if (partitions < 1 || partitions > PARTITIONS_MAX) {
-            throw terminal.wrongOption("--partitions " + partitions + " (expected: 1 to " + PARTITIONS_MAX + ")");
-        }
-        if (copies != null && (copies < 1 || copies > COPIES_MAX)) {
-            throw terminal.wrongOption("--copies " + copies + " (expected: 1 to " + COPIES_MAX + ")");
+    protected int work() throws IOException, InterruptedException {
+        requireWithin("--partitions", partitions, 1, PARTITIONS_MAX);
+        if (copies != null) {
+            requireWithin("--copies", copies, 1, COPIES_MAX);
         }
         TopicSetup.Shape shape = new TopicSetup.Shape(partitions, copies == null ? 0 : copies);
         CountDownLatch end = new CountDownLatch(1);
@@ -101,15 +95,11 @@ public final class RelayCommand implements Callable<Integer> {
                             + relay.traffic().line());
                 }
                 line.end();
-                terminal.out().println("Stopped: " + relay.traffic().line());
-                terminal.out().flush();
+                terminal.println("Stopped: " + relay.traffic().line());
             }
             return ExitCode.OK;
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 }

@@ -177,15 +177,8 @@ final class Repair extends Worker {
         }
         calls.call(
                 requests,
-                (index, reply) -> digests[index] = checked(reply).item(0).text());
+                (index, reply) -> digests[index] = reply.orThrow().item(0).text());
         return Arrays.asList(digests);
-    }
-
-    private static RespValue checked(RespValue reply) throws IOException {
-        if (reply.isError()) {
-            throw new IOException(reply.text());
-        }
-        return reply;
     }
 
     /** Sends what is to be sent of the next slots. */
@@ -251,7 +244,7 @@ final class Repair extends Worker {
             long[] bytes = new long[1];
             calls.call(some, (index, reply) -> {
                 int slot = some.get(index).slot();
-                String cursor = checked(reply).item(0).text();
+                String cursor = reply.orThrow().item(0).text();
                 if (!cursor.equals("0")) {
                     pages.add(page(slot, cursor));
                 }

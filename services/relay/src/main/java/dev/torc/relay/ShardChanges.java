@@ -1,7 +1,11 @@
 package dev.torc.relay;
 
+import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.SlotSet;
+import dev.torc.store.TagHash;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -21,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A <em>gap</em> is a stretch whose keys are unknown: the journal has lost it, database 0 was emptied or swapped, or
  * the shard has left the cluster. Other regions then forget the shard's slots, and get its replicated keys again.
+ *
+ * <p>A shard that <em>went back</em> has lost writes that were told. What it adds to a replicated key's older value
+ * would lose against them. So it gets its replicated keys back from the other regions, and counts as behind until then.
  *
  * <p>This class has no thread, clock or connection of its own. One thread calls {@link #step}.
  */
@@ -57,6 +64,9 @@ final class ShardChanges {
         /** Called before other regions are told to forget slots. */
         void forgetting(String shard, SlotSet slots, String reason);
 
+        /** Called when a shard begins to wait for a region's replicated keys, because it has lost writes. */
+        void fetching(String shard, String region);
+
         /** Has all replicated keys of some slots sent, later. */
         void resend(SlotSet slots);
 
@@ -73,6 +83,9 @@ final class ShardChanges {
 
         /** The slots that changes behind the stretch may concern. */
         SlotSet laterSlots = SlotSet.NONE;
+
+        /** The regions that may have writes which the shard has lost. */
+        final Deque<String> toAsk = new ArrayDeque<>();
 
         SlotSet toResend = SlotSet.NONE;
         final Deque<Event.Forget> toForget = new ArrayDeque<>();
@@ -145,6 +158,9 @@ final class ShardChanges {
     long step(@Nullable Node primary) throws IOException {
         Stretch now = stretch != null ? stretch : primary != null ? read(primary) : rest();
         stretch = now;
+        for (; !now.toAsk.isEmpty(); now.toAsk.remove()) {
+            awaitKeys(now.toAsk.element());
+        }
         if (!now.toForget.isEmpty()) {
             forgetSome(now.toForget);
             return PAUSE_MS;
@@ -173,8 +189,8 @@ final class ShardChanges {
     // ---- reading
 
     private Stretch read(Node primary) throws IOException {
-        RespValue reply = ShardLayout.checked(
-                primary, nodes.callAt(primary, "TORC", "CHANGES", progress.position(), KEYS_AT_ONCE));
+        RespValue reply = RefusedException.check(
+                primary.address(), nodes.callAt(primary, "TORC", "CHANGES", progress.position(), KEYS_AT_ONCE));
         if (!reply.item(0).text().equals(shard)) {
             throw new IOException("its primary is in shard " + reply.item(0).text() + " now");
         }
@@ -187,6 +203,11 @@ final class ShardChanges {
         SlotSet lately =
                 learnSlots(primary, isOlder ? UNNUMBERED : reply.item(7).integer(), isLost || isEmptied);
         next.laterSlots = next.asOfMs > 0 ? lately : progress.slots();
+        if (reply.items().size() > 9) {
+            for (RespValue region : reply.item(9).items()) {
+                next.toAsk.add(region.text());
+            }
+        }
         if (isLost && isFounding) {
             next.toResend = progress.slots();
         } else if (isLost || isEmptied) {
@@ -268,8 +289,26 @@ final class ShardChanges {
         if (!slots.isEmpty()) {
             listener.forgetting(shard, slots, reason);
         }
-        slots.forEachRange((first, last) -> in.toForget.add(new Event.Forget(first, last, hasLostTags)));
+        Reason lost = hasLostTags ? Reason.LOST_TAGS : Reason.LOST_KEYS;
+        slots.forEachRange((first, last) -> in.toForget.add(new Event.Forget(first, last, lost)));
         in.toResend = slots;
+    }
+
+    /** Has the shards that have this one's slots by now wait for a region's replicated keys. Receivers ask for them. */
+    private void awaitKeys(String region) throws IOException {
+        SlotMap map = nodes.slots();
+        SlotSet left = progress.slots();
+        for (Node primary : map.primaries()) {
+            if (!left.without(SlotSet.of(map.slotsOf(primary))).equals(left)) {
+                HearingShard owner = HearingShard.ask(nodes, primary, region);
+                owner.awaitKeys();
+                left = left.without(owner.slots());
+            }
+        }
+        if (!left.isEmpty()) {
+            throw new IOException("no shard has the slots " + left + " just now");
+        }
+        listener.fetching(shard, region);
     }
 
     // ---- sending
@@ -308,6 +347,15 @@ final class ShardChanges {
             int end = Math.min(now.tags.size(), first + TAGS_AT_ONCE);
             batch.send(0, new Event.Tags(List.copyOf(now.tags.subList(first, end))));
             traffic.told();
+        }
+        if (now.tags.stream().anyMatch(tag -> TagHash.isFamily(tag.hash()))) {
+            List<Event.Forget> ranges = new ArrayList<>();
+            for (SlotSet slots : Topics.byPartition(progress.slots(), topic.partitions())) {
+                slots.forEachRange((first, last) -> ranges.add(new Event.Forget(first, last, Reason.FAMILY)));
+            }
+            for (Event.Forget range : ranges) {
+                batch.send(range.firstSlot(), range);
+            }
         }
         KeyEvents.Refused refused = keyEvents.send(now.keys, batch);
         now.patterns.clear();

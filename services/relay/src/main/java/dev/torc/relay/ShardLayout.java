@@ -23,7 +23,7 @@ record ShardLayout(Map<String, Shard> shards) {
             return ofOlderNodes(nodes);
         }
         Map<String, Shard> shards = new LinkedHashMap<>();
-        for (RespValue shard : checked(asked, reply).items()) {
+        for (RespValue shard : RefusedException.check(asked.address(), reply).items()) {
             String host = shard.item(1).text();
             long port = shard.item(2).integer();
             Node primary =
@@ -33,7 +33,7 @@ record ShardLayout(Map<String, Shard> shards) {
                         shard.item(0).text(),
                         new Shard(primary, SlotSet.parse(shard.item(3).text())));
             } catch (IllegalArgumentException e) {
-                throw new IOException(NodeAccess.address(asked) + ": " + e.getMessage(), e);
+                throw new IOException(asked.address() + ": " + e.getMessage(), e);
             }
         }
         return new ShardLayout(shards);
@@ -57,7 +57,8 @@ record ShardLayout(Map<String, Shard> shards) {
         SlotMap map = nodes.slots();
         Map<String, Shard> shards = new LinkedHashMap<>();
         for (Node primary : map.primaries()) {
-            RespValue reply = checked(primary, nodes.callAt(primary, "TORC", "CHANGES", Home.NOWHERE, 1));
+            RespValue reply = RefusedException.check(
+                    primary.address(), nodes.callAt(primary, "TORC", "CHANGES", Home.NOWHERE, 1));
             shards.put(reply.item(0).text(), new Shard(primary, SlotSet.of(map.slotsOf(primary))));
         }
         return new ShardLayout(shards);
@@ -66,13 +67,6 @@ record ShardLayout(Map<String, Shard> shards) {
     /** Returns whether an error says that the node, or a shard that it has asked, is too old for a subcommand. */
     static boolean isOfOlderNode(String error) {
         return error.contains("ERR unknown subcommand");
-    }
-
-    static RespValue checked(Node node, RespValue reply) throws IOException {
-        if (reply.isError()) {
-            throw new RefusedException(NodeAccess.address(node), reply.text());
-        }
-        return reply;
     }
 
     SlotSet slotsOf(String name) {

@@ -1,6 +1,7 @@
 package dev.torc.relay;
 
 import dev.torc.nodes.RefusedException;
+import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.Marks;
 import dev.torc.store.SlotSet;
 import dev.torc.topology.Node;
@@ -115,7 +116,7 @@ final class SourceReader {
     /** Forgets all slots, because a partition has had other ones if the number of partitions has changed. */
     private void forget(HearingShard shard) throws IOException {
         List<Event.Forget> ranges = new ArrayList<>();
-        shard.slots().forEachRange((first, last) -> ranges.add(new Event.Forget(first, last, true)));
+        shard.slots().forEachRange((first, last) -> ranges.add(new Event.Forget(first, last, Reason.LOST_TAGS)));
         for (Event.Forget range : ranges) {
             String refusal = delivery.forget(range);
             if (refusal != null) {

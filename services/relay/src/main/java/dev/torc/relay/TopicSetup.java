@@ -2,7 +2,6 @@ package dev.torc.relay;
 
 import dev.torc.nodes.Work;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -193,8 +192,7 @@ final class TopicSetup {
         try {
             return stage.toCompletableFuture().get();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw Work.interrupted();
         }
     }
 }

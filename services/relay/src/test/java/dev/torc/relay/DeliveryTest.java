@@ -7,6 +7,7 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.topology.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -48,11 +49,20 @@ class DeliveryTest implements Nodes {
 
     @Test
     void releasedNodesForgetSlotsWithoutTheirTaggedValues() throws IOException {
-        deliver(new Event.Forget(1, 2, true));
+        deliver(new Event.Forget(1, 2, Reason.LOST_TAGS));
         isOlder = false;
-        deliver(new Event.Forget(1, 2, true));
+        deliver(new Event.Forget(1, 2, Reason.LOST_TAGS));
 
         assertThat(commands).containsSubsequence("REGION FORGET SLOTS 1 2", "REGION FORGET SLOTS 1 2 TAGGED");
+    }
+
+    @Test
+    void onlyReleasedNodesForgetSlotsForAFamily() throws IOException {
+        deliver(new Event.Forget(1, 2, Reason.FAMILY));
+        isOlder = false;
+        deliver(new Event.Forget(3, 4, Reason.FAMILY));
+
+        assertThat(commands).containsExactly("REGION SHARDS", "REGION FORGET SLOTS 1 2", "REGION SHARDS");
     }
 
     @Override

@@ -2,12 +2,14 @@ package dev.torc.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,9 +22,17 @@ class EventTest {
         return List.of(
                 new Event.Tags(List.of(new Event.Tag(1, 0), new Event.Tag(-5, 1L << 59))),
                 new Event.Forget(0, 16_383),
-                new Event.Forget(1, 2, true),
+                new Event.Forget(1, 2, Reason.LOST_TAGS),
+                new Event.Forget(1, 2, Reason.FAMILY),
                 new Event.Digests(2, 16_382, List.of("a1", "b2")),
                 new Event.Clock(4, Map.of("shard-1", 17L), Map.of("us", 5L)));
+    }
+
+    /** Topics keep records for days, and regions are upgraded one after the other. */
+    @ParameterizedTest
+    @CsvSource({"LOST_TAGS, tags", "FAMILY, family"})
+    void theReasonToForgetKeepsItsRecordKey(Reason reason, String key) {
+        assertThat(new Event.Forget(1, 2, reason).recordKey()).isEqualTo(key.getBytes(StandardCharsets.US_ASCII));
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -102,7 +103,7 @@ class ReceiverTest {
     private void tell(String key) throws IOException {
         append(
                 key,
-                ofEu.callAll("REGION", "CHANGED", key)
+                callAll(ofEu, "REGION", "CHANGED", key)
                         .values()
                         .iterator()
                         .next()
@@ -469,14 +470,15 @@ class ReceiverTest {
             }
             await().until(() -> small.ask("info everything").matches("(?s).*ssd_keys:[1-9].*"));
             RespValue theirs =
-                    ofEu.callAll(changed.toArray()).values().iterator().next();
-            RespValue own = nodes.callAll(changed.toArray()).values().iterator().next();
+                    callAll(ofEu, changed.toArray()).values().iterator().next();
+            RespValue own =
+                    callAll(nodes, changed.toArray()).values().iterator().next();
             for (int i = 0; i < 400; i++) {
                 merge.addAll(List.of("k" + i, theirs.item(i).bytes()));
                 assertThat(Arrays.equals(own.item(i).bytes(), theirs.item(i).bytes()))
                         .isEqualTo(i % 2 == 0);
             }
-            nodes.callAll(merge.toArray());
+            callAll(nodes, merge.toArray());
 
             for (int i = 0; i < 400; i++) {
                 assertThat(small.ask("exists k" + i)).as("k" + i).isEqualTo(i % 2 == 0 ? ":1" : ":0");
@@ -486,7 +488,7 @@ class ReceiverTest {
 
     @Test
     void forgottenSlotsVoidTheLeasesOfMissingKeys() throws IOException {
-        String token = ofUs.callAll("FETCH", HIGH)
+        String token = callAll(ofUs, "FETCH", HIGH)
                 .values()
                 .iterator()
                 .next()
@@ -564,5 +566,14 @@ class ReceiverTest {
 
         assertThat(vouches(us)).isTrue();
         assertThat(us.ask("info persistence")).contains("rdb_changes_since_last_save:0\r\n");
+    }
+
+    /** Runs a command at each primary, and returns their replies. */
+    private static Map<Node, RespValue> callAll(Nodes nodes, Object... words) throws IOException {
+        Map<Node, RespValue> replies = new LinkedHashMap<>();
+        for (Node primary : nodes.slots().primaries()) {
+            replies.put(primary, nodes.callAt(primary, words));
+        }
+        return replies;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.relay.rule.OneRule;
 import dev.torc.store.Slots;
+import dev.torc.store.eviction.EvictionPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RegionSimulationTest {
     private static final int SEEDS = Integer.getInteger("torc.seeds", 40);
     private static final int ROUNDS = 4;
-    private static final int STEPS = 60;
+    private static final int STEPS = 100;
 
     /** After this many steps without faults, all regions must vouch. */
     private static final int CALM_STEPS = 1_500;
@@ -28,12 +29,17 @@ class RegionSimulationTest {
         long first = Long.getLong("torc.seed", 1);
         long afterOthers = 0;
         long promised = 0;
+        long fromSsd = 0;
         List<AssertionError> failures = new ArrayList<>();
         for (long seed = first; seed < first + SEEDS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             List<String> names = List.of("eu", "us", "ap").subList(0, seed % 4 == 0 ? 3 : 2);
             try (SimulatedRegions regions = new SimulatedRegions(names, random)) {
                 OneRule.Checks checks = new Life(regions, random).play();
+                fromSsd += regions.clusters.values().stream()
+                        .flatMap(SimulatedCluster::servers)
+                        .mapToLong(server -> server.ssd.tier.threadReads() + server.ssd.tier.blockingReads())
+                        .sum();
                 afterOthers += checks.afterOthers();
                 promised += checks.promised();
             } catch (AssertionError | RuntimeException e) {
@@ -48,6 +54,7 @@ class RegionSimulationTest {
         }
         assertThat(afterOthers).as("reads after another region's change").isGreaterThan(50L * SEEDS);
         assertThat(promised).as("reads of values that had to be there").isGreaterThan(10L * SEEDS);
+        assertThat(fromSsd).as("values that came back from an SSD").isGreaterThanOrEqualTo(SEEDS);
     }
 
     /** One life: rounds of steps with faults, and calm after each. */
@@ -120,8 +127,14 @@ class RegionSimulationTest {
         private void mayFail() {
             try {
                 int choice = random.nextInt(120);
-                if (choice < 5 || choice < 11 && mayLose) {
-                    fail(choice, regions.clusters.get(anyRegion()), random.nextInt(SimulatedCluster.SHARDS));
+                SimulatedCluster cluster = regions.clusters.get(anyRegion());
+                int shard = random.nextInt(SimulatedCluster.SHARDS);
+                if (choice < 5 || choice < 12 && mayLose) {
+                    fail(choice, cluster, shard);
+                } else if (choice >= 110) {
+                    rule.note("values of " + cluster.name + "'s shard " + shard + " go to the SSD");
+                    cluster.primaries.get(shard).ssd.takeValues();
+                    cluster.replicas.get(shard).ssd.takeValues();
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -132,11 +145,10 @@ class RegionSimulationTest {
             SimulatedServer primary = cluster.primaries.get(shard);
             SimulatedTopic topic = regions.topics.get(cluster.name);
             String where = cluster.name + "'s shard " + shard;
-            boolean walksAgain = (choice == 2 || choice == 3)
-                    && cluster.primaries.stream()
-                            .anyMatch(server -> server.keyspace.notes().hasPatterns());
-            if (choice >= 5 || walksAgain) {
+            if (choice >= 5) {
                 rule.valuesMayGo();
+            } else if ((choice == 2 || choice == 3) && random.nextInt(4) == 0) {
+                rule.matchAndFill(cluster.name); // the keys change their server during the pattern's walk
             }
             switch (choice) {
                 case 0 -> {
@@ -163,7 +175,7 @@ class RegionSimulationTest {
                     rule.note(where + " fails over");
                     List<SimulatedServer.Step> lost = primary.history.subList(
                             cluster.replicas.get(shard).history.size(), primary.history.size());
-                    rule.mayHaveLost(
+                    rule.failedOver(
                             cluster.name,
                             lost.isEmpty() ? Long.MAX_VALUE : lost.getFirst().timeMs());
                     cluster.failOver(shard);
@@ -175,7 +187,13 @@ class RegionSimulationTest {
                 }
                 case 8 -> {
                     rule.note(where + " is full");
-                    primary.run(primary.peer, "CONFIG", "SET", "maxmemory", "1");
+                    primary.limitMemory(1, EvictionPolicy.NOEVICTION);
+                }
+                case 10 -> {
+                    rule.note(where + " evicts");
+                    primary.limitMemory(1, EvictionPolicy.ALLKEYS_LRU);
+                    primary.keyspace.memory().evictSome(random.nextInt(20), regions.nowMs(), random::nextLong);
+                    primary.limitMemory(0, EvictionPolicy.ALLKEYS_LRU);
                 }
                 case 9 -> {
                     rule.note(cluster.name + "'s relay loses replies");
@@ -205,7 +223,7 @@ class RegionSimulationTest {
                 cluster.losses = 0;
                 cluster.servers().forEach(server -> {
                     server.isBusy = false;
-                    server.run(server.peer, "CONFIG", "SET", "maxmemory", "0");
+                    server.limitMemory(0, EvictionPolicy.ALLKEYS_LRU);
                 });
             }
             regions.pause();

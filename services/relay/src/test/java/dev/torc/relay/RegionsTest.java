@@ -185,6 +185,25 @@ class RegionsTest {
     }
 
     @Test
+    void aServerGetsBackTheWritesThatItHasLost() throws IOException {
+        eu.ask("set r:counted 1");
+        eu.ask("save");
+        eu.ask("set r:counted 100");
+        eu.ask("del r:never-there");
+        awaitHeard(eu, us);
+
+        eu.restart();
+        awaitHeard(eu, us);
+        awaitHeard(us, eu);
+
+        assertThat(eu.ask("incr r:counted")).isEqualTo(":101");
+        eu.ask("sadd r:never-there a");
+        awaitHeard(eu, us);
+        assertThat(us.ask("get r:counted")).isEqualTo("101");
+        assertThat(us.ask("scard r:never-there")).isEqualTo(":1");
+    }
+
+    @Test
     void eventsThatComeAgainChangeNothing() throws Exception {
         eu.ask("set r:again first");
         awaitReply("first", () -> us.ask("get r:again"));

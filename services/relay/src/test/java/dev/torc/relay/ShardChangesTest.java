@@ -8,8 +8,10 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
+import dev.torc.store.TagHash;
 import dev.torc.topology.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -139,6 +141,18 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
         step();
 
         assertThat(sent).containsExactly("1000 tags from ffffffff 0", "1 tags from 3e7 0");
+    }
+
+    @Test
+    void releasedRegionsAreToldToForgetTheShardsSlotsForAFamily() throws IOException {
+        step();
+        move(SlotSet.range(8_000, 9_000));
+        tags = List.of((int) TagHash.ALL_FAMILIES);
+
+        step();
+
+        assertThat(sent)
+                .containsExactly("1 tags from 9d5fa317 0", "family 0-99", "family 8000-8191", "family 8192-9000");
     }
 
     @Test
@@ -323,8 +337,10 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
         } else if (event instanceof Event.Tags(List<Event.Tag> all)) {
             sent.add("%d tags from %x %d"
                     .formatted(all.size(), all.getFirst().hash(), all.getFirst().number()));
+        } else if (event instanceof Event.Forget(int first, int last, Reason reason) && reason == Reason.FAMILY) {
+            sent.add("family " + first + "-" + last);
         } else if (event instanceof Event.Forget range) {
-            keptTagged |= !range.hasLostTags();
+            keptTagged |= range.reason() != Reason.LOST_TAGS;
             forgotten = forgotten.with(SlotSet.range(range.firstSlot(), range.lastSlot()));
         }
     }
@@ -344,6 +360,9 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
 
     @Override
     public void forgetting(String shard, SlotSet gone, String reason) {}
+
+    @Override
+    public void fetching(String shard, String region) {}
 
     @Override
     public void resend(SlotSet replicated) {

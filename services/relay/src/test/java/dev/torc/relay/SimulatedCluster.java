@@ -8,6 +8,8 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.relay.rule.Confirmed;
+import dev.torc.relay.rule.Regions;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
@@ -31,6 +33,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     static final int SHARDS = 2;
 
     final String name;
+    final Confirmed confirmed;
     final List<SimulatedServer> primaries = new ArrayList<>();
     final List<SimulatedServer> replicas = new ArrayList<>();
 
@@ -42,6 +45,9 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
 
     /** The last error that the relay got. */
     String lastRefusal = "none";
+
+    /** Whether clients ask for confirmed deletes, instead of the setting. */
+    private final boolean doClientsAsk;
 
     private final Set<Integer> usedSlots;
     private final LongSupplier clockMs;
@@ -60,6 +66,8 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         this.usedSlots = usedSlots;
         this.clockMs = clockMs;
         this.random = random;
+        this.confirmed = Confirmed.values()[random.nextInt(Confirmed.values().length)];
+        this.doClientsAsk = confirmed == Confirmed.DELETES && random.nextBoolean();
         this.seeds = new SplittableRandom(name.hashCode());
         Arrays.fill(owners, Slots.COUNT / 2, Slots.COUNT, (short) 1);
         for (int shard = 0; shard < SHARDS; shard++) {
@@ -69,8 +77,13 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         for (int shard = 0; shard < SHARDS; shard++) {
             primaries.add(server(shard, false));
             replicas.add(server(shard, true));
-            primaries.get(shard).lead(new Epoch(epoch, random.nextLong()));
+            lead(shard);
         }
+    }
+
+    private void lead(int shard) {
+        primaries.get(shard).lead(new Epoch(epoch, random.nextLong()));
+        primaries.get(shard).confirm = () -> replicate(shard);
     }
 
     private SimulatedServer server(int shard, boolean isReplica) {
@@ -85,7 +98,14 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
                 "region",
                 name,
                 "region-replicate",
-                "r*");
+                "r*",
+                "region-homes",
+                Regions.HOMES);
+        if (doClientsAsk) {
+            server.run(server.user, "CLIENT", "CAPA", "confirmed-deletes");
+        } else if (confirmed != Confirmed.INVALIDATIONS) {
+            server.run(server.peer, "CONFIG", "SET", "replicas-confirm", confirmed.setting());
+        }
         return server;
     }
 
@@ -163,7 +183,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         epoch++;
         replicas.set(shard, server(shard, true));
         showTopology();
-        next.lead(new Epoch(epoch, random.nextLong()));
+        lead(shard);
         replicate(shard);
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.relay;
 
+import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.memory.NativeBuffer;
@@ -12,6 +13,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
 import dev.torc.store.SlotSet;
+import dev.torc.store.SparedNotes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,21 +22,25 @@ import java.util.Set;
 
 /** Moves slots between two simulated primaries by the real feed, while nobody writes. */
 record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slots) {
-    /** Copies the keys and their marks. The topology changes afterwards. */
+    /** Copies the keys, their marks and the unfinished patterns. The topology changes afterwards. */
     void copy() throws IOException {
-        while (source.tidy()) {}
+        SparedNotes patterns = new SparedNotes();
         Set<String> marks = new HashSet<>();
         source.copy(slots, target.keyspace, change -> {
             if (change.effect() != Change.Effect.NOTE) {
                 adopt(target, change);
             } else if (MarkNotes.isOne(change)) {
                 marks.add(MarkNotes.text(change));
+            } else {
+                patterns.follow(change.db(), MarkNotes.text(change), change.number());
             }
         });
         target.keyspace.lockAll();
         try {
             SourceMarks.of(target.commands.server())
                     .arrive(slots, MarkNotes.read(marks).of(slots), SlotSet.ALL);
+            PatternInvalidations own = PatternInvalidations.of(target.commands.server());
+            patterns.byPattern().forEach((note, spared) -> own.takeOver(note, spared, slots, target.commands.nowMs()));
         } finally {
             target.keyspace.unlockAll();
         }

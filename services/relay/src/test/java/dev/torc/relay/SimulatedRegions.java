@@ -3,6 +3,7 @@ package dev.torc.relay;
 import dev.torc.commands.CommandFixture;
 import dev.torc.peers.RespReader;
 import dev.torc.peers.RespReply;
+import dev.torc.relay.rule.Confirmed;
 import dev.torc.relay.rule.Regions;
 import dev.torc.store.Slots;
 import java.io.ByteArrayInputStream;
@@ -45,6 +46,16 @@ final class SimulatedRegions implements Regions, AutoCloseable {
     @Override
     public List<String> names() {
         return names;
+    }
+
+    @Override
+    public Confirmed confirmed(String region) {
+        return clusters.get(region).confirmed;
+    }
+
+    @Override
+    public boolean doReplicasKeepUp() {
+        return true;
     }
 
     @Override

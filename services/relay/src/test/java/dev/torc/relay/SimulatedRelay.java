@@ -6,6 +6,7 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +32,10 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     private final Set<String> forgetting = new HashSet<>();
     private Receiver receiver;
     private SlotSet owed = SlotSet.NONE;
+
+    /** The slots whose replicated keys other regions have asked for. */
+    private SlotSet asked = SlotSet.NONE;
+
     private String lastProblem = "none";
 
     /** @param usedSlots the slots that may have keys. Mending passes over the others */
@@ -56,6 +61,7 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
         reader.pause();
         receiver = new Receiver(cluster.name, reader, cluster, this, traffic, clockMs);
         owed = SlotSet.NONE;
+        asked = SlotSet.NONE;
         shards.clear();
         for (int shard = 0; shard < SimulatedCluster.SHARDS; shard++) {
             String name = SimulatedCluster.shardName(shard);
@@ -74,6 +80,7 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
             } else if (part == 2) {
                 topic.toAll(new Event.Clock(topic.partitions(), Map.copyOf(times), receiver.heard()));
                 sendOwed();
+                answer();
             } else {
                 receiver.step();
             }
@@ -93,7 +100,23 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     }
 
     private void sendOwed() throws IOException {
-        SlotSet slots = owed;
+        sendEvents(owed);
+        owed = SlotSet.NONE;
+    }
+
+    /** Sends the keys that were asked for, and digests behind them. Nobody compares these. */
+    private void answer() throws IOException {
+        sendEvents(asked);
+        List<Event.Digests> ends = new ArrayList<>();
+        for (SlotSet slots : Topics.byPartition(asked, topic.partitions())) {
+            slots.forEachRange(
+                    (first, last) -> ends.add(new Event.Digests(0, first, Collections.nCopies(last - first + 1, "0"))));
+        }
+        ask(ends);
+        asked = SlotSet.NONE;
+    }
+
+    private void sendEvents(SlotSet slots) throws IOException {
         OwnTopic.Batch batch = topic.batch();
         List<ClusterClient.Request> requests = usedSlots.stream()
                 .filter(slots::contains)
@@ -111,7 +134,6 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
             }
         });
         batch.await();
-        owed = SlotSet.NONE;
     }
 
     @Override
@@ -136,6 +158,9 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     }
 
     @Override
+    public void fetching(String shard, String region) {}
+
+    @Override
     public void resend(SlotSet slots) {
         owed = owed.with(slots);
     }
@@ -146,12 +171,17 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     }
 
     @Override
-    public void ask(List<Event.Digests> questions) {
-        throw new AssertionError("the topic has all events, but " + cluster.name + " asks for keys");
+    public void ask(List<Event.Digests> questions) throws IOException {
+        for (Event.Digests question : questions) {
+            topic.batch().send(question.firstSlot(), question);
+        }
     }
 
     @Override
     public void compare(Event.Digests digests) {
-        throw new AssertionError("no simulated relay sends digests");
+        if (digests.rounds() == Event.ROUNDS) {
+            int first = digests.firstSlot();
+            asked = asked.with(SlotSet.range(first, first + digests.digests().size() - 1));
+        }
     }
 }

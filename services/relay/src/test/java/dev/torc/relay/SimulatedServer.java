@@ -29,6 +29,7 @@ import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
+import dev.torc.store.eviction.EvictionPolicy;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -56,12 +57,16 @@ final class SimulatedServer implements AutoCloseable {
     final Journal journal = Journal.inMemory(JOURNAL, 0, EpochTable.EMPTY, () -> {}, _ -> {});
     final List<Step> history = new ArrayList<>();
     final FixedCluster cluster;
+    final SimulatedSsd ssd;
     final Client user;
     final Client relay;
     final Client peer;
 
     /** Whether a script keeps it from answering. */
     boolean isBusy;
+
+    /** Brings its replica up to date, before a reply that waits for that. */
+    Runnable confirm = () -> {};
 
     private final Appender appender = journal.appender();
     private final OwnChanges ownChanges;
@@ -73,6 +78,7 @@ final class SimulatedServer implements AutoCloseable {
     SimulatedServer(ClusterView view, long seed, Function<String[], String> allShards) {
         this.commands = new CommandFixture(CommandFamilies.all(), seed);
         this.keyspace = commands.keyspace();
+        this.ssd = new SimulatedSsd(keyspace, commands::nowMs, seed);
         this.user = commands.newClient();
         this.relay = commands.newClient();
         this.peer = commands.newClient();
@@ -86,6 +92,13 @@ final class SimulatedServer implements AutoCloseable {
         peer.forOneShard(true);
         keyspace.hold(Keyspace.Hold.REPLICA, true);
         keyspace.sink(appender);
+        limitMemory(0, EvictionPolicy.ALLKEYS_LRU);
+    }
+
+    /** Does what a real server's wiring does with the settings for memory. */
+    void limitMemory(long bytes, EvictionPolicy policy) {
+        keyspace.memory().maxmemory(bytes);
+        keyspace.memory().evictionPolicy(policy, 5, 10, 1, commands.nowMs());
     }
 
     /** Answers what regions ask of replication, and leaves the rest to a server's default. */
@@ -188,11 +201,14 @@ final class SimulatedServer implements AutoCloseable {
             forAllShards = null;
             if (everywhere != null) {
                 answerOfAll = allShards.apply(everywhere);
-            } else {
+            } else if (by == relay) {
                 LockSupport.parkNanos(10_000); // another thread reads the journal
             }
             by.postponed(false);
             reply = commands.run(by, words);
+        }
+        if (commands.endTurn(by)) {
+            confirm.run();
         }
         return reply;
     }
@@ -200,6 +216,7 @@ final class SimulatedServer implements AutoCloseable {
     /** Does a slice of the background work. Returns whether a pattern needs more. */
     boolean tidy() {
         journal.runOnce(0);
+        ssd.write();
         return !isBusy && PatternInvalidations.of(commands.server()).run(commands.nowMs());
     }
 
@@ -208,6 +225,7 @@ final class SimulatedServer implements AutoCloseable {
         ownChanges.close();
         keyspace.sink(null);
         journal.close();
+        ssd.close();
         commands.close();
     }
 }

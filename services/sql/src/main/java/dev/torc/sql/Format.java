@@ -1,7 +1,6 @@
 package dev.torc.sql;
 
 import dev.torc.sql.process.Result;
-import dev.torc.terminal.Json;
 import dev.torc.terminal.VisibleText;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -35,11 +34,7 @@ enum Format {
                 out.println(csv(result.columns()));
                 result.rows().forEach(row -> out.println(csv(row)));
             }
-            case JSON ->
-                out.println(new Json()
-                        .put("columns", result.columns())
-                        .put("rows", result.rows())
-                        .put("truncated", result.isTruncated()));
+            case JSON -> out.println(result.toJson());
         }
         out.flush();
     }

@@ -8,12 +8,11 @@ import dev.torc.sql.process.Result;
 import dev.torc.sql.process.SqlProcess;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "  torc sql 'select city, avg(age) from \"user:*\" group by city'",
             "docs/sql.md has more."
         })
-public final class SqlCommand implements Callable<Integer> {
+public final class SqlCommand extends TerminalCommand {
     private static final int HEAP_MEGABYTES_MIN = 64;
 
     @Parameters(
@@ -83,11 +82,8 @@ public final class SqlCommand implements Callable<Integer> {
     @Mixin
     private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() throws IOException {
         Format printer = printer();
         Limits limits = limits();
         try (Shards shards = new Shards(server.cluster(), prefersReplicas, database);
@@ -108,9 +104,6 @@ public final class SqlCommand implements Callable<Integer> {
                 }
             }
             return ExitCode.OK;
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 

@@ -77,8 +77,6 @@ public final class RespReader {
 
     /** Thrown when the bytes are not a valid reply. */
     public static final class MalformedReply extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         MalformedReply(String what) {
             super(what);
         }

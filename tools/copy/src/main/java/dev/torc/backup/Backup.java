@@ -2,7 +2,6 @@ package dev.torc.backup;
 
 import dev.torc.backup.Sources.Source;
 import dev.torc.nodes.FeedReader;
-import dev.torc.nodes.FeedRequest;
 import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
@@ -10,6 +9,7 @@ import dev.torc.nodes.SlotMap;
 import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.text.Digests;
 import dev.torc.store.SlotSet;
 import dev.torc.store.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
@@ -97,7 +97,7 @@ public final class Backup {
         try (NodeClient client = access.connect(source.node())) {
             if (!wantsDumps) {
                 try {
-                    FeedReader feed = FeedReader.open(client, FeedRequest.ALL);
+                    FeedReader feed = FeedReader.open(client, null);
                     if (!feed.hasUsers()) {
                         omissions.add("Not saved: users, because this user may not run ACL LIST");
                     }
@@ -140,7 +140,7 @@ public final class Backup {
 
     private Manifest.Entry save(Source source, String ending, ObjectStore.Content content) throws IOException {
         String name = source.shard() + ending;
-        MessageDigest digest = ShardFile.sha256();
+        MessageDigest digest = Digests.named("SHA-256");
         AtomicLong bytes = new AtomicLong();
         folder.write(
                 name,

@@ -6,13 +6,12 @@ import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.Age;
 import dev.torc.terminal.Problem;
 import dev.torc.terminal.Quantity;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -31,7 +30,7 @@ import picocli.CommandLine.Option;
             "  torc backup --to /backups/shop --keep 14d",
             "  torc backup --server node1:6379 --to s3://backups/shop --every 6h --keep 14d"
         })
-public final class BackupCommand implements Callable<Integer> {
+public final class BackupCommand extends TerminalCommand {
     private static final Duration RETRY = Duration.ofMinutes(5);
 
     @Option(names = "--to", paramLabel = "DIR", required = true, description = "a folder, or s3://BUCKET/FOLDER")
@@ -57,11 +56,8 @@ public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private ServerOptions server = ServerOptions.server().alias("--from");
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() throws IOException {
         try (ObjectStore place = ObjectStore.open(to)) {
             Cluster source = server.cluster();
             BackupSeries series = new BackupSeries(place);
@@ -73,9 +69,6 @@ public final class BackupCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption("--to " + e.getMessage());
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 
@@ -93,8 +86,7 @@ public final class BackupCommand implements Callable<Integer> {
                         result.keys(),
                         Quantity.written(result.bytes()),
                         expired.isEmpty() ? "" : "; deleted " + String.join(", ", expired));
-        result.omissions().forEach(terminal.out()::println);
-        terminal.out().flush();
+        result.omissions().forEach(terminal::println);
     }
 
     /** Ends when the thread is interrupted. A failure is reported, and tried again. */

@@ -57,7 +57,7 @@ final class LaterChanges {
                 databases = Math.max(databases, effect.offset() + 1);
             }
             case INVALIDATE -> {
-                areAllTagsInvalidated |= InvalidatedTags.isOfAll(effect);
+                areAllTagsInvalidated |= InvalidatedTags.isOfAll(effect) || InvalidatedTags.hasFamily(effect);
                 for (int i = 0; InvalidatedTags.reach(effect) != 0 && i < InvalidatedTags.count(effect); i++) {
                     marks.set((int) InvalidatedTags.tag(effect, i) & mask);
                 }

@@ -12,14 +12,12 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.objects.ObjectStore;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.protocol.text.Glob;
 import dev.torc.snapshot.HeldValue;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.store.Change;
 import dev.torc.store.MarkNotes;
 import dev.torc.store.Marks;
-import dev.torc.store.Notes;
 import dev.torc.store.SlotSet;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.VisibleText;
@@ -208,7 +206,7 @@ public final class Restore {
 
     /** Returns how many keys were written. */
     private long copy(ShardFile file, ShardNotes notes, Copier copier, LongConsumer passed) throws IOException {
-        Keys keys = new Keys(copier, file.entry(), notes.after(Notes.MATCH));
+        Keys keys = new Keys(copier, file.entry(), notes);
         if (file.entry().isDump()) {
             try (HeldValue held = new HeldValue()) {
                 file.readDump(reader -> keys.restore(reader, held), passed);
@@ -225,16 +223,13 @@ public final class Restore {
     private final class Keys {
         private final Copier copier;
         private final Manifest.Entry file;
-
-        /** The patterns whose keys INVALIDATE MATCH had yet to delete. */
-        private final List<Notes.Note> invalidated;
-
+        private final ShardNotes notes;
         private boolean takesPieces;
 
-        Keys(Copier copier, Manifest.Entry file, List<Notes.Note> invalidated) {
+        Keys(Copier copier, Manifest.Entry file, ShardNotes notes) {
             this.copier = copier;
             this.file = file;
-            this.invalidated = invalidated;
+            this.notes = notes;
         }
 
         void restore(RdbReader reader, HeldValue held) throws IOException {
@@ -268,9 +263,7 @@ public final class Restore {
                 expired.incrementAndGet();
                 return false;
             }
-            return invalidated.stream()
-                    .noneMatch(pattern ->
-                            pattern.db() == key.database() && Glob.matches(pattern.text(), key.name(), false));
+            return !notes.outdates(key);
         }
     }
 }

@@ -3,11 +3,10 @@ package dev.torc.backup;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.Quantity;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
 import java.io.IOException;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Option;
             "  torc restore --from s3://backups/shop --server node1:6379",
             "  torc restore --from /backups/shop/20261217T110900Z"
         })
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends TerminalCommand {
     @Option(
             names = "--from",
             paramLabel = "DIR",
@@ -42,20 +41,12 @@ public final class RestoreCommand implements Callable<Integer> {
     @Mixin
     private ServerOptions server = ServerOptions.server().alias("--to");
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() throws IOException {
         try (ObjectStore place = ObjectStore.open(from)) {
-            int code = lists ? list(new BackupSeries(place)) : restore(backup(place));
-            terminal.out().flush();
-            return code;
+            return lists ? list(new BackupSeries(place)) : restore(backup(place));
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption("--from " + e.getMessage());
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 
@@ -88,7 +79,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         result.keys(),
                         folder.location(),
                         result.expired() == 0 ? "" : "; " + result.expired() + " had expired");
-        result.remarks().forEach(terminal.out()::println);
+        result.remarks().forEach(terminal::println);
         return result.isWhole() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 }

@@ -3,6 +3,7 @@ package dev.torc.backup;
 import dev.torc.journal.EntryPieces;
 import dev.torc.memory.PageHeap;
 import dev.torc.objects.ObjectStore;
+import dev.torc.protocol.text.Digests;
 import dev.torc.snapshot.EntryFileReader;
 import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.SnapshotSource;
@@ -14,7 +15,6 @@ import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -57,7 +57,7 @@ record ShardFile(ObjectStore folder, Manifest.Entry entry) {
 
     private void read(LongConsumer passed, Reading reading) throws IOException {
         String name = folder.location() + ", " + entry.file();
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.named("SHA-256");
         try (PageHeap pages = new PageHeap(PageHeap.RANGE);
                 InputStream input = open(name)) {
             SnapshotSource source = SnapshotSource.of(new DigestInputStream(input, digest));
@@ -79,14 +79,6 @@ record ShardFile(ObjectStore folder, Manifest.Entry entry) {
             return folder.read(entry.file());
         } catch (NoSuchFileException e) {
             throw new IOException(name + " is missing", e);
-        }
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

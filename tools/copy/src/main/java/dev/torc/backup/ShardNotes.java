@@ -1,5 +1,8 @@
 package dev.torc.backup;
 
+import dev.torc.copy.DatabaseKey;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.text.Glob;
 import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbWriter;
@@ -8,6 +11,8 @@ import dev.torc.store.MarkNotes;
 import dev.torc.store.Marks;
 import dev.torc.store.Notes;
 import dev.torc.store.SlotSet;
+import dev.torc.store.SparedKeys;
+import dev.torc.store.SparedNotes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,23 +25,29 @@ import java.util.regex.Pattern;
 /** Gathers the {@link Notes} that a shard had at the end of its file: functions, users and unfinished work. */
 final class ShardNotes implements RdbWalk.Visitor {
     /** A note in a dump: database, number and text. */
-    private static final Pattern FIELD = Pattern.compile("(?s)([0-9]{1,9}) [0-9]+ (.*)");
+    private static final Pattern FIELD = Pattern.compile("(?s)([0-9]{1,9}) ([0-9]{1,18}) (.*)");
 
     private final Set<Notes.Note> notes = new LinkedHashSet<>();
     private final Map<String, Long> past = new TreeMap<>();
+    private final SparedNotes patterns = new SparedNotes();
     private long dumpedKeys;
 
     void add(Change effect) {
         if (effect.effect() == Change.Effect.NOTE) {
-            Notes.Note note = new Notes.Note(effect.db(), latin1(effect.valueToArray()), 1);
-            notes.remove(note);
-            if (effect.number() != 0) {
-                notes.add(note);
-            }
-            if (note.text().startsWith(Notes.PAST)) {
-                past.compute(note.text(), (_, _) -> effect.number() == 0 ? null : effect.number());
-            }
+            add(effect.db(), latin1(effect.valueToArray()), effect.number());
         }
+    }
+
+    private void add(int db, String text, long number) {
+        Notes.Note note = new Notes.Note(db, text, 1);
+        notes.remove(note);
+        if (number != 0) {
+            notes.add(note);
+        }
+        if (text.startsWith(Notes.PAST)) {
+            past.compute(text, (_, _) -> number == 0 ? null : number);
+        }
+        patterns.follow(db, text, number);
     }
 
     @Override
@@ -54,7 +65,7 @@ final class ShardNotes implements RdbWalk.Visitor {
         if (latin1(reader.key().toArray()).equals(RdbWriter.NOTE)) {
             Matcher field = FIELD.matcher(latin1(reader.value().toArray()));
             if (field.matches()) {
-                notes.add(new Notes.Note(Integer.parseInt(field.group(1)), field.group(2), 1));
+                add(Integer.parseInt(field.group(1)), field.group(3), Long.parseLong(field.group(2)));
             }
         }
     }
@@ -63,8 +74,23 @@ final class ShardNotes implements RdbWalk.Visitor {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
+    /** Returns whether INVALIDATE MATCH had yet to delete a key. */
+    boolean outdates(DatabaseKey key) {
+        for (Map.Entry<Notes.Note, SparedKeys> each : patterns.byPattern().entrySet()) {
+            String pattern = each.getKey().text().substring(Notes.MATCH.length());
+            if (each.getKey().db() == key.database() && Glob.matches(pattern, key.name(), false)) {
+                try (NativeBuffer name = NativeBuffer.copyOf(key.name())) {
+                    if (!each.getValue().has(name.address(), key.name().length(), key.slot())) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
     /** Returns the notes that begin with a word, each without it. */
-    List<Notes.Note> after(String word) {
+    private List<Notes.Note> after(String word) {
         return notes.stream()
                 .filter(note -> note.text().startsWith(word))
                 .map(note -> new Notes.Note(note.db(), note.text().substring(word.length()), note.number()))

@@ -3,7 +3,6 @@ package dev.torc.copy;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
-import dev.torc.store.WholeDatabases;
 import dev.torc.terminal.Problem;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -32,12 +31,8 @@ final class CommandWriter implements AutoCloseable {
         this.map = cluster.map();
     }
 
-    boolean isCluster() {
-        return map.isCluster();
-    }
-
-    WholeDatabases whole() {
-        return map.whole();
+    SlotMap map() {
+        return map;
     }
 
     /** Sends a command, or several as one transaction. */

@@ -119,13 +119,13 @@ public final class Copier implements AutoCloseable {
 
     /** Returns whether a command can run at the target, which needs its keys whole and at one node. */
     public boolean canRun(Command command) {
-        WholeDatabases whole = commands.whole();
+        WholeDatabases whole = commands.map().whole();
         return command.keys().stream()
                 .noneMatch(key -> losses.has(key) || isCluster() && key.home(whole) != command.slot(whole));
     }
 
     public boolean isCluster() {
-        return commands.isCluster();
+        return commands.map().isCluster();
     }
 
     /** Replays a command of the source. */

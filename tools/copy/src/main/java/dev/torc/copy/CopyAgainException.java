@@ -7,8 +7,6 @@ public final class CopyAgainException extends IOException {
     /** Ends a message that tells the user why. */
     public static final String AGAIN = ": everything is copied again";
 
-    private static final long serialVersionUID = 1;
-
     public CopyAgainException(String why) {
         super(why);
     }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Ends a copy, because another attempt would not help. */
 public final class FatalException extends IOException {
-    private static final long serialVersionUID = 1;
-
     public FatalException(String why) {
         super(why);
     }

@@ -5,13 +5,12 @@ import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.FilterOptions;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.VisibleText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Option;
             "Both sides may be in use: a key counts only if it differs several times within two seconds.",
             "Exit code: 0 both are equal, 1 they differ or a side does not answer."
         })
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand extends TerminalCommand {
     @Mixin
     private ServerOptions from = SyncCommand.source();
 
@@ -42,11 +41,8 @@ final class CheckCommand implements Callable<Integer> {
             description = "name so many keys that differ (default: ${DEFAULT-VALUE})")
     private int shown = 20;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() {
         Filter filter = keys.filter(terminal);
         ProgressLine line = terminal.progress();
         try (Comparison comparison = new Comparison(
@@ -61,10 +57,9 @@ final class CheckCommand implements Callable<Integer> {
             List<String> libraries = comparison.compareFunctions();
             long count = comparison.count() + libraries.size();
             line.end();
-            libraries.forEach(library -> terminal.out().println(VisibleText.of(library)));
-            comparison.lines(Math.max(0, shown)).forEach(terminal.out()::println);
+            libraries.forEach(library -> terminal.println(VisibleText.of(library)));
+            comparison.lines(Math.max(0, shown)).forEach(terminal::println);
             terminal.out().printf(Locale.ROOT, "%,d keys compared, %,d differ%n", comparison.keys(), count);
-            terminal.out().flush();
             return count == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (IOException e) {
             line.end();

@@ -5,7 +5,6 @@ import dev.torc.copy.scan.KeyFetch;
 import dev.torc.journal.Effects;
 import dev.torc.nodes.FeedListener;
 import dev.torc.nodes.FeedReader;
-import dev.torc.nodes.FeedRequest;
 import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
@@ -63,9 +62,9 @@ final class FeedSource implements FeedListener {
 
     /** @throws NoFeedException if the server has no feed, or this user may not read it */
     static void run(SourceServer server, NodeClient client, Copy copy) throws IOException {
-        FeedRequest request = FeedRequest.ALL.withDeadKeys().from(start(client, copy.position()));
+        String position = start(client, copy.position());
         try (NodeClient link = copy.job().from().access().connect(server.node(), ReplicaLink.SILENCE_MS);
-                FeedReader feed = FeedReader.open(link, request);
+                FeedReader feed = FeedReader.open(link, position, FeedReader.DEAD_KEYS);
                 KeyFetch fetch = new KeyFetch(client, false)) {
             if (!feed.slots().equals(SlotSet.of(copy.slots()))) {
                 throw new RefusedException(client.address(), "TRYAGAIN it has other slots than before");

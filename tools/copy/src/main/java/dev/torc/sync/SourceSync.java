@@ -89,7 +89,7 @@ final class SourceSync {
                 : new SourceServer(access, primary, primary);
         if (server.isReplica() && !server.node().equals(lastRead)) {
             job.messages()
-                    .accept("reading from the replica " + NodeAccess.address(server.node())
+                    .accept("reading from the replica " + server.node().address()
                             + " (--from-primary reads from its primary)");
         }
         lastRead = server.node();

@@ -1,8 +1,8 @@
 package dev.torc.sync;
 
+import dev.torc.nodes.Work;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -90,8 +90,7 @@ final class Spool extends InputStream {
         try {
             wait(millis);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw Work.interrupted();
         }
     }
 

@@ -13,7 +13,7 @@ import dev.torc.nodes.ServerOptions;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.VisibleText;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -45,7 +44,7 @@ import picocli.CommandLine.Option;
             "  torc sync check --from redis://old:6379 --to redis://new:6379",
             "  torc sync --from redis://old:6379 --to redis://new:6379 --match 'user:*' --max-rate 50mb"
         })
-public final class SyncCommand implements Callable<Integer> {
+public final class SyncCommand extends TerminalCommand {
     @Mixin
     private ServerOptions from = source();
 
@@ -127,9 +126,6 @@ public final class SyncCommand implements Callable<Integer> {
             description = "serve /metrics for Prometheus on 127.0.0.1 (default: not)")
     private int metricsPort;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     static ServerOptions source() {
         return ServerOptions.side("from", "the source").required().orVariable("TORC_SYNC_FROM");
     }
@@ -139,7 +135,7 @@ public final class SyncCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected int work() throws IOException {
         if (once && switchSeconds > 0) {
             throw terminal.wrongOption("--once and --switch (expected: one of them)");
         }
@@ -155,43 +151,36 @@ public final class SyncCommand implements Callable<Integer> {
         if (!Files.isDirectory(spool)) {
             throw terminal.wrongOption("--spool " + spool + " (expected: a directory)");
         }
-        try {
-            Job job = new Job(
-                    from.cluster(),
-                    to.cluster(),
-                    filter,
-                    !intoData,
-                    !fromPrimary,
-                    new RateLimit((double) rate),
-                    spool,
-                    room,
-                    this::tell);
-            String sides = (job.from() + " " + job.to()).replaceAll("[\\[\\]]", "");
-            StateFile positions = SyncRun.state(
-                    state,
-                    "torc-sync 1 " + sides + keys.databaseOption() + (intoData ? " --into-data " : " ")
-                            + URLEncoder.encode(keys.pattern(), StandardCharsets.UTF_8));
-            Preflight found = Preflight.of(job.from(), job.to(), filter, intoData || positions.existed());
-            if (dryRun && found.problem().isEmpty()) {
-                try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, new Losses())) {
-                    found.lines().addAll(audit.foresee());
-                }
+        Job job = new Job(
+                from.cluster(),
+                to.cluster(),
+                filter,
+                !intoData,
+                !fromPrimary,
+                new RateLimit((double) rate),
+                spool,
+                room,
+                this::tell);
+        String sides = (job.from() + " " + job.to()).replaceAll("[\\[\\]]", "");
+        StateFile positions = SyncRun.state(
+                state,
+                "torc-sync 1 " + sides + keys.databaseOption() + (intoData ? " --into-data " : " ")
+                        + URLEncoder.encode(keys.pattern(), StandardCharsets.UTF_8));
+        Preflight found = Preflight.of(job.from(), job.to(), filter, intoData || positions.existed());
+        if (dryRun && found.problem().isEmpty()) {
+            try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, new Losses())) {
+                found.lines().addAll(audit.foresee());
             }
-            if (!json) {
-                found.lines().forEach(this::print);
-            } else if (dryRun || !found.problem().isEmpty()) {
-                print(found.json().toString());
-            }
-            if (!found.problem().isEmpty()) {
-                throw new IOException(found.problem());
-            }
-            return dryRun
-                    ? ExitCode.OK
-                    : Watch.repeat(Integer.MAX_VALUE, this::tell, _ -> follow(job, positions, found));
-        } catch (IOException e) {
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
+        if (!json) {
+            found.lines().forEach(this::print);
+        } else if (dryRun || !found.problem().isEmpty()) {
+            print(found.json().toString());
+        }
+        if (!found.problem().isEmpty()) {
+            throw new IOException(found.problem());
+        }
+        return dryRun ? ExitCode.OK : Watch.repeat(Integer.MAX_VALUE, this::tell, _ -> follow(job, positions, found));
     }
 
     private int follow(Job job, StateFile positions, Preflight found) throws IOException {
@@ -236,8 +225,7 @@ public final class SyncCommand implements Callable<Integer> {
     }
 
     private void print(String text) {
-        terminal.out().println(VisibleText.ofLines(text));
-        terminal.out().flush();
+        terminal.println(VisibleText.ofLines(text));
     }
 
     private void show(ProgressLine line, Progress progress) {

@@ -17,7 +17,7 @@ import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Problem;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.VisibleText;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,7 +48,7 @@ import picocli.CommandLine.Option;
             "  torc warm --from old:6379 --to new:6379 --match 'user:*' --max-rate 50mb --state warm.state",
             "  torc warm --from old:6379 --to new:6379 --most-used 100000"
         })
-public final class WarmCommand implements Callable<Integer> {
+public final class WarmCommand extends TerminalCommand {
     private static final long SAVE_NANOS = 1_000_000_000;
     private static final String DONE = "done";
 
@@ -97,11 +96,8 @@ public final class WarmCommand implements Callable<Integer> {
             description = "remember there how far it is: the same command goes on after an interruption")
     private @Nullable Path state;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() {
         if (mostUsed < 0 || mostUsed > 10_000_000) {
             throw terminal.wrongOption("--most-used " + mostUsed + " (expected: up to 10000000)");
         }

@@ -2,7 +2,6 @@ package dev.torc.backup;
 
 import static dev.torc.nodes.LocalServers.ACCESS;
 import static dev.torc.nodes.LocalServers.ask;
-import static dev.torc.nodes.NodeAccess.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -70,7 +69,7 @@ class BackupContentsTest {
 
     private CommandRunner backUp(String... more) {
         List<String> words =
-                new ArrayList<>(List.of("--from", login + address(source), "--to", directory + "/backups"));
+                new ArrayList<>(List.of("--from", login + source.address(), "--to", directory + "/backups"));
         words.addAll(List.of(more));
         CommandRunner backup = CommandRunner.run(new BackupCommand(), words.toArray(String[]::new));
         assertThat(backup.exitCode()).as(backup.err()).isZero();
@@ -78,7 +77,7 @@ class BackupContentsTest {
     }
 
     private CommandRunner restore(String... more) {
-        List<String> words = new ArrayList<>(List.of("--from", directory + "/backups", "--to", address(target)));
+        List<String> words = new ArrayList<>(List.of("--from", directory + "/backups", "--to", target.address()));
         words.addAll(List.of(more));
         return CommandRunner.run(new RestoreCommand(), words.toArray(String[]::new));
     }

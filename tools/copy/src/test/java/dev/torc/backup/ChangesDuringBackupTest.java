@@ -10,19 +10,22 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.nodes.FeedListener;
 import dev.torc.nodes.FeedReader;
-import dev.torc.nodes.FeedRequest;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
 import dev.torc.objects.FolderStore;
 import dev.torc.objects.ObjectStore;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.text.Digests;
 import dev.torc.snapshot.EntryFileWriter;
 import dev.torc.snapshot.SnapshotSink;
 import dev.torc.store.Change;
+import dev.torc.store.Hasher;
+import dev.torc.store.Key;
 import dev.torc.store.Notes;
 import dev.torc.store.Record;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
+import dev.torc.store.SparedNotes;
 import dev.torc.store.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.topology.Node;
@@ -34,7 +37,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -92,7 +94,7 @@ class ChangesDuringBackupTest {
     private ShardFile save() throws IOException {
         writer.end();
         folder.write("shard.entries", bytes::writeTo);
-        String hash = HexFormat.of().formatHex(ShardFile.sha256().digest(bytes.toByteArray()));
+        String hash = Digests.hex("SHA-256", bytes.toByteArray());
         Manifest.Entry entry = new Manifest.Entry("shard.entries", bytes.size(), hash, SlotSet.ALL);
         new Manifest("test", Instant.now(), List.of(entry), WholeDatabases.NONE).write(folder);
         return new ShardFile(folder, entry);
@@ -168,7 +170,7 @@ class ChangesDuringBackupTest {
             write(source, random, 4_000);
             source.select(0);
             source.call("SETRANGE", "slong", "600000", "in pieces");
-            try (FeedReader feed = FeedReader.open(ACCESS.connect(from), FeedRequest.ALL)) {
+            try (FeedReader feed = FeedReader.open(ACCESS.connect(from), null)) {
                 Recorder recorder = new Recorder();
                 while (recorder.offset < 0) {
                     feed.next(recorder);
@@ -228,6 +230,17 @@ class ChangesDuringBackupTest {
         }
     }
 
+    /** Adds the note that says that a key was written after a pattern. */
+    private void spare(String pattern, String key) throws IOException {
+        SparedNotes notes = new SparedNotes();
+        notes.follow(0, pattern, 1);
+        Hasher hasher = new Hasher(1);
+        try (NativeBuffer name = NativeBuffer.copyOf(key)) {
+            notes.of(0, pattern).add(new Key().set(name.address(), key.length(), hasher), hasher);
+        }
+        note(notes.notes().getFirst().text(), 0);
+    }
+
     @Test
     void keysThatHadEndedLeaveTheTargetsOwnAlone() throws IOException {
         List<String> ended = List.of("deleted", "shortened", "replaced", "page:1");
@@ -243,6 +256,8 @@ class ChangesDuringBackupTest {
         note("match page:*", 1);
         note("match cart:*", 1);
         note("match cart:*", 0);
+        add(Change.Effect.SET, "page:later", Record.NEVER);
+        spare("match page:*", "page:later");
         save();
         Node target = servers.start();
         for (String key : ended) {
@@ -254,10 +269,11 @@ class ChangesDuringBackupTest {
         Restore.Result result = new Restore(folder, new ProgressLine(new PrintWriter(Writer.nullWriter()), false))
                 .into(LocalServers.cluster(_ -> target), options);
 
-        assertThat(result).isEqualTo(new Restore.Result(2, 2, List.of(), true));
+        assertThat(result).isEqualTo(new Restore.Result(3, 2, List.of(), true));
         for (String key : ended) {
             assertThat(LocalServers.ask(target, "GET", key)).as(key).isEqualTo("own");
         }
-        assertThat(LocalServers.ask(target, "EXISTS", "prolonged", "cart:1")).isEqualTo("2");
+        assertThat(LocalServers.ask(target, "EXISTS", "prolonged", "cart:1", "page:later"))
+                .isEqualTo("3");
     }
 }

@@ -116,7 +116,8 @@ public final class ClusterClient implements AutoCloseable {
     public RespValue call(Request request) throws IOException {
         RespValue reply = call(List.of(request)).getFirst();
         if (reply.isError()) {
-            throw new RefusedException(NodeAccess.address(cluster.map().primary(database, request.slot)), reply.text());
+            throw new RefusedException(
+                    cluster.map().primary(database, request.slot).address(), reply.text());
         }
         return reply;
     }
@@ -200,7 +201,7 @@ public final class ClusterClient implements AutoCloseable {
         own.andNot(at(primary, this::leavingSlots)); // comes first, since a move may end between the two questions
         own.and(cluster.asKnownBy(primary).slotsOf(primary));
         if (own.isEmpty()) {
-            throw new IOException(NodeAccess.address(primary) + ": its slots are moving");
+            throw new IOException(primary.address() + ": its slots are moving");
         }
         return own;
     }
@@ -242,9 +243,7 @@ public final class ClusterClient implements AutoCloseable {
             client = connector.connect(node);
             connections.put(node, client);
         }
-        if (client.database() != database) {
-            client.select(database);
-        }
+        client.use(database);
         return client;
     }
 

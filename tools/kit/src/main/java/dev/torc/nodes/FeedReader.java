@@ -10,14 +10,17 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a server's feed, and tells it to a {@link FeedListener}. Not thread-safe, except for {@link #close}.
  *
  * <pre>{@code
- * try (FeedReader feed = FeedReader.open(client, FeedRequest.ALL.from(position))) {
+ * try (FeedReader feed = FeedReader.open(client, position)) {
  *     while (isWanted) {
  *         feed.next(listener);
  *     }
@@ -28,6 +31,14 @@ import java.util.regex.Pattern;
  * behind its last position.
  */
 public final class FeedReader implements AutoCloseable {
+    /**
+     * The option that asks for a DELETE of each key that an INVALIDATE ends, so that the tool can ignore the
+     * INVALIDATE. They follow soon after it, perhaps after the end of a copy. Until then the feed is at least one byte
+     * behind, and {@link #wholeOffset} stays before the INVALIDATE. A replica cannot tell these keys: its feed ends
+     * with READONLY at the first invalidation.
+     */
+    public static final String DEAD_KEYS = "DEADKEYS";
+
     private static final Pattern START = Pattern.compile("\\+(COPY|CONTINUE) ([0-9]{1,18}) (users|no-users)");
     private static final Pattern MESSAGE = Pattern.compile("\\+(ENTRIES|CHANGES|COPIED|AT (\\S+) ([0-9]{1,18}))");
     private static final Pattern LENGTH = Pattern.compile("\\$[0-9]{1,10}");
@@ -56,15 +67,22 @@ public final class FeedReader implements AutoCloseable {
     }
 
     /**
-     * Turns a connection into a feed. The reader closes it; after an exception it stays the caller's.
+     * Turns a connection into a feed of all the server's slots, which ends when it gains or loses some. The reader
+     * closes the connection; after an exception it stays the caller's.
      *
+     * @param position from {@link FeedListener#reached} or CLIENT POSITION. If it is null, or the server cannot go on
+     *     there, a copy comes first
+     * @param options further words of TORC FEED, such as {@link #DEAD_KEYS}
      * @throws NoFeedException if the server has none
      * @throws RefusedException if it has none just now, or the position is none
      */
-    public static FeedReader open(NodeClient client, FeedRequest request) throws IOException {
-        client.send(request.words().stream()
-                .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                .toArray(byte[][]::new));
+    public static FeedReader open(NodeClient client, @Nullable String position, String... options) throws IOException {
+        List<String> words = new ArrayList<>(List.of("TORC", "FEED"));
+        words.addAll(List.of(options));
+        if (position != null) {
+            words.addAll(List.of("FROM", position));
+        }
+        client.send(NodeClient.words(words.toArray()));
         try {
             return new FeedReader(client, client.line());
         } catch (RefusedException e) {
@@ -81,9 +99,7 @@ public final class FeedReader implements AutoCloseable {
         return Long.parseLong(position.split("-", -1)[1]);
     }
 
-    /**
-     * Returns the offset before which a position has everything, also the deletes of {@link FeedRequest#withDeadKeys}.
-     */
+    /** Returns the offset before which a position has everything, also the deletes of {@link #DEAD_KEYS}. */
     public static long wholeOffset(String position) {
         String[] parts = position.split("-owed-", -1);
         return parts.length == 2 ? Long.parseLong(parts[1]) : offset(position);

@@ -7,8 +7,6 @@ import java.io.IOException;
  * connection can be used for other commands.
  */
 public final class NoFeedException extends IOException {
-    private static final long serialVersionUID = 1;
-
     private final boolean isForLackOfRights;
 
     public NoFeedException(String address, RefusedException cause) {

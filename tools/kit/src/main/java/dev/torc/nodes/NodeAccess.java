@@ -1,6 +1,5 @@
 package dev.torc.nodes;
 
-import dev.torc.coordination.TlsFiles;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.text.TextFile;
 import dev.torc.topology.MalformedException;
@@ -37,15 +36,6 @@ public record NodeAccess(
     }
 
     /**
-     * Creates an access for the default user, with the certificates in the given files.
-     *
-     * @throws IOException if a file is invalid
-     */
-    public static NodeAccess of(@Nullable String password, @Nullable TlsFiles files) throws IOException {
-        return new NodeAccess(password, files == null ? null : files.context().getSocketFactory());
-    }
-
-    /**
      * Creates an access for servers that are reached at one address.
      *
      * @param password a file whose first line is the password
@@ -58,11 +48,9 @@ public record NodeAccess(
         if (keys != null && trusted == null) {
             throw new IOException("a certificate is given, and nothing to know the server's by (expected: both)");
         }
-        return new NodeAccess(firstLine(password), trusted == null ? null : sockets(keys, trusted));
-    }
-
-    private static SSLSocketFactory sockets(@Nullable Path keys, @Nullable Path trusted) throws IOException {
-        return context(keys, trusted).getSocketFactory();
+        return new NodeAccess(
+                firstLine(password),
+                trusted == null ? null : context(keys, trusted).getSocketFactory());
     }
 
     /** @param trusted null to trust the JVM's authorities, and to check the host's name */
@@ -98,11 +86,6 @@ public record NodeAccess(
 
     static Node node(ServerAddress.Host host, boolean isEncrypted) {
         return new Node("server", 1, host.name(), isEncrypted ? 0 : host.port(), isEncrypted ? host.port() : 0, "", "");
-    }
-
-    /** Returns a node's address as {@code host:port}. */
-    public static String address(Node node) {
-        return node.host() + ":" + (node.port() != 0 ? node.port() : node.tlsPort());
     }
 
     /**

@@ -140,11 +140,7 @@ public final class NodeClient implements AutoCloseable {
      * @throws RefusedException if the reply is an error
      */
     public RespValue answer() throws IOException {
-        RespValue answer = receive();
-        if (answer.isError()) {
-            throw new RefusedException(address, answer.text());
-        }
-        return answer;
+        return RefusedException.check(address, receive());
     }
 
     /** Returns the number of keys in each database that has any. */
@@ -203,11 +199,6 @@ public final class NodeClient implements AutoCloseable {
     public void select(int database) throws IOException {
         call("SELECT", Integer.toString(database));
         this.database = database;
-    }
-
-    /** Returns the database that {@link #select} has chosen. */
-    int database() {
-        return database;
     }
 
     /** Returns a command as bytes. A {@code byte[]} stays as it is, and anything else becomes its text in UTF-8. */

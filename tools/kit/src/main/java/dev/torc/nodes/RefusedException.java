@@ -1,11 +1,11 @@
 package dev.torc.nodes;
 
+import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.util.Set;
 
 /** Thrown when a node replies with an error. */
 public final class RefusedException extends IOException {
-    private static final long serialVersionUID = 1;
     private static final Set<String> FOR_THE_MOMENT = Set.of(
             "MOVED",
             "ASK",
@@ -25,6 +25,14 @@ public final class RefusedException extends IOException {
     public RefusedException(String what, String error) {
         super(what + ": " + error);
         this.error = error;
+    }
+
+    /** Returns a node's reply, or throws it if it is an error. */
+    public static RespValue check(String address, RespValue reply) throws IOException {
+        if (reply.isError()) {
+            throw new RefusedException(address, reply.text());
+        }
+        return reply;
     }
 
     /** Returns the error as the node sent it, without the minus sign. */

@@ -64,7 +64,7 @@ public final class SlotMap {
         }
         List<@Nullable Node> all = Arrays.asList(owners);
         if (all.contains(null)) {
-            throw new IOException(NodeAccess.address(asked) + ": its cluster has slots that nobody serves");
+            throw new IOException(asked.address() + ": its cluster has slots that nobody serves");
         }
         return new SlotMap(slot -> Objects.requireNonNull(owners[slot]), replicas, true, wholeDatabases(reply));
     }

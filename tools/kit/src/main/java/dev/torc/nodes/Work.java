@@ -65,9 +65,14 @@ public final class Work {
         try {
             unit.sleep(time);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw interrupted();
         }
+    }
+
+    /** Keeps an interrupt that was caught, and returns the exception that ends the work. */
+    public static InterruptedIOException interrupted() {
+        Thread.currentThread().interrupt();
+        return new InterruptedIOException("interrupted");
     }
 
     private static <R> List<R> results(List<Future<R>> futures) throws IOException {

@@ -41,6 +41,12 @@ public final class Terminal {
         return command.commandLine().getOut();
     }
 
+    /** Prints a line of the report at once. */
+    public void println(Object line) {
+        out().println(line);
+        out().flush();
+    }
+
     /** Creates a line of progress, which stays empty with {@code --quiet}. */
     public ProgressLine progress() {
         return new ProgressLine(command.commandLine().getErr(), !quiet);

@@ -1,6 +1,6 @@
 package dev.torc.nodes;
 
-import static dev.torc.nodes.FeedRequest.ALL;
+import static dev.torc.nodes.FeedReader.DEAD_KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,7 +12,6 @@ import dev.torc.replication.ReplicationNode;
 import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TorcServer;
-import dev.torc.store.SlotSet;
 import dev.torc.topology.Node;
 import dev.torc.transport.TestCertificates;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,8 +81,8 @@ class FeedReaderTest {
             }
         }
 
-        FeedReader feed(FeedRequest request) throws IOException {
-            return FeedReader.open(connect(LocalServers.ACCESS), request);
+        FeedReader feed(@Nullable String position, String... options) throws IOException {
+            return FeedReader.open(connect(LocalServers.ACCESS), position, options);
         }
 
         void follow(Server primary) throws IOException {
@@ -127,7 +127,7 @@ class FeedReaderTest {
         source.fill(300, "rpush list# a b");
         source.fill(3_000, "hset large # " + "h".repeat(200));
         source.ask("setrange long 1500000 end");
-        FeedReader feed = source.feed(ALL.atMost(SLOW));
+        FeedReader feed = source.feed(null, "MAXRATE", Long.toString(SLOW));
         assertThat(feed.keys()).isEqualTo(2_302);
 
         for (int turn = 0; !mirror.isCopied; turn++) {
@@ -167,7 +167,7 @@ class FeedReaderTest {
         }
         awaitTrue(() -> source.ask("info everything").matches("(?s).*ssd_keys:[1-9].*"));
         NodeAccess tls = NodeAccess.of(null, null, authority);
-        FeedReader feed = FeedReader.open(tls.connect(tls.node("127.0.0.1", port)), ALL);
+        FeedReader feed = FeedReader.open(tls.connect(tls.node("127.0.0.1", port)), null);
         open.add(feed);
 
         mirror.catchUp(feed, source.ask("client position"));
@@ -186,7 +186,7 @@ class FeedReaderTest {
         Server replica = new Server();
         replica.follow(primary);
         primary.ask("rpush list a");
-        FeedReader first = primary.feed(ALL);
+        FeedReader first = primary.feed(null);
         assertMirrors(primary, first);
         String shared = mirror.position;
         primary.ask("rpush list b");
@@ -194,10 +194,10 @@ class FeedReaderTest {
         replica.ask("replicaof no one");
         replica.ask("rpush list c");
 
-        assertMirrors(replica, replica.feed(ALL.from(shared)));
+        assertMirrors(replica, replica.feed(shared));
         assertThat(mirror.copies).isOne();
 
-        assertMirrors(primary, primary.feed(ALL.from(mirror.position)));
+        assertMirrors(primary, primary.feed(mirror.position));
         assertThat(mirror.copies).isEqualTo(2);
     }
 
@@ -207,7 +207,7 @@ class FeedReaderTest {
         fill(primary);
         Server replica = new Server();
         replica.follow(primary);
-        FeedReader feed = replica.feed(ALL.withDeadKeys());
+        FeedReader feed = replica.feed(null, DEAD_KEYS);
         primary.ask("set later 1");
         assertMirrors(primary, feed);
 
@@ -220,15 +220,16 @@ class FeedReaderTest {
     void aPositionIsGoodOnlyForItsSlots() throws IOException {
         Server source = new Server();
         source.ask("mset a 1 b 2"); // slots 15495 and 3300
-        FeedReader feed = source.feed(ALL.of(SlotSet.range(0, 8000)));
+        FeedReader feed = source.feed(null, "SLOTS", "0-8000");
         source.ask("mset {a}2 1 {b}2 2");
         mirror.catchUp(feed, source.ask("client position"));
         assertThat(target.ask("dbsize")).isEqualTo("2");
         assertThat(target.ask("exists b {b}2")).isEqualTo("2");
 
-        assertThat(source.feed(ALL.of(feed.slots()).from(mirror.position)).copies())
+        assertThat(source.feed(mirror.position, "SLOTS", feed.slots().toString())
+                        .copies())
                 .isFalse();
-        assertThat(source.feed(ALL.from(mirror.position)).copies()).isTrue();
+        assertThat(source.feed(mirror.position).copies()).isTrue();
     }
 
     @Test
@@ -236,7 +237,7 @@ class FeedReaderTest {
         Server source = new Server();
         fill(source);
         source.ask("invalidate tag t0"); // after this sweep, the next one would wait for a minute
-        FeedReader feed = source.feed(ALL.withDeadKeys());
+        FeedReader feed = source.feed(null, DEAD_KEYS);
         assertMirrors(source, feed);
 
         source.ask("invalidate tag t1 t2");
@@ -248,7 +249,7 @@ class FeedReaderTest {
         source.ask("invalidate tag t");
         source.ask("set k5 new tags 1 t");
         source.ask("client pause 100000 write");
-        assertMirrors(source, source.feed(ALL.withDeadKeys().from(mirror.position)));
+        assertMirrors(source, source.feed(mirror.position, DEAD_KEYS));
         assertThat(target.ask("dbsize")).isEqualTo("1");
         assertThat(mirror.copies).isOne();
     }
@@ -258,7 +259,7 @@ class FeedReaderTest {
         Server source = new Server();
         fill(source);
         source.fill(100, "set ballast# " + "b".repeat(200_000)); // more than the connection holds
-        FeedReader feed = source.feed(ALL.withDeadKeys());
+        FeedReader feed = source.feed(null, DEAD_KEYS);
         mirror.readUntil(feed, () -> mirror.entries > 100);
 
         source.ask("invalidate tag t");
@@ -276,11 +277,11 @@ class FeedReaderTest {
     void anInvalidationThatLeftNoTraceNeedsACopy() throws IOException {
         Server source = new Server();
         fill(source);
-        assertMirrors(source, source.feed(ALL));
+        assertMirrors(source, source.feed(null));
         source.ask("set untagged 1");
         source.ask("invalidate tag t");
 
-        assertMirrors(source, source.feed(ALL.withDeadKeys().from(mirror.position)));
+        assertMirrors(source, source.feed(mirror.position, DEAD_KEYS));
 
         assertThat(mirror.copies).isEqualTo(2);
     }
@@ -291,7 +292,7 @@ class FeedReaderTest {
         String library = "#!lua name=lib\nredis.register_function('f', function() return 1 end)";
         source.client.call("function", "load", library);
         source.ask("acl setuser ann on");
-        FeedReader feed = source.feed(ALL);
+        FeedReader feed = source.feed(null);
         mirror.readUntil(feed, () -> mirror.isCopied);
         assertThat(mirror.notes).hasSize(3).startsWith("1 function " + library);
         assertThat(mirror.notes.get(1)).startsWith("1 user ann on ");
@@ -310,12 +311,12 @@ class FeedReaderTest {
         Server source = new Server();
         source.ask("acl setuser tool on >secret +torc|feed ~some*");
         NodeClient client = source.connect(new NodeAccess("secret", null, "tool"));
-        assertThatThrownBy(() -> FeedReader.open(client, ALL))
+        assertThatThrownBy(() -> FeedReader.open(client, null))
                 .isInstanceOf(NoFeedException.class)
                 .hasMessageContaining("NOPERM a feed shows all keys");
 
         source.ask("acl setuser tool %R~*");
-        FeedReader feed = FeedReader.open(client, ALL);
+        FeedReader feed = FeedReader.open(client, null);
         mirror.readUntil(feed, () -> mirror.isCopied);
         assertThat(feed.hasUsers()).isFalse();
         assertThat(mirror.notes).isEmpty();
@@ -330,7 +331,7 @@ class FeedReaderTest {
     void aCopyThatWaitsForItsRateIsNotSilent() throws IOException {
         Server source = new Server();
         source.ask("setrange long 1000000 end"); // at this rate, its first piece takes days
-        FeedReader feed = source.feed(ALL.atMost(1));
+        FeedReader feed = source.feed(null, "MAXRATE", "1");
 
         for (int message = 0; message < 5; message++) {
             feed.next(mirror);
@@ -342,7 +343,7 @@ class FeedReaderTest {
     @Test
     void badRequestsAndTooManyFeedsAreRefused() throws IOException {
         Server source = new Server();
-        assertThatThrownBy(() -> source.feed(ALL.from("yesterday")))
+        assertThatThrownBy(() -> source.feed("yesterday"))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("ERR position (expected:");
         assertThatThrownBy(() -> source.ask("torc feed maxrate -1")).hasMessageContaining("MAXRATE (expected:");
@@ -351,25 +352,25 @@ class FeedReaderTest {
         String[] start = source.ask("client position").split("-", -1);
         source.ask("set key value");
         String inAFrame = start[0] + "-" + (Long.parseLong(start[1]) + 8) + "-" + start[2];
-        FeedReader first = source.feed(ALL.from(inAFrame));
+        FeedReader first = source.feed(inAFrame);
         assertThat(first.copies()).isTrue();
 
         for (int i = 1; i < 16; i++) {
-            source.feed(ALL);
+            source.feed(null);
         }
-        assertThatThrownBy(() -> source.feed(ALL)).hasMessageContaining("TRYAGAIN too many feeds");
+        assertThatThrownBy(() -> source.feed(null)).hasMessageContaining("TRYAGAIN too many feeds");
 
         first.close();
         await().atMost(Duration.ofSeconds(60))
                 .ignoreExceptionsInstanceOf(RefusedException.class)
-                .until(() -> source.feed(ALL).copies());
+                .until(() -> source.feed(null).copies());
     }
 
     @Test
     void redisHasNoFeed() throws Exception {
         try (RedisServer redis = RedisServer.start(directory);
                 NodeClient client = LocalServers.ACCESS.connect(LocalServers.ACCESS.node("127.0.0.1", redis.port()))) {
-            assertThatThrownBy(() -> FeedReader.open(client, ALL)).isInstanceOf(NoFeedException.class);
+            assertThatThrownBy(() -> FeedReader.open(client, null)).isInstanceOf(NoFeedException.class);
             assertThat(client.call("PING").text()).isEqualTo("PONG");
         }
     }

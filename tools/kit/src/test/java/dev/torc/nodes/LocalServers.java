@@ -40,8 +40,7 @@ public final class LocalServers implements AutoCloseable {
 
     /** Returns a cluster whose slots are where the test says, each time it is asked. */
     public static Cluster cluster(IntFunction<Node> primary) {
-        return new Cluster(
-                ServerAddress.parse(NodeAccess.address(primary.apply(0))), ACCESS, (_, _) -> SlotMap.of(primary));
+        return new Cluster(ServerAddress.parse(primary.apply(0).address()), ACCESS, (_, _) -> SlotMap.of(primary));
     }
 
     /** The answer as text. */

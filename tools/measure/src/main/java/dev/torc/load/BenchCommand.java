@@ -8,11 +8,10 @@ import dev.torc.load.wire.Endpoint;
 import dev.torc.load.wire.EndpointOptions;
 import dev.torc.load.wire.Protocol;
 import dev.torc.terminal.Interruption;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
             "Exit code: 0 after a complete run, also if replies were errors (they are counted and shown);",
             "1 if the server cannot be reached, drops a connection or stops answering; 2 for a wrong option."
         })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends TerminalCommand {
     private static final int MAX_CONNECTIONS = 100_000;
     private static final int MAX_THREADS = 256;
     private static final int MAX_PIPELINE = 1_000_000;
@@ -150,29 +149,19 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON object instead of the table")
     private boolean json;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() throws IOException {
         LoadPlan plan;
         try {
             plan = plan();
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            terminal.fail(e);
-            return 1;
         }
         try (LoadRun run = new LoadRun(plan, terminal.progress());
                 Interruption _ = new Interruption(run::stop)) {
             LoadReport report = new LoadReport(plan, run.run());
-            terminal.out().println(json ? report.json() : report.text());
-            terminal.out().flush();
+            terminal.println(json ? report.json() : report.text());
             return 0;
-        } catch (IOException e) {
-            terminal.fail(e);
-            return 1;
         }
     }
 

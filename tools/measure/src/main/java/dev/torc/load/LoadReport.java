@@ -4,33 +4,19 @@ import com.google.errorprone.annotations.FormatMethod;
 import dev.torc.load.report.Latency;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TextTable;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Locale;
 
 /** Formats a run's result for people and as JSON. */
-final class LoadReport {
-    private final LoadPlan plan;
-    private final LoadResult result;
-
-    LoadReport(LoadPlan plan, LoadResult result) {
-        this.plan = plan;
-        this.result = result;
-    }
+record LoadReport(LoadPlan plan, LoadResult result) {
 
     String text() {
         StringBuilder out = new StringBuilder();
         line(out, "%s: %s", plan.endpoint().name(), shape());
-        List<String> heads = new ArrayList<>(List.of("request", "count", "per second", "nulls", "errors"));
-        Collections.addAll(heads, Latency.heads());
-        TextTable table = TextTable.ofNumbers(heads.toArray(new String[0]));
+        TextTable table = Latency.table("request", "count", "per second", "nulls", "errors");
         Tally tally = result.tally();
-        for (int i = 0; i < tally.names().size(); i++) {
-            table.row(row(tally.names().get(i), tally.latency(i), tally.nulls(i), tally.errors(i)));
-        }
-        if (tally.names().size() > 1) {
-            table.row(row("total", tally.totalLatency(), tally.totalNulls(), tally.totalErrors()));
+        tally.rows().forEach(row -> table.row(cells(row)));
+        if (tally.rows().size() > 1) {
+            table.row(cells(tally.total()));
         }
         out.append('\n').append(table).append('\n');
         line(
@@ -71,15 +57,13 @@ final class LoadReport {
                 plan.seed());
     }
 
-    private String[] row(String name, Latency latency, long nulls, long errors) {
-        List<String> cells = new ArrayList<>(List.of(
-                name,
-                String.format(Locale.ROOT, "%,d", latency.count()),
-                String.format(Locale.ROOT, "%,.0f", result.perSecond(latency.count())),
-                String.format(Locale.ROOT, "%,d", nulls),
-                String.format(Locale.ROOT, "%,d", errors)));
-        Collections.addAll(cells, latency.cells());
-        return cells.toArray(new String[0]);
+    private String[] cells(Tally.Row row) {
+        return row.latency.cells(
+                row.name,
+                String.format(Locale.ROOT, "%,d", row.latency.count()),
+                String.format(Locale.ROOT, "%,.0f", result.perSecond(row.latency.count())),
+                String.format(Locale.ROOT, "%,d", row.nulls),
+                String.format(Locale.ROOT, "%,d", row.errors));
     }
 
     @FormatMethod
@@ -90,9 +74,7 @@ final class LoadReport {
     Json json() {
         Tally tally = result.tally();
         Json commands = new Json();
-        for (int i = 0; i < tally.names().size(); i++) {
-            commands.put(tally.names().get(i), row(tally.latency(i), tally.nulls(i), tally.errors(i)));
-        }
+        tally.rows().forEach(row -> commands.put(row.name, json(row)));
         return new Json()
                 .put("endpoint", plan.endpoint().name())
                 .put("connections", plan.connections())
@@ -104,17 +86,17 @@ final class LoadReport {
                 .put("elapsed_s", result.elapsedNanos() / 1e9)
                 .put("client_cpu_s", result.clientCpuNanos() / 1e9)
                 .put("unsent", result.unsent())
-                .put("total", row(tally.totalLatency(), tally.totalNulls(), tally.totalErrors()))
+                .put("total", json(tally.total()))
                 .put("requests", commands)
-                .put("errors", tally.errorTexts().json());
+                .put("errors", tally.errorTexts().counts());
     }
 
-    private Json row(Latency latency, long nulls, long errors) {
+    private Json json(Tally.Row row) {
         return new Json()
-                .put("count", latency.count())
-                .put("per_second", result.perSecond(latency.count()))
-                .put("nulls", nulls)
-                .put("errors", errors)
-                .put("latency", latency.json());
+                .put("count", row.latency.count())
+                .put("per_second", result.perSecond(row.latency.count()))
+                .put("nulls", row.nulls)
+                .put("errors", row.errors)
+                .put("latency", row.latency.json());
     }
 }

@@ -4,30 +4,41 @@ import dev.torc.load.report.ErrorTexts;
 import dev.torc.load.report.Latency;
 import dev.torc.load.wire.ReplyKind;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Counts and latencies of each request of a mix. One thread fills a tally; then all are added up. */
 final class Tally {
-    private final List<String> names;
-    private final Latency[] latencies;
-    private final long[] nulls;
-    private final long[] errors;
+    /** The replies to one request of the mix, or to all. */
+    static final class Row {
+        final String name;
+        final Latency latency = new Latency();
+        long nulls;
+        long errors;
+
+        private Row(String name) {
+            this.name = name;
+        }
+
+        private void add(Row other) {
+            latency.add(other.latency);
+            nulls += other.nulls;
+            errors += other.errors;
+        }
+    }
+
+    private final List<Row> rows;
     private final ErrorTexts errorTexts = new ErrorTexts();
 
     Tally(List<String> names) {
-        this.names = names;
-        latencies =
-                IntStream.range(0, names.size()).mapToObj(i -> new Latency()).toArray(Latency[]::new);
-        nulls = new long[names.size()];
-        errors = new long[names.size()];
+        rows = names.stream().map(Row::new).toList();
     }
 
     void reply(int request, ReplyKind kind, long latencyNanos) {
-        latencies[request].record(latencyNanos);
+        Row row = rows.get(request);
+        row.latency.record(latencyNanos);
         if (kind == ReplyKind.NULL) {
-            nulls[request]++;
+            row.nulls++;
         } else if (kind == ReplyKind.ERROR) {
-            errors[request]++;
+            row.errors++;
         }
     }
 
@@ -36,45 +47,21 @@ final class Tally {
     }
 
     void add(Tally other) {
-        for (int i = 0; i < latencies.length; i++) {
-            latencies[i].add(other.latencies[i]);
-            nulls[i] += other.nulls[i];
-            errors[i] += other.errors[i];
+        for (int i = 0; i < rows.size(); i++) {
+            rows.get(i).add(other.rows.get(i));
         }
         errorTexts.add(other.errorTexts);
     }
 
-    List<String> names() {
-        return names;
+    List<Row> rows() {
+        return rows;
     }
 
-    Latency latency(int request) {
-        return latencies[request];
-    }
-
-    /** Returns the latencies of all requests together. */
-    Latency totalLatency() {
-        Latency total = new Latency();
-        for (Latency latency : latencies) {
-            total.add(latency);
-        }
+    /** Returns the replies to all requests together. */
+    Row total() {
+        Row total = new Row("total");
+        rows.forEach(total::add);
         return total;
-    }
-
-    long nulls(int request) {
-        return nulls[request];
-    }
-
-    long errors(int request) {
-        return errors[request];
-    }
-
-    long totalNulls() {
-        return IntStream.range(0, names.size()).mapToLong(this::nulls).sum();
-    }
-
-    long totalErrors() {
-        return IntStream.range(0, names.size()).mapToLong(this::errors).sum();
     }
 
     ErrorTexts errorTexts() {

@@ -42,12 +42,10 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
      * @param primaries on each machine; 0 for the least number with which the cluster survives the loss of a machine
      */
     static ClusterPlan of(Demand demand, Machine machine, Costs costs, int primaries) {
-        Needs needs = Needs.of(demand, costs, machine.ssd());
+        ClusterPlan one = of(demand, machine, costs, primaries, 1);
         int most = 1 + demand.replicas(); // copies of a key must be on different machines
-        int each = primaries;
         for (Resource resource : Resource.of(machine)) {
-            most = (int)
-                    Math.clamp(Math.ceil(machines(resource, needs, machine, costs, demand, each)), most, MACHINES_MAX);
+            most = (int) Math.clamp(Math.ceil(one.machinesFor(resource)), most, MACHINES_MAX);
         }
         return of(demand, machine, costs, primaries, most);
     }
@@ -74,15 +72,10 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
         return Math.clamp(Math.max(forLoss, forMemory), 1, 16);
     }
 
-    private static double machines(
-            Resource resource, Needs needs, Machine machine, Costs costs, Demand demand, int primaries) {
-        int nodes = (primaries > 0 ? primaries : fewest(demand, machine)) * (1 + demand.replicas());
+    /** Returns the machines that a resource requires, not rounded. */
+    double machinesFor(Resource resource) {
         return switch (resource) {
-            case MEMORY -> {
-                double usable = machine.memoryBytes() * Machine.MEMORY_USED
-                        - nodes * machine.ssd().processBytes(costs);
-                yield usable <= 0 ? MACHINES_MAX : needs.memoryBytes() / usable;
-            }
+            case MEMORY -> usableBytes() <= 0 ? MACHINES_MAX : needs.memoryBytes() / usableBytes();
             case PROCESSOR -> needs.cores() / (machine.cores() * (1 - machine.headroom()));
             case NETWORK -> needs.bitsPerSecond() / (machine.bitsPerSecond() * (1 - machine.headroom()));
             case SSD_SPACE -> machine.ssd().neededBytes(demand) / machine.ssd().bytes();
@@ -90,11 +83,6 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
                 machine.ssd().neededReadsPerSecond(demand)
                         / (machine.ssd().readsPerSecond() * (1 - machine.headroom()));
         };
-    }
-
-    /** Returns the machines that a resource requires, not rounded. */
-    double machinesFor(Resource resource) {
-        return machines(resource, needs, machine, costs, demand, primaries);
     }
 
     /** Returns the resource that runs out first. */
@@ -119,9 +107,12 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
 
     /** Returns the memory for each node's data in bytes. */
     double maxMemory() {
-        return (machine.memoryBytes() * Machine.MEMORY_USED
-                        - nodesEach() * machine.ssd().processBytes(costs))
-                / nodesEach();
+        return usableBytes() / nodesEach();
+    }
+
+    private double usableBytes() {
+        return machine.memoryBytes() * Machine.MEMORY_USED
+                - nodesEach() * machine.ssd().processBytes(costs);
     }
 
     /** Returns the part of a machine's SSD that each node has, in bytes. */

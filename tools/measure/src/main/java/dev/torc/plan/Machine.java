@@ -12,9 +12,4 @@ record Machine(double cores, double memoryBytes, double bitsPerSecond, double he
      * replicas.
      */
     static final double MEMORY_USED = 0.8;
-
-    /** Creates a machine without an SSD. */
-    Machine(double cores, double memoryBytes, double bitsPerSecond, double headroom) {
-        this(cores, memoryBytes, bitsPerSecond, headroom, Tiering.NONE);
-    }
 }

@@ -3,16 +3,12 @@ package dev.torc.plan;
 import dev.torc.plan.ClusterPlan.Resource;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
 import java.io.PrintWriter;
-import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code torc plan}: computes how large a cluster has to be. */
@@ -30,7 +26,7 @@ import picocli.CommandLine.Option;
             "The costs of an operation were measured on one kind of machine with nothing but GET and SET. Yours may be",
             "twice as fast or half as fast: bench/capacity in Torc's sources measures them there."
         })
-public final class PlanCommand implements Callable<Integer> {
+public final class PlanCommand extends TerminalCommand {
     @Option(
             names = "--reads",
             paramLabel = "N",
@@ -145,11 +141,8 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--json", description = "for programs")
     private boolean json;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() {
         check("--reads plus --writes", reads + writes, 1, 1e12);
         check("--key-size", keyBytes, 1, 512 << 20);
         check("--value-size", valueBytes, 0, 512 << 20);
@@ -176,7 +169,7 @@ public final class PlanCommand implements Callable<Integer> {
         } else {
             print(plan, terminal.out());
         }
-        terminal.out().flush();
+
         return ExitCode.OK;
     }
 
@@ -275,28 +268,25 @@ public final class PlanCommand implements Callable<Integer> {
         return Quantity.written(number, 1_000, "bit");
     }
 
-    private static Map<String, Object> data(ClusterPlan plan) {
-        Map<String, Object> data = new LinkedHashMap<>();
-        data.put("machines", plan.machines());
-        data.put("shards", plan.shards());
-        data.put("primariesOnEachMachine", plan.primaries());
-        data.put("nodesOnEachMachine", plan.nodesEach());
-        data.put("maxmemoryBytes", Math.round(Math.max(0, plan.maxMemory())));
-        data.put("ssdSizeBytes", Math.round(plan.ssdSize()));
-        data.put("limit", plan.limit().name());
-        data.put("memoryBytes", Math.round(plan.needs().memoryBytes()));
-        data.put("busyCores", plan.needs().cores());
-        data.put("networkBitsPerSecond", Math.round(plan.needs().bitsPerSecond()));
-        Map<String, Object> each = new LinkedHashMap<>();
-        for (Resource resource : Resource.of(plan.machine())) {
-            each.put(resource.name(), plan.machinesFor(resource));
-        }
-        data.put("machinesFor", each);
+    private static Json data(ClusterPlan plan) {
+        Json each = new Json();
+        Resource.of(plan.machine()).forEach(resource -> each.put(resource.name(), plan.machinesFor(resource)));
         Demand most = plan.demand().times(plan.reserve());
-        data.put("readsPerSecondMost", Math.round(most.reads()));
-        data.put("writesPerSecondMost", Math.round(most.writes()));
-        data.put("keysMost", Math.round(most.keys()));
-        data.put("warnings", plan.warnings());
-        return data;
+        return new Json()
+                .put("machines", plan.machines())
+                .put("shards", plan.shards())
+                .put("primariesOnEachMachine", plan.primaries())
+                .put("nodesOnEachMachine", plan.nodesEach())
+                .put("maxmemoryBytes", Math.round(Math.max(0, plan.maxMemory())))
+                .put("ssdSizeBytes", Math.round(plan.ssdSize()))
+                .put("limit", plan.limit().name())
+                .put("memoryBytes", Math.round(plan.needs().memoryBytes()))
+                .put("busyCores", plan.needs().cores())
+                .put("networkBitsPerSecond", Math.round(plan.needs().bitsPerSecond()))
+                .put("machinesFor", each)
+                .put("readsPerSecondMost", Math.round(most.reads()))
+                .put("writesPerSecondMost", Math.round(most.writes()))
+                .put("keysMost", Math.round(most.keys()))
+                .put("warnings", plan.warnings());
     }
 }

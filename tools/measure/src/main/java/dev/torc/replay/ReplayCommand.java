@@ -1,5 +1,7 @@
 package dev.torc.replay;
 
+import static dev.torc.replay.WorkloadOptions.check;
+
 import dev.torc.load.wire.Endpoint;
 import dev.torc.load.wire.EndpointOptions;
 import dev.torc.replay.prediction.Prediction;
@@ -8,10 +10,9 @@ import dev.torc.replay.workload.TraceRequest;
 import dev.torc.replay.workload.Workload;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Terminal;
+import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Option;
             "Exit code: 0 after a complete replay, also if replies were errors (they are counted and shown);",
             "1 if the trace is malformed or the server cannot be reached or stops answering; 2 for a wrong option."
         })
-public final class ReplayCommand implements Callable<Integer> {
+public final class ReplayCommand extends TerminalCommand {
     private static final int MAX_CONNECTIONS = 10_000;
     private static final int MAX_BATCH = 100_000;
     private static final long GENERATED_REQUESTS = 1_000_000;
@@ -97,11 +98,8 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON object instead of the tables")
     private boolean json;
 
-    @Mixin
-    private Terminal terminal = new Terminal();
-
     @Override
-    public Integer call() {
+    protected int work() throws IOException {
         try {
             ReplayPlan plan = plan();
             try (Workload workload = source.open()) {
@@ -109,9 +107,6 @@ public final class ReplayCommand implements Callable<Integer> {
             }
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            terminal.fail(e);
-            return 1;
         }
     }
 
@@ -125,8 +120,7 @@ public final class ReplayCommand implements Callable<Integer> {
                 Interruption _ = new Interruption(replay::stop)) {
             ReplayResult result = replay.run();
             ReplayReport report = new ReplayReport(plan, workload.name(), result, before, ServerFigures.ask(endpoint));
-            terminal.out().println(json ? report.json() : report.text());
-            terminal.out().flush();
+            terminal.println(json ? report.json() : report.text());
         }
         return 0;
     }
@@ -152,8 +146,7 @@ public final class ReplayCommand implements Callable<Integer> {
             } finally {
                 progress.end();
             }
-            terminal.out().println(json ? prediction.json(workload.name()) : prediction.text(workload.name()));
-            terminal.out().flush();
+            terminal.println(json ? prediction.json(workload.name()) : prediction.text(workload.name()));
         }
         return 0;
     }
@@ -167,12 +160,5 @@ public final class ReplayCommand implements Callable<Integer> {
         check("size-scale", sizeScale, 0, 1e6);
         return new ReplayPlan(
                 target.endpoint(), connections, batch, rate, requests, source.traits(), sizeScale, keyPrefix, flush);
-    }
-
-    private static void check(String name, double value, double least, double most) {
-        if (!(value >= least && value <= most)) {
-            throw new IllegalArgumentException(
-                    "--" + name + " " + value + " (expected: " + least + " to " + most + ")");
-        }
     }
 }

@@ -3,9 +3,6 @@ package dev.torc.replay;
 import dev.torc.load.report.Latency;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TextTable;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Locale;
 
 /**
@@ -26,22 +23,14 @@ record ReplayReport(ReplayPlan plan, String workload, ReplayResult result, Serve
         counts.row("keys now", count(after.keys()), "");
         counts.row("used memory", count(after.usedBytes()), after.maxBytes() == 0 ? "no limit" : limit());
 
-        List<String> heads = new ArrayList<>(List.of("request", "count"));
-        Collections.addAll(heads, Latency.heads());
-        TextTable latencies = TextTable.ofNumbers(heads.toArray(new String[0]));
+        TextTable latencies = Latency.table("request", "count");
         latencies.row(row("get", result.getLatency()));
         latencies.row(row("set", result.setLatency()));
         if (result.deleteLatency().count() > 0) {
             latencies.row(row("del", result.deleteLatency()));
         }
 
-        StringBuilder out = new StringBuilder();
-        out.append(head())
-                .append("\n\n")
-                .append(counts)
-                .append('\n')
-                .append(latencies)
-                .append('\n');
+        StringBuilder out = new StringBuilder(head() + "\n\n" + counts + "\n" + latencies + "\n");
         out.append(String.format(
                 Locale.ROOT, "%.2f s, %,.0f operations/s%n", result.elapsedSeconds(), result.operationsPerSecond()));
         if (before.keys() > 0 && !plan.flush()) {
@@ -75,9 +64,7 @@ record ReplayReport(ReplayPlan plan, String workload, ReplayResult result, Serve
     }
 
     private static String[] row(String name, Latency latency) {
-        List<String> cells = new ArrayList<>(List.of(name, count(latency.count())));
-        Collections.addAll(cells, latency.cells());
-        return cells.toArray(new String[0]);
+        return latency.cells(name, count(latency.count()));
     }
 
     private static String count(long n) {
@@ -111,6 +98,6 @@ record ReplayReport(ReplayPlan plan, String workload, ReplayResult result, Serve
                 .put("get", result.getLatency().json())
                 .put("set", result.setLatency().json())
                 .put("del", result.deleteLatency().json())
-                .put("errors", result.errors().json());
+                .put("errors", result.errors().counts());
     }
 }

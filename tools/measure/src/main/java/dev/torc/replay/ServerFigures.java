@@ -8,15 +8,13 @@ import dev.torc.protocol.client.InfoReply;
 import java.io.IOException;
 import java.util.Map;
 
-/** A server's own figures, from INFO or memcached's statistics. Missing figures are 0 or empty. */
-final class ServerFigures {
-    private final boolean memcached;
-    private final InfoReply figures;
-
-    private ServerFigures(boolean memcached, InfoReply figures) {
-        this.memcached = memcached;
-        this.figures = figures;
-    }
+/**
+ * A server's own figures, from INFO or memcached's statistics. Missing figures are 0 or empty.
+ *
+ * @param usedBytes the size of the data, as the server counts it
+ * @param maxBytes the memory limit, or 0 for none
+ */
+record ServerFigures(long keys, long evicted, long usedBytes, long maxBytes, String policy) {
 
     /** Reads the figures on a new connection. If the server refuses, all figures are 0. */
     static ServerFigures ask(Endpoint endpoint) throws IOException {
@@ -32,7 +30,12 @@ final class ServerFigures {
         } catch (ErrorReplyException e) {
             // What the server has not told is 0.
         }
-        return new ServerFigures(memcached, figures);
+        return new ServerFigures(
+                figures.number(memcached ? "curr_items" : "keys"),
+                figures.number(memcached ? "evictions" : "evicted_keys"),
+                figures.number(memcached ? "bytes" : "used_memory"),
+                figures.number(memcached ? "limit_maxbytes" : "maxmemory"),
+                figures.text("maxmemory_policy"));
     }
 
     /** Deletes all of the server's data, or only the database that its address names. */
@@ -44,27 +47,5 @@ final class ServerFigures {
                 conversation.ask(endpoint.database() == null ? "FLUSHALL" : "FLUSHDB");
             }
         }
-    }
-
-    long keys() {
-        return figures.number(memcached ? "curr_items" : "keys");
-    }
-
-    long evicted() {
-        return figures.number(memcached ? "evictions" : "evicted_keys");
-    }
-
-    /** Returns the size of the data in bytes, as the server counts it. */
-    long usedBytes() {
-        return figures.number(memcached ? "bytes" : "used_memory");
-    }
-
-    /** Returns the memory limit in bytes, or 0 for none. */
-    long maxBytes() {
-        return figures.number(memcached ? "limit_maxbytes" : "maxmemory");
-    }
-
-    String policy() {
-        return figures.text("maxmemory_policy");
     }
 }

@@ -136,7 +136,8 @@ final class WorkloadOptions {
         return new GeneratedWorkload(KeyDistribution.parse(distribution), keys, driftPercent, scanPercent, seed);
     }
 
-    private static void check(String name, double value, double least, double most) {
+    /** @throws IllegalArgumentException if an option's value is out of its range */
+    static void check(String name, double value, double least, double most) {
         if (!(value >= least && value <= most)) {
             throw new IllegalArgumentException(
                     "--" + name + " " + value + " (expected: " + least + " to " + most + ")");

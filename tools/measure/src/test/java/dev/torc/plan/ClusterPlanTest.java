@@ -15,7 +15,7 @@ class ClusterPlanTest {
     /** Ten µs a packet and one a request; nothing else costs. */
     private static final Costs COSTS = new Costs(10, 1, 1, 0, 1, 1, 1, 0, 0);
 
-    private static final Machine MACHINE = new Machine(10, 100 * GB, 10e9, 0.5);
+    private static final Machine MACHINE = new Machine(10, 100 * GB, 10e9, 0.5, Tiering.NONE);
 
     private static Demand demand(double reads, double writes, double keys, int replicas) {
         return new Demand(reads, writes, keys, 24, 1_000, replicas, 1);
@@ -60,7 +60,7 @@ class ClusterPlanTest {
                 .singleElement()
                 .asString()
                 .contains("cannot keep 3 copies of each key apart");
-        Machine busy = new Machine(10, 100 * GB, 10e9, 0.1);
+        Machine busy = new Machine(10, 100 * GB, 10e9, 0.1, Tiering.NONE);
         assertThat(ClusterPlan.of(demand(10_000_000, 0, 1_000, 1), busy, COSTS, 1)
                         .warnings())
                 .singleElement()

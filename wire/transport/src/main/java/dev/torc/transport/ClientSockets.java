@@ -1,6 +1,8 @@
 package dev.torc.transport;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import javax.net.ssl.SSLSocket;
@@ -15,7 +17,7 @@ public final class ClientSockets {
      * Connects, with TLS if a factory is given. Small packets are sent at once.
      *
      * @param silenceMillis time after which a read gives up with a {@link java.net.SocketTimeoutException}; 0 for never
-     * @throws java.net.ConnectException if the address refuses the connection
+     * @throws ConnectException if the address refuses the connection
      */
     public static Socket connect(
             String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis)
@@ -35,5 +37,19 @@ public final class ClientSockets {
             plain.close();
             throw e;
         }
+    }
+
+    /** Returns whether the other side closed the connection, and not this machine after a time-out. */
+    public static boolean isClosedByPeer(Exception e) {
+        String message = String.valueOf(e.getMessage());
+        return e instanceof EOFException
+                || e.getCause() instanceof EOFException
+                || message.startsWith("Connection reset")
+                || message.startsWith("Broken pipe");
+    }
+
+    /** Returns whether the address refused the connection. An unreachable network causes the same exception. */
+    public static boolean isRefusal(ConnectException e) {
+        return String.valueOf(e.getMessage()).startsWith("Connection refused");
     }
 }

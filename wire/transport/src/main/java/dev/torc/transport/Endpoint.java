@@ -34,9 +34,6 @@ public sealed interface Endpoint {
      * @param group of the socket's file, "" to leave it to the system
      */
     record Unix(Path path, int permissions, String group, int backlog, boolean tls) implements Endpoint {
-        public Unix(Path path, int permissions, int backlog) {
-            this(path, permissions, "", backlog, false);
-        }
 
         @Override
         public String toString() {

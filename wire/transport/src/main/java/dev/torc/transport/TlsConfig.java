@@ -20,10 +20,6 @@ import org.jspecify.annotations.Nullable;
  *     ({@code tls-protocols})
  * @param ciphers for TLS 1.2, in OpenSSL's notation; null for the default ({@code tls-ciphers})
  * @param cipherSuites for TLS 1.3, separated by colons; null for the default ({@code tls-ciphersuites})
- * @param preferServerCiphers whether the server's order decides ({@code tls-prefer-server-ciphers})
- * @param sessionCacheSize how many sessions are kept for resumption, 0 for none ({@code tls-session-caching},
- *     {@code tls-session-cache-size})
- * @param sessionTimeoutSeconds how long a session is kept ({@code tls-session-cache-timeout})
  */
 public record TlsConfig(
         Path certificate,
@@ -35,10 +31,7 @@ public record TlsConfig(
         @Nullable Path dhParameters,
         List<String> protocols,
         @Nullable String ciphers,
-        @Nullable String cipherSuites,
-        boolean preferServerCiphers,
-        int sessionCacheSize,
-        int sessionTimeoutSeconds) {
+        @Nullable String cipherSuites) {
     /** Whether clients must show a certificate, the values of {@code tls-auth-clients}. */
     public enum ClientCertificates {
         /** Clients are not asked for a certificate. */
@@ -55,20 +48,7 @@ public record TlsConfig(
 
     /** Returns Redis's defaults with a certificate and a key, except that clients are not asked for certificates. */
     public static TlsConfig of(Path certificate, Path key) {
-        return new TlsConfig(
-                certificate,
-                key,
-                null,
-                null,
-                null,
-                ClientCertificates.NO,
-                null,
-                List.of(),
-                null,
-                null,
-                false,
-                20_480,
-                300);
+        return new TlsConfig(certificate, key, null, null, null, ClientCertificates.NO, null, List.of(), null, null);
     }
 
     /**
@@ -98,9 +78,6 @@ public record TlsConfig(
                 dhParameters,
                 protocols,
                 ciphers,
-                cipherSuites,
-                preferServerCiphers,
-                sessionCacheSize,
-                sessionTimeoutSeconds);
+                cipherSuites);
     }
 }

@@ -20,8 +20,6 @@ public record TransportConfig(
         boolean coalescing,
         HandlerFactory handlers,
         Function<EventLoop, LoopTask> tasks) {
-    /** Longest sleep of a loop, unless its task needs an earlier turn. */
-    public static final long IDLE_NS = 100_000_000L;
 
     /**
      * Stack size of a loop's thread, enough for scripts to nest calls as deep as in Redis. Only the used part of a
@@ -33,13 +31,5 @@ public record TransportConfig(
         if (loops < 1) {
             throw new IllegalArgumentException("loops, " + loops + " (expected: at least 1)");
         }
-    }
-
-    /**
-     * Creates settings for loops numbered from 0 and named {@code torc-loop-N}. They may coalesce requests and have no
-     * housekeeping.
-     */
-    public TransportConfig(int loops, HandlerFactory handlers) {
-        this(loops, 0, "torc-loop", true, handlers, loop -> nowNs -> IDLE_NS);
     }
 }

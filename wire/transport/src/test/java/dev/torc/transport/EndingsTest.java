@@ -239,7 +239,7 @@ class EndingsTest {
 
     @Test
     void whatNeverRanIsDrainedAtOnce() throws Exception {
-        try (Transport transport = kind.open(new TransportConfig(1, _ -> null))) {
+        try (Transport transport = kind.open(TransportKind.config(1, _ -> null))) {
             assertThat(transport.drain(1_000)).isTrue();
         }
     }

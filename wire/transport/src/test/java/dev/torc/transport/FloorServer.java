@@ -43,9 +43,9 @@ final class FloorServer {
             int loop = connection.loop().index();
             return new FixedReply(buffers[loop], replies[loop], requestBytes, reply.length);
         };
-        Transport transport = TransportKind.valueOf(kind).open(new TransportConfig(loops, handlers));
+        Transport transport = TransportKind.valueOf(kind).open(TransportKind.config(loops, handlers));
         transport.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), port, 511, 300, false));
-        transport.listen(new Endpoint.Unix(Path.of("/tmp/floor-" + port + ".sock"), 0, 511));
+        transport.listen(new Endpoint.Unix(Path.of("/tmp/floor-" + port + ".sock"), 0, "", 511, false));
         transport.start();
         System.out.printf("%s ready after %.1f ms%n", transport.name(), (System.nanoTime() - start) / 1e6);
     }

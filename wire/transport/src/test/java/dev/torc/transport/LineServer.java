@@ -94,7 +94,7 @@ final class LineServer implements AutoCloseable {
     }
 
     Listener listen(Path path) throws IOException {
-        Listener listener = transport.listen(new Endpoint.Unix(path, 0, 511));
+        Listener listener = transport.listen(new Endpoint.Unix(path, 0, "", 511, false));
         listeners.add(listener);
         return listener;
     }

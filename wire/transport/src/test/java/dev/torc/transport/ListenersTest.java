@@ -126,7 +126,7 @@ class ListenersTest {
         Path path = folder.resolve("torc.sock");
         Files.writeString(path, "left over");
         try (LineServer server = new LineServer(kind, 1)) {
-            Listener listener = server.transport().listen(new Endpoint.Unix(path, 0700, 5));
+            Listener listener = server.transport().listen(new Endpoint.Unix(path, 0700, "", 5, false));
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
                     .isEqualTo("rwx------");
             try (Peer peer = server.connect(listener)) {
@@ -139,7 +139,7 @@ class ListenersTest {
 
     @Test
     void aUnixSocketInUseStaysWithItsServer(@TempDir Path folder) throws IOException {
-        Endpoint endpoint = new Endpoint.Unix(folder.resolve("torc.sock"), 0, 5);
+        Endpoint endpoint = new Endpoint.Unix(folder.resolve("torc.sock"), 0, "", 5, false);
         try (LineServer first = new LineServer(kind, 1)) {
             Listener listener = first.transport().listen(endpoint);
             try (LineServer second = new LineServer(kind, 1)) {
@@ -156,7 +156,7 @@ class ListenersTest {
     @Test
     void aUnixSocketTakesNoFoldersPlace(@TempDir Path folder) throws IOException {
         try (LineServer server = new LineServer(kind, 1)) {
-            assertThatThrownBy(() -> server.transport().listen(new Endpoint.Unix(folder, 0, 5)))
+            assertThatThrownBy(() -> server.transport().listen(new Endpoint.Unix(folder, 0, "", 5, false)))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining(folder.toString());
             assertThat(folder).isDirectory();
@@ -166,7 +166,7 @@ class ListenersTest {
     @Test
     void aUnixSocketsPathMustFit(@TempDir Path folder) throws IOException {
         try (LineServer server = new LineServer(kind, 1)) {
-            Endpoint endpoint = new Endpoint.Unix(folder.resolve("x".repeat(120)), 0, 5);
+            Endpoint endpoint = new Endpoint.Unix(folder.resolve("x".repeat(120)), 0, "", 5, false);
             assertThatThrownBy(() -> server.transport().listen(endpoint))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("x".repeat(120));
@@ -179,7 +179,7 @@ class ListenersTest {
             connection.farewell("later\n".getBytes(StandardCharsets.US_ASCII));
             return null;
         };
-        try (Transport transport = kind.open(new TransportConfig(1, refuse))) {
+        try (Transport transport = kind.open(TransportKind.config(1, refuse))) {
             Listener listener = transport.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, false));
             try (Peer early = Peer.connect(listener)) {
                 transport.start();
@@ -192,7 +192,7 @@ class ListenersTest {
 
     @Test
     void aTransportThatNeverStartedCloses() throws Exception {
-        Transport transport = kind.open(new TransportConfig(2, _ -> null));
+        Transport transport = kind.open(TransportKind.config(2, _ -> null));
         transport.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, false));
         transport.close();
         transport.close();

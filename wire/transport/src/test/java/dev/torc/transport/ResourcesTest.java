@@ -132,7 +132,7 @@ class ResourcesTest {
 
         public static void main(String[] args) throws IOException {
             HandlerFactory handlers = _ -> new OneLine("!");
-            Transport transport = TransportKind.valueOf(args[0]).open(new TransportConfig(1, handlers));
+            Transport transport = TransportKind.valueOf(args[0]).open(TransportKind.config(1, handlers));
             transport.start();
             Listener listener =
                     transport.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 511, 0, false));

@@ -46,7 +46,7 @@ class TlsTest {
     TlsTest() throws IOException {
         certificates = TestCertificates.shared();
         HandlerFactory handlers = connection -> new OneLine(connection.isTls() ? "secret\n" : "plain\n");
-        transport = new NettyTransport(new TransportConfig(1, handlers));
+        transport = new NettyTransport(TransportKind.config(1, handlers));
         transport.tls(certificates.serverSettings());
         listener = transport.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, true));
     }
@@ -64,7 +64,7 @@ class TlsTest {
     @Test
     void refusesConnectionsBeyondWhatTheHeapHolds() throws Exception {
         try (NettyTransport bounded =
-                new NettyTransport(new TransportConfig(1, _ -> new OneLine("secret\n")), NettySockets.best(), 2)) {
+                new NettyTransport(TransportKind.config(1, _ -> new OneLine("secret\n")), NettySockets.best(), 2)) {
             bounded.tls(certificates.serverSettings());
             Listener few = bounded.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, true));
             bounded.start();
@@ -108,10 +108,7 @@ class TlsTest {
                 base.dhParameters(),
                 protocols,
                 ciphers,
-                suites,
-                true,
-                0,
-                1);
+                suites);
     }
 
     private SSLSocket connect(@Nullable String client) throws IOException {
@@ -218,10 +215,7 @@ class TlsTest {
                 null,
                 List.of(),
                 null,
-                null,
-                false,
-                0,
-                0));
+                null));
         ask("client");
         assertThatThrownBy(() -> ask(null)).isInstanceOf(IOException.class);
     }
@@ -312,19 +306,7 @@ class TlsTest {
 
     private static TlsConfig withPassword(Path certificate, Path key, String password) {
         return new TlsConfig(
-                certificate,
-                key,
-                password,
-                null,
-                null,
-                ClientCertificates.NO,
-                null,
-                List.of(),
-                null,
-                null,
-                false,
-                0,
-                0);
+                certificate, key, password, null, null, ClientCertificates.NO, null, List.of(), null, null);
     }
 
     private static byte[] encrypt(byte[] key, String password) throws GeneralSecurityException, IOException {

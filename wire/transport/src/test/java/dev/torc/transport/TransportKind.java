@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The transports that the contract's suite runs on. All of them with {@code -Dtorc.transports=all}; else those that
  * have every part of them: Netty's two kinds of sockets, with TLS and without.
  */
-enum TransportKind {
+public enum TransportKind {
     EPOLL,
     EPOLL_PAUSING,
     NETTY_EPOLL,
@@ -45,5 +45,13 @@ enum TransportKind {
 
     boolean isTls() {
         return this == TLS_EPOLL || this == TLS_NIO;
+    }
+
+    /** Longest sleep of a loop without housekeeping. */
+    public static final long IDLE_NS = 100_000_000L;
+
+    /** Returns settings for loops numbered from 0. They may coalesce requests and have no housekeeping. */
+    public static TransportConfig config(int loops, HandlerFactory handlers) {
+        return new TransportConfig(loops, 0, "torc-loop", true, handlers, _ -> _ -> IDLE_NS);
     }
 }

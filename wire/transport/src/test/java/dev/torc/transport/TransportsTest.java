@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class TransportsTest {
     @Test
     void choosesEpollWhereItRuns() throws IOException {
-        try (Transport transport = Transports.choose(new TransportConfig(1, _ -> null))) {
+        try (Transport transport = Transports.choose(TransportKind.config(1, _ -> null))) {
             assertThat(transport.name()).isEqualTo(EpollTransport.isAvailable() ? "epoll" : "netty");
         }
     }
@@ -54,7 +54,7 @@ class TransportsTest {
                 connection.farewell("served\n".getBytes(StandardCharsets.US_ASCII));
                 return null;
             };
-            try (Transport transport = Transports.choose(new TransportConfig(1, refuse))) {
+            try (Transport transport = Transports.choose(TransportKind.config(1, refuse))) {
                 transport.start();
                 Endpoint any = new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, false);
                 try (Peer peer = Peer.connect(transport.listen(any))) {

@@ -22,7 +22,7 @@ class UnixSocketFileTest {
     @Test
     void isRemovedOnlyByItsOwner() throws IOException {
         Path path = folder.resolve("torc.sock");
-        Endpoint.Unix endpoint = new Endpoint.Unix(path, 0700, 5);
+        Endpoint.Unix endpoint = new Endpoint.Unix(path, 0700, "", 5, false);
         try (ServerSocketChannel _ = listen(path)) {
             UnixSocketFile first = UnixSocketFile.created(endpoint);
             Files.delete(path);

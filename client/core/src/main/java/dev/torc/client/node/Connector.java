@@ -4,12 +4,12 @@ import dev.torc.client.error.UnavailableException;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.ByteArrayCodec;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Keeps a connection to one server. If it breaks, a new one is opened at once, and calls wait for it. If that fails,
@@ -25,7 +25,7 @@ public final class Connector {
 
     private final Context context;
     private final RedisURI uri;
-    private final List<Request> greeting;
+    private final Consumer<Link> greeting;
 
     /** The connection, or the attempt to open it. */
     private CompletableFuture<Link> link = new CompletableFuture<>();
@@ -33,8 +33,8 @@ public final class Connector {
     private int failures;
     private boolean closed;
 
-    /** @param greeting requests that are sent first on each connection */
-    Connector(Context context, RedisURI uri, List<Request> greeting) {
+    /** @param greeting sends the first requests on each connection */
+    Connector(Context context, RedisURI uri, Consumer<Link> greeting) {
         this.context = context;
         this.uri = uri;
         this.greeting = greeting;
@@ -71,8 +71,8 @@ public final class Connector {
             waiting = link.isDone() ? new CompletableFuture<>() : link;
             link = waiting;
         }
-        if (!greeting.isEmpty() && made.isOpen()) {
-            made.send(greeting);
+        if (made.isOpen()) {
+            greeting.accept(made);
         }
         waiting.complete(made);
         made.end.thenRun(this::broken);

@@ -1,6 +1,7 @@
 package dev.torc.client.node;
 
 import dev.torc.client.error.UnavailableException;
+import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisURI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,12 +10,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One server, with a circuit breaker: after some time-outs in a row nobody waits for it any more. The connection is
  * made anew, since it may be what hangs. After about a second one call may try; if it gets a reply, all may go on.
  */
 public final class Node {
+    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
     private static final int TIMEOUTS_MAX = 5;
     private static final long OPEN_NANOS = 1_000_000_000;
 
@@ -27,13 +32,28 @@ public final class Node {
     private final AtomicLong tryAgainNanos = new AtomicLong();
 
     private final AtomicBoolean down = new AtomicBoolean();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private @Nullable Connector replica;
     private volatile long distanceNanos;
 
     Node(Connector.Context context, RedisURI uri) {
         this.context = context;
         this.uri = uri;
-        connector = new Connector(context, uri, List.of());
+        connector = new Connector(context, uri, this::askForConfirmedDeletes);
+    }
+
+    private void askForConfirmedDeletes(Link link) {
+        link.send(List.of(Request.of("CLIENT", "CAPA", "confirmed-deletes")))
+                .get(0)
+                .whenComplete((reply, failure) -> {
+                    if (failure instanceof RedisCommandExecutionException && hasWarned.compareAndSet(false, true)) {
+                        LOG.warn(
+                                "{} refuses CLIENT CAPA, so a failover can undo a delete. Give the user +client|capa, or"
+                                        + " upgrade the server: {}",
+                                this,
+                                failure.getMessage());
+                    }
+                });
     }
 
     String host() {
@@ -62,7 +82,11 @@ public final class Node {
 
     /** One more connection to this server, which the caller closes. */
     public Connector connect(List<Request> greeting) {
-        return new Connector(context, uri, greeting);
+        return new Connector(context, uri, link -> {
+            if (!greeting.isEmpty()) {
+                link.send(greeting);
+            }
+        });
     }
 
     /** Whether a request can go or fail now, without waiting for the connection. */

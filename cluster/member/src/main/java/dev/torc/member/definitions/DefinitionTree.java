@@ -24,8 +24,6 @@ import java.util.function.LongSupplier;
 final class DefinitionTree {
     /** A change that may have been made, or may still be. */
     static final class UncertainException extends IOException {
-        private static final long serialVersionUID = 1;
-
         UncertainException() {
             super("the connection to the managers was lost during the change");
         }

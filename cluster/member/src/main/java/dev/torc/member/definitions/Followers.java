@@ -59,10 +59,7 @@ final class Followers {
                 tree.tryCommit(new Change.Create(Paths.FOLLOWERS, new byte[0]));
                 removeForgotten();
             }
-            Change change = found == null
-                    ? new Change.Create(path, progress.encode())
-                    : new Change.Put(path, progress.encode(), found.version());
-            told = tree.tryCommit(change) ? progress : null;
+            told = tree.tryCommit(Change.write(path, progress.encode(), found)) ? progress : null;
         }
     }
 

@@ -32,8 +32,6 @@ final class ToolSender implements AutoCloseable {
 
     /** Ends a feed. The message is the error that the tool gets. */
     static final class Refusal extends IOException {
-        private static final long serialVersionUID = 1;
-
         Refusal(String error) {
             super(error);
         }

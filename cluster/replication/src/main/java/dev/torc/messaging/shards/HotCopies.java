@@ -3,7 +3,6 @@ package dev.torc.messaging.shards;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
-import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.store.Key;
@@ -170,7 +169,7 @@ final class HotCopies {
                 long record = partition.find(0, key, nowMs, Partition.Access.OBSERVE);
                 long layout = record == 0 ? 0 : Record.layout(record);
                 if (record == 0
-                        || PatternInvalidations.of(server).outdates(0, key)
+                        || server.keyspace().isOutdated(0, record, nowMs)
                         || Record.type(record) != Record.STRING
                         || Record.isAway(record)
                         || Record.valueLength(layout) > VALUE_MAX) {

@@ -70,6 +70,11 @@ public final class Follower {
         return host;
     }
 
+    /** Returns whether {@link #host} is the replica's {@code replica-announce-ip}. */
+    public boolean isHostAnnounced() {
+        return !request.ip().isEmpty();
+    }
+
     public int port() {
         return request.port();
     }

@@ -1,11 +1,11 @@
 package dev.torc.replication.replica;
 
 import dev.torc.store.Change;
+import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Keyspace;
 import dev.torc.store.MarkNotes;
 import dev.torc.store.Notes;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import dev.torc.store.TagHash;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Sums up changes: the commands without keys, such as flushes and invalidations, and which keys differ after them. Each
@@ -42,9 +43,8 @@ final class ChangedKeys {
     }
 
     void add(Change change) {
-        if (MarkNotes.isOne(change)
-                || change.effect() == Change.Effect.NOTE
-                        && MarkNotes.text(change).startsWith(Notes.PAST)) {
+        if (change.effect() == Change.Effect.NOTE
+                && Stream.of(Notes.HEARD, Notes.PAST, Notes.SPARED).anyMatch(MarkNotes.text(change)::startsWith)) {
             return;
         }
         changes++;
@@ -58,7 +58,7 @@ final class ChangedKeys {
             }
             case SWAP -> swap(change.db(), change.offset());
             case NOTE -> note(new String(change.valueToArray(), StandardCharsets.ISO_8859_1), change.number() != 0);
-            case INVALIDATE -> invalidate(ByteBuffer.wrap(change.valueToArray()).order(ByteOrder.LITTLE_ENDIAN));
+            case INVALIDATE -> invalidate(change);
             case SET, SET_RANGE, DELETE, EXPIRE_AT, EDIT, EXTEND -> {
                 if (namesOf(change.db()).add(new String(change.keyToArray(), StandardCharsets.ISO_8859_1))) {
                     bytes += OVERHEAD_BYTES + change.keyLength();
@@ -89,10 +89,15 @@ final class ChangedKeys {
         }
     }
 
-    /** The journal has only the hashes of tags, and only REGION FORGET takes these. */
-    private void invalidate(ByteBuffer hashes) {
-        while (hashes.hasRemaining()) {
-            add(0, List.of("REGION", "FORGET", "TAG", Integer.toString(hashes.getInt())));
+    /** The journal has only the hashes of tags, and only REGION takes these. A family needs its whole hash. */
+    private void invalidate(Change effect) {
+        for (int i = 0; i < InvalidatedTags.count(effect); i++) {
+            long hash = InvalidatedTags.tag(effect, i);
+            add(
+                    0,
+                    TagHash.isFamily(hash)
+                            ? List.of("REGION", "INVALIDATE", "diverged", Long.toString(hash), "0")
+                            : List.of("REGION", "FORGET", "TAG", Integer.toString((int) hash)));
         }
     }
 

@@ -58,11 +58,7 @@ final class DivergedWrites {
         boolean whole = false;
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
                 EntryCommands commands = new EntryCommands(keyspace, out)) {
-            long count = changed == null ? writeAll(keyspace, commands) : write(changed, commands);
-            // The file still has the keys that these patterns have yet to delete, so they come last.
-            for (Notes.Note note : keyspace.notes().of(Notes.MATCH)) {
-                commands.command(note.db(), "INVALIDATE", "MATCH", note.text().substring(Notes.MATCH.length()));
-            }
+            long count = changed == null ? writeAll(keyspace, commands) : write(keyspace, changed, commands);
             out.flush();
             whole = true;
             return new Saved(file, count, changed == null);
@@ -91,10 +87,11 @@ final class DivergedWrites {
         return changed.isOverfull() ? null : changed;
     }
 
-    private static long write(ChangedKeys changed, EntryCommands to) throws IOException {
+    private static long write(Keyspace keyspace, ChangedKeys changed, EntryCommands to) throws IOException {
         for (ChangedKeys.Command command : changed.commands()) {
             to.command(command.db(), command.words().toArray(String[]::new));
         }
+        writePatterns(keyspace, to);
         for (Map.Entry<Integer, Set<String>> names : changed.names().entrySet()) {
             for (String name : names.getValue()) {
                 to.key(names.getKey(), name);
@@ -103,12 +100,20 @@ final class DivergedWrites {
         return changed.changes();
     }
 
+    /** Writes the patterns that have not finished. They come ahead of the keys, so that later values stay. */
+    private static void writePatterns(Keyspace keyspace, EntryCommands to) throws IOException {
+        for (Notes.Note note : keyspace.notes().of(Notes.MATCH)) {
+            to.command(note.db(), "INVALIDATE", "MATCH", note.text().substring(Notes.MATCH.length()));
+        }
+    }
+
     /** Writes all functions and keys, and returns the number of keys. */
     private static long writeAll(Keyspace keyspace, EntryCommands to) throws IOException {
         record Name(int db, String text) {}
         for (Notes.Note note : keyspace.notes().of(Notes.FUNCTION)) {
             to.command(0, "FUNCTION", "LOAD", "REPLACE", note.text().substring(Notes.FUNCTION.length()));
         }
+        writePatterns(keyspace, to);
         RangeWalk walk = new RangeWalk(keyspace);
         long keys = 0;
         long next = 0;

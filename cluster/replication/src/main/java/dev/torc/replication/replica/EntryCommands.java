@@ -49,6 +49,9 @@ final class EntryCommands implements AutoCloseable {
                     partition.lock();
                     try {
                         long record = partition.findDeadOrAlive(db, key);
+                        if (record != 0 && keyspace.isOutdated(db, record, 0)) {
+                            break; // a pattern has yet to delete it
+                        }
                         isFrozen = record != 0 && EntryPieces.isLargeCollection(record);
                         if (isFrozen) {
                             pieces.freeze(partition, db, record);

@@ -250,7 +250,7 @@ public final class PrimaryLink {
             } catch (SocketTimeoutException e) {
                 fail("it has said nothing for " + settings.timeout.longValue() + " s (repl-timeout)");
             } catch (ConnectException e) {
-                primarysProcess.connectFailed(String.valueOf(e.getMessage()));
+                primarysProcess.connectFailed(e);
                 fail(String.valueOf(e.getMessage()));
             } catch (UnknownHostException e) {
                 fail("no address is known for this host name");

@@ -1,6 +1,7 @@
 package dev.torc.replication.replica;
 
-import java.io.EOFException;
+import dev.torc.transport.ClientSockets;
+import java.net.ConnectException;
 
 /**
  * What a replica knows about its primary's process. If the primary closes the link and then refuses a new one, its
@@ -27,22 +28,13 @@ final class PrimaryProcess {
 
     /** Called when an existing link broke. */
     void linkBroke(Exception cause) {
-        state = isClosedByPeer(cause) ? State.CLOSED_LINK : State.MAY_RUN;
+        state = ClientSockets.isClosedByPeer(cause) ? State.CLOSED_LINK : State.MAY_RUN;
     }
 
     /** Called when a new link could not be opened. */
-    void connectFailed(String message) {
+    void connectFailed(ConnectException cause) {
         if (state != State.MAY_RUN) {
-            state = message.startsWith("Connection refused") ? State.ENDED : State.CLOSED_LINK;
+            state = ClientSockets.isRefusal(cause) ? State.ENDED : State.CLOSED_LINK;
         }
-    }
-
-    /** Returns false for a connection that this machine gave up. */
-    private static boolean isClosedByPeer(Exception e) {
-        String message = String.valueOf(e.getMessage());
-        return e instanceof EOFException
-                || e.getCause() instanceof EOFException
-                || message.startsWith("Connection reset")
-                || message.startsWith("Broken pipe");
     }
 }

@@ -89,9 +89,7 @@ final class Election {
 
     private void write(long sentNanos) {
         busy = true;
-        Change change =
-                version < 0 ? new Change.Create(Paths.MANAGER, self) : new Change.Put(Paths.MANAGER, self, version);
-        coordination.commit(List.of(change), outcome -> {
+        coordination.commit(List.of(Change.write(Paths.MANAGER, self, version)), outcome -> {
             busy = false;
             if (outcome == Outcome.DONE) {
                 version++;

@@ -69,9 +69,7 @@ final class FormatCensus {
                     next.lowest() == NodeFormats.UNKNOWN
                             ? "some nodes have yet to tell their format level"
                             : "the nodes' lowest format level is " + next.lowest(),
-                    told.version() < 0
-                            ? new Change.Create(Paths.FORMATS, next.encode())
-                            : new Change.Put(Paths.FORMATS, next.encode(), told.version()));
+                    Change.write(Paths.FORMATS, next.encode(), told.version()));
         }
     }
 }

@@ -16,21 +16,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What the active manager knows of the nodes in one turn: where they run, who is free, and who may leave its shard. */
-final class Roster implements Places {
-    private final View view;
-    private final Probes probes;
-    private final Timing timing;
-    private final long nowNanos;
-    private final Plan plan;
-
-    Roster(View view, Probes probes, Timing timing, Plan plan, long nowNanos) {
-        this.view = view;
-        this.probes = probes;
-        this.timing = timing;
-        this.plan = plan;
-        this.nowNanos = nowNanos;
-    }
-
+record Roster(View view, Probes probes, Timing timing, Plan plan, long nowNanos) implements Places {
     /** Returns the number of shards to form the cluster with. */
     int shards() {
         Size size = view.size.value();
@@ -69,11 +55,8 @@ final class Roster implements Places {
 
     /** Returns the running nodes that a shard may get. */
     List<Node> spares(Topology topology) {
-        return topology.nodes().stream()
-                .filter(node -> topology.shardOf(node.id()) == null
-                        && !topology.drained().contains(node.id())
-                        && admits(node)
-                        && isRunning(node))
+        return topology.spares().stream()
+                .filter(node -> !topology.drained().contains(node.id()) && admits(node) && isRunning(node))
                 .toList();
     }
 

@@ -23,12 +23,9 @@ final class SilentNodes {
                         || isSucceeded(id, probes))
                 .collect(Collectors.toSet());
         if (!draft.isFull() && !silent.equals(known.ids())) {
-            byte[] value = new FailedNodes(silent).encode();
             draft.add(
                     silent.isEmpty() ? "all nodes answer" : "no answer comes from " + silent,
-                    told.version() < 0
-                            ? new Change.Create(Paths.FAILED, value)
-                            : new Change.Put(Paths.FAILED, value, told.version()));
+                    Change.write(Paths.FAILED, new FailedNodes(silent).encode(), told.version()));
         }
     }
 

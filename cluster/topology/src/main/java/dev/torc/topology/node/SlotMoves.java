@@ -2,7 +2,6 @@ package dev.torc.topology.node;
 
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Move;
-import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.SlotTransfers;
 import dev.torc.topology.SlotTransfers.Fetch;
@@ -84,8 +83,7 @@ final class SlotMoves {
         for (Move move : topology.moves()) {
             if (move.to().equals(shard)) {
                 Shard source = Objects.requireNonNull(topology.shard(move.from()));
-                Node primary = Objects.requireNonNull(topology.node(source.primary()));
-                fetches.add(new Fetch(move, primary, source.epoch()));
+                fetches.add(new Fetch(move, topology.primary(source), source.epoch()));
             }
         }
         transfers.own(topology.slots(shard), fetches);

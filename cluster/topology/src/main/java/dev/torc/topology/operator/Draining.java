@@ -19,16 +19,12 @@ public final class Draining {
         Shard shard = topology.shardOf(node);
         Set<String> drained = new HashSet<>(topology.drained());
         drained.add(node);
-        if (shard != null && drained.containsAll(shard.members()) && !hasSpare(topology, drained)) {
+        boolean hasSpare = topology.spares().stream().anyMatch(spare -> !drained.contains(spare.id()));
+        if (shard != null && drained.containsAll(shard.members()) && !hasSpare) {
             throw new IllegalArgumentException("no other node of " + shard.id()
                     + " is left. Start another node first, or remove the shard: torc cluster remove " + shard.id());
         }
         return topology.withDrained(drained);
-    }
-
-    private static boolean hasSpare(Topology topology, Set<String> drained) {
-        return topology.nodes().stream()
-                .anyMatch(node -> topology.shardOf(node.id()) == null && !drained.contains(node.id()));
     }
 
     /**

@@ -34,14 +34,10 @@ public final class Resizing {
             throw new IllegalArgumentException(
                     "no other shard is left to take the slots. Add one first: torc cluster" + " add-shard");
         }
-        int[] current = new int[Topology.SLOTS];
-        for (int slot = 0; slot < current.length; slot++) {
-            current[slot] = topology.owner(slot);
-        }
         int[] goal = SlotPlacement.place(
                 shards.stream().map(Shard::id).toList(),
                 shards.stream().mapToInt(Shard::weight).toArray(),
-                current);
+                topology.owners());
         return topology.withGoal(goal, maxRate);
     }
 
@@ -55,11 +51,7 @@ public final class Resizing {
                 shard.members().forEach(drained::remove);
             }
         }
-        int[] current = new int[Topology.SLOTS];
-        for (int slot = 0; slot < current.length; slot++) {
-            current[slot] = topology.owner(slot);
-        }
-        return next.withDrained(drained).withGoal(current, 0);
+        return next.withDrained(drained).withGoal(topology.owners(), 0);
     }
 
     /** @param weight weight relative to other shards, from 1 to 100 */
@@ -108,7 +100,12 @@ public final class Resizing {
     }
 
     /** New shards, and the topology that contains them and gives them their slots. Both must be committed together. */
-    public record Growth(Topology topology, List<NewShard> shards) {}
+    public record Growth(Topology topology, List<NewShard> shards) {
+        /** Creates a change without new shards. */
+        public Growth(Topology topology) {
+            this(topology, List.of());
+        }
+    }
 
     /**
      * @param replicas number of replicas for each new shard
@@ -148,9 +145,9 @@ public final class Resizing {
 
     /** Returns a hint that names drained nodes that could be used, or an empty string if there are none. */
     private static String drained(Topology topology) {
-        String nodes = topology.nodes().stream()
-                .filter(node -> topology.drained().contains(node.id()) && topology.shardOf(node.id()) == null)
-                .map(node -> node.host() + ":" + (node.port() != 0 ? node.port() : node.tlsPort()))
+        String nodes = topology.spares().stream()
+                .filter(node -> topology.drained().contains(node.id()))
+                .map(Node::address)
                 .sorted()
                 .collect(Collectors.joining(", "));
         return nodes.isEmpty() ? "" : ", or use drained ones again by torc cluster drain --undo: " + nodes;

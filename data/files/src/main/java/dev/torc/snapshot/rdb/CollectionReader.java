@@ -1,5 +1,8 @@
 package dev.torc.snapshot.rdb;
 
+import static dev.torc.snapshot.rdb.RdbFormatException.damaged;
+import static dev.torc.snapshot.rdb.RdbFormatException.require;
+
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
@@ -187,16 +190,6 @@ public final class CollectionReader implements AutoCloseable {
     private static double requireNumber(double score) {
         require(!Double.isNaN(score));
         return score;
-    }
-
-    private static void require(boolean good) {
-        if (!good) {
-            throw damaged();
-        }
-    }
-
-    private static RdbFormatException damaged() {
-        return new RdbFormatException("damaged collection", 0);
     }
 
     @Override

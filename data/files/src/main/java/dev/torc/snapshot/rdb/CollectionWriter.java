@@ -141,72 +141,52 @@ final class CollectionWriter {
         }
         return switch (kind) {
             case SET -> integers();
-            case LIST -> list();
-            case SORTED_SET -> sortedSet();
-            case EXPIRING_HASH -> expiringHash();
-            case HASH -> {
-                listpack.to(memory);
-                for (int i = 0; i < collection.count(); i++) {
-                    long entry = collection.entry(i);
-                    listpack.string(collection.name(entry), collection.nameLength(entry));
-                    listpack.string(collection.value(entry), collection.valueLength(entry));
-                }
-                out.string(memory.address(), listpack.finish());
-                yield Rdb.TYPE_HASH_LISTPACK;
-            }
+            case LIST -> listpack(kind, Rdb.TYPE_LIST_QUICKLIST_2);
+            case SORTED_SET -> listpack(kind, Rdb.TYPE_SORTED_SET_LISTPACK);
+            case EXPIRING_HASH -> listpack(kind, Rdb.TYPE_HASH_EXPIRING_LISTPACK);
+            case HASH -> listpack(kind, Rdb.TYPE_HASH_LISTPACK);
             default -> -1;
         };
     }
 
-    private int list() {
+    /**
+     * Writes a collection as a listpack and returns {@code code}. Returns -1 for a list of more than one block, and for
+     * a sorted set with a score that is no integer. Redis then writes element by element, with binary scores.
+     */
+    private int listpack(Kind kind, int code) {
         listpack.to(memory);
         for (int i = 0; i < collection.count(); i++) {
             long entry = collection.entry(i);
             listpack.string(collection.name(entry), collection.nameLength(entry));
+            if (kind.hasValue()) {
+                listpack.string(collection.value(entry), collection.valueLength(entry));
+            }
+            if (kind.isScored()) {
+                double score = collection.score(entry);
+                if (kind == Kind.SORTED_SET && !isInteger(score)) {
+                    return -1;
+                }
+                listpack.integer(score == Kind.NEVER ? 0 : (long) score);
+            }
         }
         int length = listpack.finish();
-        if (length > LIST_BLOCK) {
-            return -1;
-        }
-        out.length(1);
-        out.length(Rdb.NODE_PACKED);
-        out.string(memory.address(), length);
-        return Rdb.TYPE_LIST_QUICKLIST_2;
-    }
-
-    /**
-     * Writes a sorted set as a listpack, unless a score is no integer. Redis then writes element by element, with
-     * binary scores.
-     */
-    private int sortedSet() {
-        listpack.to(memory);
-        for (int i = 0; i < collection.count(); i++) {
-            long entry = collection.entry(i);
-            double score = collection.score(entry);
-            boolean isNegativeZero = score == 0 && 1 / score < 0;
-            if (score != (long) score || Math.abs(score) >= EXACT_INTEGERS || isNegativeZero) {
+        if (kind == Kind.LIST) {
+            if (length > LIST_BLOCK) {
                 return -1;
             }
-            listpack.string(collection.name(entry), collection.nameLength(entry));
-            listpack.integer((long) score);
+            out.length(1);
+            out.length(Rdb.NODE_PACKED);
+        } else if (kind == Kind.EXPIRING_HASH) {
+            // Redis wants those fields first that expire first, as they are here.
+            out.time((long) collection.score(collection.entry(0)));
         }
-        out.string(memory.address(), listpack.finish());
-        return Rdb.TYPE_SORTED_SET_LISTPACK;
+        out.string(memory.address(), length);
+        return code;
     }
 
-    /** Redis wants those fields first that expire first, as they are here. */
-    private int expiringHash() {
-        listpack.to(memory);
-        for (int i = 0; i < collection.count(); i++) {
-            long entry = collection.entry(i);
-            double expireAtMs = collection.score(entry);
-            listpack.string(collection.name(entry), collection.nameLength(entry));
-            listpack.string(collection.value(entry), collection.valueLength(entry));
-            listpack.integer(expireAtMs == Kind.NEVER ? 0 : (long) expireAtMs);
-        }
-        out.time((long) collection.score(collection.entry(0)));
-        out.string(memory.address(), listpack.finish());
-        return Rdb.TYPE_HASH_EXPIRING_LISTPACK;
+    private static boolean isInteger(double score) {
+        boolean isNegativeZero = score == 0 && 1 / score < 0;
+        return score == (long) score && Math.abs(score) < EXACT_INTEGERS && !isNegativeZero;
     }
 
     private int integers() {

@@ -10,28 +10,34 @@ public final class RdbFormatException extends RuntimeException {
 
     /** @param offset position in the input of the first byte that is wrong */
     public RdbFormatException(String what, long offset) {
-        this(what, offset, "", false);
+        this(what + " at offset " + offset, offset, false);
     }
 
-    private RdbFormatException(String kind) {
-        super(kind);
-        this.offset = 0;
-        this.unsupported = true;
-    }
-
-    private RdbFormatException(String what, long offset, String more, boolean unsupported) {
-        super(what + " at offset " + offset + more);
+    private RdbFormatException(String message, long offset, boolean unsupported) {
+        super(message);
         this.offset = offset;
         this.unsupported = unsupported;
     }
 
     static RdbFormatException unsupported(String what, long offset) {
-        return new RdbFormatException(what, offset, ": this version cannot load it", true);
+        return new RdbFormatException(what + " at offset " + offset + ": this version cannot load it", offset, true);
     }
 
     /** Creates the exception for a value that can be skipped but not stored. */
     static RdbFormatException unsupportedValue(String kind) {
-        return new RdbFormatException(kind);
+        return new RdbFormatException(kind, 0, true);
+    }
+
+    /** Creates the exception for a part of a value. {@link CollectionReader#read} adds the type and the offset. */
+    static RdbFormatException damaged() {
+        return new RdbFormatException("damaged collection", 0);
+    }
+
+    /** Throws {@link #damaged} unless a part of a value is good. */
+    static void require(boolean good) {
+        if (!good) {
+            throw damaged();
+        }
     }
 
     static RdbFormatException expected(String what, long value, String rule, long offset) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * Invalid lengths are refused at once. Others are used only if the window has that many bytes.
  */
-public final class RdbReader {
+public final class RdbReader extends RdbInput {
     /** The kind of item that {@link #next} has read. */
     public enum Item {
         /** The window ends within an item, which starts at {@link RdbReader#offset}. */
@@ -51,18 +51,12 @@ public final class RdbReader {
     /** Means that an entry has no expiry time, idle time or frequency. */
     public static final int NONE = -1;
 
-    /** LZF's best ratio: three bytes stand for 264. */
-    private static final int COMPRESSION_MAX = 88;
-
     private static final byte[] EXTENSION = Rdb.EXTENSION.getBytes(StandardCharsets.US_ASCII);
     private static final byte[] HIDDEN = Rdb.HIDDEN.getBytes(StandardCharsets.US_ASCII);
 
     private static final String MAGIC = "REDIS";
     private static final String MAGIC_VALKEY = "VALKEY";
 
-    private long at;
-    private long end;
-    private long base;
     private boolean last;
     private boolean endsWithItem;
 
@@ -71,7 +65,6 @@ public final class RdbReader {
 
     private long activeTimesAt;
     private int activeTimes;
-    private boolean starved;
     private int version;
 
     private int db;
@@ -125,11 +118,6 @@ public final class RdbReader {
     public void items(long address, long length, long offset) {
         window(address, length, offset, false);
         endsWithItem = true;
-    }
-
-    /** Returns the offset in the file at which the next item starts. */
-    public long offset() {
-        return at + base;
     }
 
     /**
@@ -521,11 +509,6 @@ public final class RdbReader {
         at = behind;
     }
 
-    /** Returns whether the window has ended within the current item. */
-    boolean isStarved() {
-        return starved;
-    }
-
     /** Returns the address in the window at which the entry's value begins. */
     long valueStart() {
         return collection;
@@ -623,127 +606,6 @@ public final class RdbReader {
             string(field, Record.VALUE_MAX);
             extension = starved ? 0 : extensionIn(field);
             readActiveTimes();
-        }
-    }
-
-    // ---- the parts of items; each reads nothing once the window has ended
-
-    private boolean has(long bytes) {
-        if (starved || bytes > end - at) {
-            starved = true;
-            return false;
-        }
-        return true;
-    }
-
-    private int unsignedByte() {
-        return has(1) ? Memory.getUnsignedByte(at++) : 0;
-    }
-
-    private int fixedInt() {
-        if (!has(4)) {
-            return 0;
-        }
-        at += 4;
-        return Memory.getInt(at - 4);
-    }
-
-    private long fixedLong() {
-        if (!has(8)) {
-            return 0;
-        }
-        at += 8;
-        return Memory.getLong(at - 8);
-    }
-
-    /** Skips {@code count} bytes and returns their address. */
-    long bytes(int count) {
-        if (!has(count)) {
-            return at;
-        }
-        at += count;
-        return at - count;
-    }
-
-    /** Reads an unsigned number of 64 bits. */
-    long number() {
-        if (at < end && Memory.getUnsignedByte(at) == Rdb.LENGTH_64) {
-            at++;
-            return Long.reverseBytes(fixedLong());
-        }
-        return length();
-    }
-
-    /** Reads a length. It is never negative. */
-    long length() {
-        long start = offset();
-        int first = unsignedByte();
-        if (first >= Rdb.INT_8) {
-            throw RdbFormatException.expected("length's first byte", first, "a length", start);
-        }
-        return length(first, start);
-    }
-
-    private long length(int first, long start) {
-        if (first < 0x40) {
-            return first;
-        }
-        if (first < 0x80) {
-            return (first & 0x3FL) << 8 | unsignedByte();
-        }
-        if (first == Rdb.LENGTH_32) {
-            return Integer.toUnsignedLong(Integer.reverseBytes(fixedInt()));
-        }
-        if (first == Rdb.LENGTH_64) {
-            long length = Long.reverseBytes(fixedLong());
-            if (length >= 0) {
-                return length;
-            }
-        }
-        throw RdbFormatException.expected("length's first byte", first, "a length below 2^63", start);
-    }
-
-    void string(RdbString into, int lengthMax) {
-        long start = offset();
-        int first = unsignedByte();
-        switch (first) {
-            case Rdb.INT_8 -> into.integer((byte) unsignedByte());
-            case Rdb.INT_16 -> into.integer((short) (unsignedByte() | unsignedByte() << 8));
-            case Rdb.INT_32 -> into.integer(fixedInt());
-            case Rdb.LZF -> {
-                long stored = length();
-                long length = length();
-                checkLength(stored, lengthMax, start);
-                checkLength(length, lengthMax, start);
-                if (length > stored * COMPRESSION_MAX) {
-                    throw RdbFormatException.expected(
-                            "compressed string's length",
-                            length,
-                            "at most 88 times the " + stored + " bytes stored",
-                            start);
-                }
-                if (has(stored)) {
-                    into.compressed(at, (int) stored, (int) length, start);
-                    at += stored;
-                }
-            }
-            default -> {
-                if (first > Rdb.LZF) {
-                    throw RdbFormatException.expected("string's first byte", first, "at most " + Rdb.LZF, start);
-                }
-                long length = length(first, start);
-                checkLength(length, lengthMax, start);
-                if (has(length)) {
-                    into.plain(at, (int) length);
-                    at += length;
-                }
-            }
-        }
-    }
-
-    private void checkLength(long length, int max, long start) {
-        if (length > max && !starved) {
-            throw RdbFormatException.expected("string length", length, "at most " + max, start);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
 import dev.torc.store.Notes;
 import dev.torc.store.Record;
+import dev.torc.values.Bytes;
 import dev.torc.values.Kind;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,6 @@ public final class RdbWriter {
     private final @Nullable Lzf lzf;
     private final CollectionWriter collections;
     private final MemoryRange target = new MemoryRange();
-    private final MemoryRange source = new MemoryRange();
     private long at;
 
     /** @param compress {@code rdbcompression} */
@@ -111,8 +111,7 @@ public final class RdbWriter {
         shortText(Rdb.EXTENSION);
         int length = Extension.length(extension);
         length(length);
-        target.copy(extension, at, length);
-        at += length;
+        copy(extension, length);
     }
 
     /**
@@ -124,8 +123,7 @@ public final class RdbWriter {
         target.putByte(at++, Rdb.AUX);
         shortText(Rdb.HIDDEN);
         length(Long.BYTES);
-        target.putLong(at, expireAtMs);
-        at += Long.BYTES;
+        word(expireAtMs);
         expireAt(LONG_AGO_MS);
     }
 
@@ -168,8 +166,7 @@ public final class RdbWriter {
     /** Writes the expiry time of the entry that follows, in Unix milliseconds. */
     public void expireAt(long ms) {
         target.putByte(at++, Rdb.EXPIRE_MS);
-        target.putLong(at, ms);
-        at += 8;
+        word(ms);
     }
 
     /** Writes the seconds since the last use of the entry that follows. */
@@ -271,14 +268,12 @@ public final class RdbWriter {
 
     /** Writes a sorted set's score, which follows its member. */
     public void score(double score) {
-        target.putLong(at, Double.doubleToRawLongBits(score));
-        at += Double.BYTES;
+        word(Double.doubleToRawLongBits(score));
     }
 
     /** Unix milliseconds; before the fields of a hash when the first of them expires. */
     public void time(long ms) {
-        target.putLong(at, ms);
-        at += Long.BYTES;
+        word(ms);
     }
 
     /**
@@ -288,11 +283,6 @@ public final class RdbWriter {
      */
     public void fieldTime(double expireAtMs, long earliestMs) {
         length(expireAtMs == Kind.NEVER ? 0 : (long) expireAtMs - earliestMs + 1);
-    }
-
-    /** Writes the length of a string that is stored as it is. The caller writes its bytes. */
-    public void stringHead(int length) {
-        length(length);
     }
 
     /** Writes the lengths of a compressed string. The caller writes its {@code stored} bytes. */
@@ -319,16 +309,14 @@ public final class RdbWriter {
 
     /** Writes the checksum of all bytes before it, or 0 for none. */
     public void checksum(long sum) {
-        target.putLong(at, sum);
-        at += Rdb.CHECKSUM_BYTES;
+        word(sum);
     }
 
     /** Writes an unsigned number of 64 bits. */
     void number(long value) {
         if (value < 0) {
-            target.putByte(at, Rdb.LENGTH_64);
-            target.putLong(at + 1, Long.reverseBytes(value));
-            at += 9;
+            oneByte(Rdb.LENGTH_64);
+            word(Long.reverseBytes(value));
         } else {
             length(value);
         }
@@ -358,9 +346,8 @@ public final class RdbWriter {
             target.putInt(at + 1, Integer.reverseBytes((int) length));
             at += 5;
         } else {
-            target.putByte(at, Rdb.LENGTH_64);
-            target.putLong(at + 1, Long.reverseBytes(length));
-            at += 9;
+            oneByte(Rdb.LENGTH_64);
+            word(Long.reverseBytes(length));
         }
     }
 
@@ -380,8 +367,7 @@ public final class RdbWriter {
             return;
         }
         length(length);
-        target.copy(address, at, length);
-        at += length;
+        copy(address, length);
     }
 
     /**
@@ -389,23 +375,11 @@ public final class RdbWriter {
      * integer's decimal form.
      */
     private boolean integer(long address, int length, long to) {
-        if (length == 0 || length > INTEGER_TEXT_MAX) {
+        if (length > INTEGER_TEXT_MAX || !Bytes.isInteger(address, length)) {
             return false;
         }
-        source.set(address, length);
-        boolean negative = source.getUnsignedByte(address) == '-';
-        int first = negative ? 1 : 0;
-        long value = 0;
-        for (int i = first; i < length; i++) {
-            int digit = source.getUnsignedByte(address + i) - '0';
-            if (digit < 0 || digit > 9) {
-                return false;
-            }
-            value = value * 10 + digit;
-        }
-        boolean canonical = length == 1 ? !negative : source.getUnsignedByte(address + first) != '0';
-        value = negative ? -value : value;
-        if (!canonical || value != (int) value) {
+        long value = Bytes.integer(address, length);
+        if (value != (int) value) {
             return false;
         }
         at = to;
@@ -434,8 +408,7 @@ public final class RdbWriter {
             return false;
         }
         compressedHead(stored, length);
-        target.copy(body, at, stored);
-        at += stored;
+        copy(body, stored);
         return true;
     }
 

@@ -1,5 +1,8 @@
 package dev.torc.snapshot.rdb;
 
+import static dev.torc.snapshot.rdb.RdbFormatException.damaged;
+import static dev.torc.snapshot.rdb.RdbFormatException.require;
+
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
@@ -224,16 +227,6 @@ final class StreamReader implements AutoCloseable {
             require(stream.producers().entryOf(producer, message, string.length(), 0) == null);
             stream.producers().remember(producer, message, string.length(), id(from), 0);
         }
-    }
-
-    private static void require(boolean good) {
-        if (!good) {
-            throw damaged();
-        }
-    }
-
-    private static RdbFormatException damaged() {
-        return new RdbFormatException("damaged stream", 0);
     }
 
     @Override

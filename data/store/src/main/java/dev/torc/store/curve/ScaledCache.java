@@ -111,7 +111,7 @@ final class ScaledCache {
         if (!keepsExpiry) {
             table.set(row, EXPIRY, expireAtMs);
         }
-        int used = evictor.onHit(table.state(row), id, nowMs);
+        int used = evictor.onChange(evictor.onHit(table.state(row), id, nowMs));
         table.state(row, Evictor.withExpiry(used, table.get(row, EXPIRY) != NEVER));
         makeRoom(0, nowMs);
     }

@@ -3,12 +3,14 @@ package dev.torc.store.eviction;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The values of {@code maxmemory-policy}: Redis's eight, and Torc's own {@link #ALLKEYS_TINYLFU}. */
+/** The values of {@code maxmemory-policy}: Redis's ten, and Torc's own {@link #ALLKEYS_TINYLFU}. */
 public enum EvictionPolicy {
     /** Evicts nothing. Writes that need memory fail. */
     NOEVICTION(Family.RECENCY, false, false),
     /** Evicts the least recently used entry. */
     ALLKEYS_LRU(Family.RECENCY, true, false),
+    /** Evicts the least recently modified entry. Reads do not count. */
+    ALLKEYS_LRM(Family.RECENCY, true, false),
     /** Evicts the entry with the lowest frequency counter. */
     ALLKEYS_LFU(Family.FREQUENCY, true, false),
     ALLKEYS_RANDOM(Family.RECENCY, true, false),
@@ -19,6 +21,7 @@ public enum EvictionPolicy {
      * entries.
      */
     VOLATILE_LRU(Family.RECENCY, true, true),
+    VOLATILE_LRM(Family.RECENCY, true, true),
     VOLATILE_LFU(Family.FREQUENCY, true, true),
     VOLATILE_RANDOM(Family.RECENCY, true, true),
     /** Evicts the entry that expires first. */
@@ -69,9 +72,14 @@ public enum EvictionPolicy {
         return family != Family.RECENCY;
     }
 
-    /** Returns whether each value needs its own clock or counter. Redis then shares no values between keys. */
-    public boolean hasClockInValues() {
-        return countsFrequency() || this == ALLKEYS_LRU || this == VOLATILE_LRU;
+    /** Returns whether only a change of an entry counts as its use. */
+    public boolean countsOnlyChanges() {
+        return this == ALLKEYS_LRM || this == VOLATILE_LRM;
+    }
+
+    /** Returns whether the entry with the longest idle time is evicted. */
+    public boolean evictsByIdleTime() {
+        return this == ALLKEYS_LRU || this == VOLATILE_LRU || countsOnlyChanges();
     }
 
     /** Returns the name in redis.conf, such as {@code allkeys-lru}. */

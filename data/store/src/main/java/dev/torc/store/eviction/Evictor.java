@@ -167,7 +167,12 @@ public final class Evictor {
             case FREQUENCY -> counter.used(bits, nowMs, nextRandom());
             case VALUE -> tinyLfu.used(bits);
         };
-        return state & EXPIRY_BIT | used;
+        return policy.countsOnlyChanges() ? state : state & EXPIRY_BIT | used;
+    }
+
+    /** Returns the new state of an entry that has changed. {@link #onHit} or {@link #age} has told the time. */
+    public int onChange(int state) {
+        return policy.countsOnlyChanges() ? state & EXPIRY_BIT | stamps.newest() : state;
     }
 
     /** Returns the state of an entry after its expiry time was set or removed. */
@@ -300,7 +305,7 @@ public final class Evictor {
         int bits = kept & FAMILY_MASK;
         double score = switch (policy) {
             case NOEVICTION -> Double.NEGATIVE_INFINITY;
-            case ALLKEYS_LRU, VOLATILE_LRU -> stamps.rank(bits, lastMs);
+            case ALLKEYS_LRU, VOLATILE_LRU, ALLKEYS_LRM, VOLATILE_LRM -> stamps.rank(bits, lastMs);
             case ALLKEYS_LFU, VOLATILE_LFU -> -counter.count(bits, lastMs);
             case ALLKEYS_RANDOM, VOLATILE_RANDOM -> nextRandom() >>> 11;
             case VOLATILE_TTL -> -(double) expireAtMs;
@@ -325,6 +330,9 @@ public final class Evictor {
 
     /** Brings a state up to date. A sweep does this for all entries once a minute, and sampling does it too. */
     public int age(int state, long nowMs) {
+        if (policy.countsOnlyChanges()) {
+            stamps.used(nowMs); // a replica's changes come without a look-up that tells the time
+        }
         int bits = state & FAMILY_MASK;
         int aged = switch (family) {
             case RECENCY -> stamps.age(bits, nowMs);

@@ -106,6 +106,11 @@ final class RecencyStamps {
         return tick;
     }
 
+    /** Returns the stamp for the last time that this object was told. */
+    int newest() {
+        return tick;
+    }
+
     /** Returns the stamp for a new entry of this many bytes. */
     int inserted(long bytes, long nowMs) {
         bytesLeft -= bytes;

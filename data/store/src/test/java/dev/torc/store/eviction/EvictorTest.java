@@ -57,6 +57,17 @@ class EvictorTest {
     }
 
     @Test
+    void lrmTakesTheLongestUnchanged() {
+        use(EvictionPolicy.ALLKEYS_LRM);
+        int a = insert(0, START, false);
+        int b = insert(1, START + 2_000, false);
+        a = evictor.onHit(a, 0, START + 6_000);
+        assertThat(victim(START + 7_000, new long[0], a, b)).isZero();
+        a = evictor.onChange(evictor.onHit(a, 0, START + 8_000));
+        assertThat(victim(START + 9_000, new long[0], a, b)).isEqualTo(1);
+    }
+
+    @Test
     void lfuTakesTheLeastUsed() {
         use(EvictionPolicy.ALLKEYS_LFU);
         int a = insert(0, START, false);

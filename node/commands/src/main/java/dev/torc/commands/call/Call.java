@@ -152,6 +152,15 @@ public final class Call implements Arguments {
         this.nowMs = nowMs;
     }
 
+    /** Runs a handler, and replies with the error if it throws a {@link CommandException}. */
+    public void run(CommandHandler handler) {
+        try {
+            handler.run(this);
+        } catch (CommandException e) {
+            reply.error(e.reply());
+        }
+    }
+
     /** Begins a command again that has waited for a key. */
     public void resume(Client by, CommandSpec command, long now) {
         begin(by, command, now);
@@ -244,13 +253,12 @@ public final class Call implements Arguments {
         return lengths[first + i];
     }
 
-    /** Whether argument {@code i} is a 64-bit integer; otherwise replies with Redis's error. */
-    public boolean requireInteger(int i) {
+    /** Returns argument {@code i} as a 64-bit integer, or throws Redis's error. */
+    public long requireInteger(int i) {
         if (!isInteger(i)) {
-            reply.error(Errors.NOT_AN_INTEGER);
-            return false;
+            throw new CommandException(Errors.NOT_AN_INTEGER);
         }
-        return true;
+        return integer(i);
     }
 
     /** Whether argument {@code i} is a 32-bit integer. */
@@ -258,16 +266,13 @@ public final class Call implements Arguments {
         return isInteger(i) && integer(i) == (int) integer(i);
     }
 
-    /** Whether argument {@code i} is a 32-bit integer; otherwise replies with Redis's error. */
-    public boolean requireInt(int i) {
-        if (!requireInteger(i)) {
-            return false;
+    /** Returns argument {@code i} as a 32-bit integer, or throws Redis's error. */
+    public int requireInt(int i) {
+        long value = requireInteger(i);
+        if (value != (int) value) {
+            throw new CommandException("ERR value is out of range, value must between -2147483648 and 2147483647");
         }
-        if (integer(i) != (int) integer(i)) {
-            reply.error("ERR value is out of range, value must between -2147483648 and 2147483647");
-            return false;
-        }
-        return true;
+        return (int) value;
     }
 
     /**
@@ -398,16 +403,16 @@ public final class Call implements Arguments {
      * {@link CommandRegistry.Builder#onCollections}. The collection is valid until the handler ends.
      *
      * @param type the type of its record
-     * @return an empty collection for a missing key; null after an error reply if the key has another type
+     * @return an empty collection for a missing key
+     * @throws CommandException if the key has another type
      */
-    public @Nullable Collection open(Key of, int type, Partition.Access access) {
+    public Collection open(Key of, int type, Partition.Access access) {
         long record = find(of, access);
         if (record != 0 && Record.type(record) != type) {
             if (Record.plainType(record) == type) {
                 return openExpiring(of, record, access);
             }
-            reply.error(Errors.WRONG_TYPE);
-            return null;
+            throw new CommandException(Errors.WRONG_TYPE);
         }
         return open(of, type, record);
     }
@@ -431,11 +436,10 @@ public final class Call implements Arguments {
     /**
      * Finds a stream. If the key is missing, the stream does not exist. Each call returns the same object.
      *
-     * @return null after an error reply if the key has another type
+     * @throws CommandException if the key has another type
      */
-    public @Nullable Stream openStream(Key of, Partition.Access access) {
-        Collection rows = open(of, Record.STREAM, access);
-        return rows == null ? null : collections.stream(rows);
+    public Stream openStream(Key of, Partition.Access access) {
+        return collections.stream(open(of, Record.STREAM, access));
     }
 
     /** Returns an empty collection for a result. It is valid until the handler ends. */
@@ -483,11 +487,11 @@ public final class Call implements Arguments {
      *
      * @param inputs all that the result depends on beside the arguments, in the same order in both runs
      * @param visited about how many entries the work visits
-     * @param work gets the inputs or their copies; returns null after an error reply
+     * @param work gets the inputs or their copies
      * @return null if the handler has nothing more to do in this run
      */
     public @Nullable CollectionBuffer build(
-            Collection[] inputs, long visited, Function<Collection[], @Nullable CollectionBuffer> work) {
+            Collection[] inputs, long visited, Function<Collection[], CollectionBuffer> work) {
         return rest.build(inputs, visited, work);
     }
 
@@ -508,7 +512,7 @@ public final class Call implements Arguments {
      */
     public void doRest(Runnable again) {
         try {
-            rest.run();
+            run(_ -> rest.run());
             if (rest.repeats()) {
                 again.run();
             }
@@ -587,6 +591,19 @@ public final class Call implements Arguments {
     public long find(Key of, Partition.Access access) {
         long record = findKey(of, access);
         return record != 0 && Record.isAway(record) ? fetch(of, record, access) : record;
+    }
+
+    /**
+     * Finds a string like {@link #find}. Returns 0 for a missing key.
+     *
+     * @throws CommandException if the key has another type
+     */
+    public long findString(Key of, Partition.Access access) {
+        long record = find(of, access);
+        if (record != 0 && Record.type(record) != Record.STRING) {
+            throw new CommandException(Errors.WRONG_TYPE);
+        }
+        return record;
     }
 
     /**

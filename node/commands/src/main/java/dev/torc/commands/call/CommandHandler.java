@@ -4,8 +4,8 @@ package dev.torc.commands.call;
 @FunctionalInterface
 public interface CommandHandler {
     /**
-     * Runs the command and writes its reply. The partitions of its keys are locked as its {@link Locking} says. Must
-     * neither block nor keep an address after it returns.
+     * Runs the command and writes its reply, or throws a {@link CommandException}. The partitions of its keys are
+     * locked as its {@link Locking} says. Must neither block nor keep an address after it returns.
      */
     void run(Call call);
 

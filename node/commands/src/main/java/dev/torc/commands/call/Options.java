@@ -3,24 +3,23 @@ package dev.torc.commands.call;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
+import java.util.Locale;
 
-/** Reads numbers among the arguments of commands on collections. */
+/**
+ * Reads numbers and words among a command's arguments. Each method throws a {@link CommandException} for a wrong one.
+ */
 public final class Options {
-    /** Returned after an error reply. No valid count is negative. */
-    public static final long INVALID = -1;
-
     private Options() {}
 
-    /** Returns argument {@code i}, an integer of at least 0, or {@link #INVALID}. */
+    /** Returns argument {@code i}, an integer of at least 0. */
     public static long positive(Call call, int i) {
         return atLeast(call, i, 0, Errors.NOT_POSITIVE);
     }
 
-    /** Returns argument {@code i}, an integer of at least {@code least}, or {@link #INVALID} after the given error. */
+    /** Returns argument {@code i}, an integer of at least {@code least}. */
     public static long atLeast(Call call, int i, int least, ErrorReply error) {
         if (!call.isInteger(i) || call.integer(i) < least) {
-            call.reply().error(error);
-            return INVALID;
+            throw new CommandException(error);
         }
         return call.integer(i);
     }
@@ -33,13 +32,11 @@ public final class Options {
             return 1;
         }
         if (i + 1 == call.count() || !call.is(i, "count")) {
-            call.reply().error(Errors.SYNTAX);
-            return INVALID;
+            throw new CommandException(Errors.SYNTAX);
         }
         long count = atLeast(call, i + 1, 1, Errors.COUNT_NOT_POSITIVE);
-        if (count != INVALID && i + 2 < call.count()) {
-            call.reply().error(Errors.SYNTAX);
-            return INVALID;
+        if (i + 2 < call.count()) {
+            throw new CommandException(Errors.SYNTAX);
         }
         return count;
     }
@@ -55,28 +52,38 @@ public final class Options {
         }
         LongDouble seconds = LongDouble.parse(call.address(i), call.length(i));
         if (seconds == null) {
-            call.reply().error(Errors.TIMEOUT_NOT_A_FLOAT);
-            return INVALID;
+            throw new CommandException(Errors.TIMEOUT_NOT_A_FLOAT);
         }
         long ms = seconds.times(1000).ceiling();
         if (ms < 0) {
             boolean isTooLong = seconds.compareTo(LongDouble.of(0)) > 0;
-            call.reply().error(isTooLong ? Errors.TIMEOUT_OUT_OF_RANGE : Errors.TIMEOUT_NEGATIVE);
-            return INVALID;
+            throw new CommandException(isTooLong ? Errors.TIMEOUT_OUT_OF_RANGE : Errors.TIMEOUT_NEGATIVE);
         }
         if (ms > Long.MAX_VALUE - call.nowMs()) {
-            call.reply().error(Errors.TIMEOUT_OUT_OF_RANGE);
-            return INVALID;
+            throw new CommandException(Errors.TIMEOUT_OUT_OF_RANGE);
         }
         return ms;
     }
 
-    /** Whether the arguments {@code i} and {@code i + 1} are integers; otherwise replies with an error. */
-    public static boolean areIntegers(Call call, int i) {
-        if (call.isInteger(i) && call.isInteger(i + 1)) {
-            return true;
+    /** Returns argument {@code i}, a timeout in whole milliseconds; 0 for no timeout. */
+    public static long integerTimeoutMs(Call call, int i) {
+        if (!call.isInteger(i)) {
+            throw new CommandException(Errors.TIMEOUT_NOT_AN_INTEGER);
         }
-        call.reply().error(Errors.NOT_AN_INTEGER);
-        return false;
+        long ms = atLeast(call, i, 0, Errors.TIMEOUT_NEGATIVE);
+        if (ms > Long.MAX_VALUE - call.nowMs()) {
+            throw new CommandException(Errors.TIMEOUT_OUT_OF_RANGE);
+        }
+        return ms;
+    }
+
+    /** Returns the constant whose name is argument {@code i}, in any case. */
+    public static <E extends Enum<E>> E oneOf(Call call, int i, E[] constants, ErrorReply error) {
+        for (E constant : constants) {
+            if (call.is(i, constant.name().toLowerCase(Locale.ROOT))) {
+                return constant;
+            }
+        }
+        throw new CommandException(error);
     }
 }

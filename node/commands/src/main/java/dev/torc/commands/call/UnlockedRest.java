@@ -87,7 +87,7 @@ final class UnlockedRest {
         }
     }
 
-    @Nullable CollectionBuffer build(Collection[] from, long visited, Function<Collection[], @Nullable CollectionBuffer> work) {
+    @Nullable CollectionBuffer build(Collection[] from, long visited, Function<Collection[], CollectionBuffer> work) {
         if (built != null && built.isResultOf(from)) {
             return built.result;
         }
@@ -98,9 +98,8 @@ final class UnlockedRest {
         }
         waiting = () -> {
             try {
-                CollectionBuffer result = work.apply(copies);
-                built = result == null ? null : new Built(result, List.of(copies));
-                repeats = result != null;
+                built = new Built(work.apply(copies), List.of(copies));
+                repeats = true;
             } catch (MemoryExhaustedException e) {
                 repeats = true; // the second run needs no memory for copies
             }

@@ -7,8 +7,6 @@ import dev.torc.store.SsdTier;
  * when the value is in memory.
  */
 public final class ValueAwayException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private final transient SsdTier.Place place;
 
     ValueAwayException(SsdTier.Place place) {

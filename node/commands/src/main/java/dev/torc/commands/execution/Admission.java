@@ -23,6 +23,8 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.interest.BlockedCommand;
+import dev.torc.commands.feature.maintenance.HandOverNotices;
+import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.RegionWait;
@@ -78,6 +80,8 @@ final class Admission {
 
     private final @Nullable CommandSpec anyRead;
 
+    private final @Nullable CommandSpec clusterSlots;
+
     private long reservedBytes;
 
     /** The topology when the last script or transaction was admitted, or null outside a cluster. */
@@ -100,6 +104,8 @@ final class Admission {
         this.ping = registry.table().own("ping");
         this.anyWrite = registry.table().own("set");
         this.anyRead = registry.table().own("get");
+        CommandSpec cluster = registry.table().own("cluster");
+        this.clusterSlots = cluster == null ? null : cluster.subcommand("slots");
     }
 
     /**
@@ -118,6 +124,14 @@ final class Admission {
         if (refusal == null && !isForOthersToo(client, spec)) {
             if (server.cluster() != null && server.pause().holds(client, spec, mayWrite(spec), nowMs)) {
                 return Verdict.POSTPONED; // another node is becoming primary: check the command again afterwards
+            }
+            if (client.isArrival()
+                    && spec.concernsKeys()
+                    && Maintenance.of(server).holds(client, mayWrite(spec))) {
+                return Verdict.POSTPONED;
+            }
+            if (spec == clusterSlots && HandOverNotices.of(server).holdsTopology(client)) {
+                return Verdict.POSTPONED;
             }
             refusal = refusalNow(client, spec, nowMs);
         }

@@ -7,6 +7,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TextTooLongException;
+import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.ValueAwayException;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -68,6 +69,7 @@ final class Execution {
     private final LocalRegion regions;
     private final DeclaredChanges declared;
     private final OutdatedKeys outdated;
+    private final TurnWrites written;
     private final LockSet locks;
     private final ReadAhead ahead;
     private final ReadyKeys ready;
@@ -92,6 +94,7 @@ final class Execution {
         this.regions = LocalRegion.of(server);
         this.declared = new DeclaredChanges(call, stats::errorsSoFar);
         this.outdated = new OutdatedKeys(call);
+        this.written = TurnWrites.of(call);
         this.sampler = stats.keys();
         this.latencies = LatencyMonitor.of(server);
         this.logs = CommandLogs.of(server);
@@ -252,6 +255,7 @@ final class Execution {
         }
         if (registry.mayWrite(spec)) {
             call.client().lastWrite(log.endPosition());
+            written.add(spec.writeKind());
         }
         if (log.guardsReads()) {
             tellWhatWasSeen(spec);
@@ -489,14 +493,14 @@ final class Execution {
             CommandHandler declaring =
                     declared.around(watch.isOn() ? observed -> watch.run(observed, handler) : handler);
             if (regions.needsStamps(call)) {
-                WriteStamps.run(call, declaring);
+                WriteStamps.run(call, stamped -> stamped.run(declaring));
             } else {
-                declaring.run(call);
+                call.run(declaring);
             }
         } else if (watch.isOn()) {
             watch.run(call, handler);
         } else {
-            handler.run(call);
+            call.run(handler);
         }
     }
 

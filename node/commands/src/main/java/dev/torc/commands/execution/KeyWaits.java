@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.KeyWaiter;
 import dev.torc.commands.call.KeyWaiting;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.environment.Cluster;
@@ -190,6 +191,7 @@ public final class KeyWaits implements KeyWaiting {
                     served.reply().writeTo(call.reply().output());
                     position = served.position();
                     client.lastWrite(position);
+                    TurnWrites.of(call).add(command.spec.writeKind());
                 }
                 case Outcome.Refused refused -> {
                     call.reply().error(refused.error());

@@ -10,6 +10,7 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.ClusterSettings;
@@ -29,12 +30,14 @@ final class SlotCheck {
     private final ClusterSettings settings;
     private final CommandRegistry registry;
     private final WholeDatabases whole;
+    private final HandOverNotices handOvers;
     private boolean waits;
 
     SlotCheck(ServerState server) {
         this.settings = server.settings().cluster;
         this.registry = server.commands();
         this.whole = server.keyspace().whole();
+        this.handOvers = HandOverNotices.of(server);
     }
 
     /**
@@ -187,6 +190,7 @@ final class SlotCheck {
         if (view.leads(slot) || client.readOnly() && !spec.isWrite() && view.has(slot)) {
             return null;
         }
+        handOvers.redirected(client, view);
         ClusterEndpoints endpoints = new ClusterEndpoints(settings, client);
         String host = endpoints.host(shard.primary());
         return Errors.moved(slot, (host == null ? "" : host) + ":" + endpoints.port(shard.primary()));

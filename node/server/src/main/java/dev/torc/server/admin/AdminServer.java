@@ -101,12 +101,7 @@ public final class AdminServer implements AutoCloseable {
         return http.getAddress().getPort();
     }
 
-    @FunctionalInterface
-    private interface Page {
-        void serve(HttpExchange exchange) throws IOException;
-    }
-
-    private void serve(String path, Page page) {
+    private void serve(String path, HttpHandler page) {
         http.createContext(path, exchange -> {
             try (exchange) {
                 String asked = exchange.getRequestURI().getPath();
@@ -116,7 +111,7 @@ public final class AdminServer implements AutoCloseable {
                         && !exchange.getRequestMethod().equals("HEAD")) {
                     answer(exchange, METHOD_NOT_ALLOWED, TEXT_TYPE, "only GET\n");
                 } else {
-                    page.serve(exchange);
+                    page.handle(exchange);
                 }
             } catch (RuntimeException e) {
                 log.warn("admin request {} failed", exchange.getRequestURI(), e);

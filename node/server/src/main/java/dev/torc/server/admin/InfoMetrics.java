@@ -72,7 +72,7 @@ final class InfoMetrics {
             gauge("lazyfreed_objects", "lazyfreed_objects", "Keys freed in the background"),
             gauge("migrate_cached_sockets", "migrate_cached_sockets_total", "Sockets open for MIGRATE"),
             gauge("expired_stale_perc", "expired_stale_percentage", "Percentage of keys expired and not freed yet"),
-            gauge("loading", "loading_dump_file", "Whether a dump is being loaded"),
+            gauge("loading", "loading_dump_file", "Whether data is being loaded, from files or from another server"),
             gauge("async_loading", "async_loading", "Whether a replica's data is being loaded while serving"),
             gauge("rdb_changes_since_last_save", "rdb_changes_since_last_save", "Changes since the last snapshot"),
             gauge("rdb_bgsave_in_progress", "rdb_bgsave_in_progress", "Whether a snapshot is being taken"),
@@ -132,6 +132,7 @@ final class InfoMetrics {
             counter("sync_full", "replica_resyncs_full", "Full synchronisations of replicas"),
             counter("sync_partial_ok", "replica_partial_resync_accepted", "Partial synchronisations accepted"),
             counter("sync_partial_err", "replica_partial_resync_denied", "Partial synchronisations denied"),
+            counter("unreplicated_replies", "unreplicated_replies_total", "Replies that no replica has confirmed"),
             counter("used_cpu_sys", "cpu_sys_seconds_total", "Processor time in kernel mode"),
             counter("used_cpu_user", "cpu_user_seconds_total", "Processor time in user mode"),
             counter("used_cpu_sys_children", "cpu_sys_children_seconds_total", "Always 0: there are no children"),
@@ -172,7 +173,7 @@ final class InfoMetrics {
             gauge("tags_remembered", "tags_remembered", "Invalidated tags kept for values on their way"),
             counter("tags_dropped_early", "tags_dropped_early_total", "Invalidated tags forgotten for lack of memory"),
             counter("tag_voided_leases", "tag_voided_leases_total", "Leases void because tags were forgotten"),
-            counter("tag_refused_values", "tag_refused_values_total", "Regions' values dropped for forgotten tags"),
+            counter("tag_refused_values", "tag_refused_values_total", "Replicated values dropped for doubtful tags"),
             gauge("tag_memory", "tag_memory_bytes", "Bytes of the tables of tags"));
 
     private InfoMetrics() {}

@@ -190,26 +190,13 @@ final class Metrics {
         Totals totals = new Totals(server);
         List<CommandSpec> used = totals.commandsUsed();
         for (CommandSpec spec : used) {
-            String name = spec.fullName();
-            out.counter("redis_commands_total", "Calls by command", totals.calls(spec), "cmd", name);
-            out.counter(
-                    "redis_commands_duration_seconds_total",
-                    "Time spent by command",
-                    totals.micros(spec) / MICROS_A_SECOND,
-                    "cmd",
-                    name);
-            out.counter(
-                    "redis_commands_rejected_calls_total",
-                    "Calls refused before they ran",
-                    totals.rejected(spec),
-                    "cmd",
-                    name);
-            out.counter(
-                    "redis_commands_failed_calls_total",
-                    "Calls that brought an error",
-                    totals.failed(spec),
-                    "cmd",
-                    name);
+            String[] label = {"cmd", spec.fullName()};
+            double seconds = totals.micros(spec) / MICROS_A_SECOND;
+            long rejected = totals.rejected(spec);
+            out.counter("redis_commands_total", "Calls by command", totals.calls(spec), label);
+            out.counter("redis_commands_duration_seconds_total", "Time spent by command", seconds, label);
+            out.counter("redis_commands_rejected_calls_total", "Calls refused before they ran", rejected, label);
+            out.counter("redis_commands_failed_calls_total", "Calls that brought an error", totals.failed(spec), label);
             for (Phase phase : Phase.values()) {
                 latencies(totals.latencies(spec, phase), spec, phase, out);
             }
@@ -288,18 +275,11 @@ final class Metrics {
 
     private void events(Exposition out) {
         for (LatencyMonitor.Event event : LatencyMonitor.of(server).events()) {
-            out.gauge(
-                    "redis_latency_spike_last",
-                    "When the event last took long",
-                    event.latest().unixSeconds(),
-                    "event_name",
-                    event.name());
-            out.gauge(
-                    "redis_latency_spike_duration_seconds",
-                    "How long it took then",
-                    event.latest().ms() / MILLIS_A_SECOND,
-                    "event_name",
-                    event.name());
+            String[] label = {"event_name", event.name()};
+            long when = event.latest().unixSeconds();
+            double seconds = event.latest().ms() / MILLIS_A_SECOND;
+            out.gauge("redis_latency_spike_last", "When the event last took long", when, label);
+            out.gauge("redis_latency_spike_duration_seconds", "How long it took then", seconds, label);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.server.session;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.Successors;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.persistence.LoopLog;
 import dev.torc.transport.EventLoop;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of one loop whose replies wait for the disk ({@code appendfsync always}) or for replicas
- * ({@link dev.torc.commands.call.environment.ReplyGate}), in the order of their positions.
+ * ({@link dev.torc.commands.call.environment.ReplyGate}), in the order of their positions. Those that wait for the
+ * {@link Successors} too have a queue of their own, so that they hold up no other.
  */
 public final class HeldReplies {
     private static final StateKey<ServerState, List<HeldReplies>> ALL =
@@ -22,6 +24,7 @@ public final class HeldReplies {
     private final EventLoop loop;
     private final LoopLog log;
     private final ArrayDeque<Session> sessions = new ArrayDeque<>();
+    private final ArrayDeque<Session> forSuccessors = new ArrayDeque<>();
     private volatile boolean any;
 
     /** When the first session was last seen waiting for this server's own disk. */
@@ -45,12 +48,37 @@ public final class HeldReplies {
         return server.states().get(ALL).stream().anyMatch(held -> held.any);
     }
 
+    /**
+     * Asks the successors for all changes so far, also those of other loops. Returns the position to wait for, or
+     * {@link Long#MIN_VALUE} if replies may go.
+     */
+    long askSuccessors() {
+        long end = log.endOfAll();
+        if (end == Long.MIN_VALUE) {
+            return end;
+        }
+        if (mayGo(end, true)) {
+            successors().replied(end);
+            return Long.MIN_VALUE;
+        }
+        successors().ask(end);
+        return end;
+    }
+
+    private Successors successors() {
+        return server.replication().successors();
+    }
+
+    private boolean mayGo(long position, boolean needsSuccessors) {
+        return (!needsSuccessors || successors().have(position)) && log.mayTellOf(position);
+    }
+
     /** Holds a session's replies until {@link Session#heldUntil} is safe. */
-    void add(Session session) {
-        sessions.add(session);
+    void add(Session session, boolean needsSuccessors) {
+        (needsSuccessors ? forSuccessors : sessions).add(session);
         any = true;
         // Whoever moves the position sets it, then looks whether any wait; here it is the other way round.
-        if (log.mayTellOf(session.heldUntil())) {
+        if (mayGo(session.heldUntil(), needsSuccessors)) {
             loop.execute(this::release);
         }
     }
@@ -68,23 +96,26 @@ public final class HeldReplies {
 
     /** Releases the sessions whose replies may go; on the loop. */
     void release() {
-        @Nullable Session first = sessions.peek();
-        while (first != null) {
-            if (log.mayTellOf(first.heldUntil())) {
-                sessions.remove();
-                first.release();
+        release(sessions, false);
+        release(forSuccessors, true);
+        any = !sessions.isEmpty() || !forSuccessors.isEmpty();
+    }
+
+    private void release(ArrayDeque<Session> queue, boolean needsSuccessors) {
+        for (@Nullable Session first = queue.peek(); first != null; first = queue.peek()) {
+            if (mayGo(first.heldUntil(), needsSuccessors)) {
+                if (needsSuccessors) {
+                    successors().replied(first.heldUntil());
+                }
+                queue.remove().release();
             } else if (log.isGivenUp()) {
-                sessions.remove();
-                first.giveUp();
-            } else if (isUnconfirmed(first)) {
-                sessions.remove();
-                first.endUncertain();
+                queue.remove().giveUp();
+            } else if (isUnconfirmed(first) && !mayGo(first.heldUntil(), needsSuccessors)) {
+                queue.remove().endUncertain();
             } else {
                 break;
             }
-            first = sessions.peek();
         }
-        any = first != null;
     }
 
     /**
@@ -97,6 +128,6 @@ public final class HeldReplies {
             diskLateNs = nowNs;
         }
         long timeoutNs = log.replyTimeoutNs();
-        return nowNs - diskLateNs > timeoutNs && session.hasWaitedFor(timeoutNs) && !log.mayTellOf(session.heldUntil());
+        return nowNs - diskLateNs > timeoutNs && session.hasWaitedFor(timeoutNs);
     }
 }

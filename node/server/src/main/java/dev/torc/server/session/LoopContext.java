@@ -2,6 +2,7 @@ package dev.torc.server.session;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.execution.Dispatcher;
 import dev.torc.commands.feature.stats.CommandStats;
@@ -62,6 +63,7 @@ final class LoopContext {
     private final LoopClock clock;
     final LoopLog log;
     final HeldReplies held;
+    final TurnWrites writes;
     private RequestLimits limits = RequestLimits.DEFAULT;
     private @Nullable MemcachedRunner memcached;
     private @Nullable Fetcher fetcher;
@@ -91,6 +93,7 @@ final class LoopContext {
         this.call = new Call(server, reply);
         this.log = persistence.newLoopLog();
         this.held = HeldReplies.create(server, loop, log);
+        this.writes = TurnWrites.of(call);
         persistence.onSynced(held::moved);
         this.dispatcher = new Dispatcher(server, call, stats, log);
         this.batch = new Batch(server, call, dispatcher, stats);

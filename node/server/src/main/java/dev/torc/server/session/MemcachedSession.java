@@ -2,8 +2,6 @@ package dev.torc.server.session;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.MemcachedParser;
-import dev.torc.protocol.reply.ErrorReply;
-import dev.torc.protocol.reply.MemcachedErrors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.transport.Connection;
 
@@ -72,10 +70,5 @@ final class MemcachedSession extends Session {
         }
         runner.end(ran);
         return done;
-    }
-
-    @Override
-    byte[] inProtocol(ErrorReply error) {
-        return MemcachedErrors.reply(error.text());
     }
 }

@@ -1,6 +1,5 @@
 package dev.torc.server.session;
 
-import dev.torc.commands.call.client.Client;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Guards;
 import dev.torc.memory.Heap;
@@ -56,17 +55,8 @@ public final class NetworkMemory implements BufferPool {
             return used.get() - leaving.get() > limit / 2;
         }
 
-        /** Counts a new connection's objects, which are never refused. */
-        void connected() {
-            used.addAndGet(Client.OBJECT_BYTES);
-        }
-
-        void disconnected() {
-            used.addAndGet(-Client.OBJECT_BYTES);
-        }
-
-        /** Counts a change of a transport's buffers, which are never refused. */
-        void transportHolds(long moreBytes) {
+        /** Counts a change of memory that is never refused, such as a connection's objects or a transport's buffers. */
+        void count(long moreBytes) {
             used.addAndGet(moreBytes);
         }
 
@@ -92,10 +82,6 @@ public final class NetworkMemory implements BufferPool {
             }
             used.addAndGet(-bytes);
             return false;
-        }
-
-        private void give(long bytes) {
-            used.addAndGet(-bytes);
         }
     }
 
@@ -123,12 +109,12 @@ public final class NetworkMemory implements BufferPool {
         try {
             address = CheckedMode.ON ? allocateGuarded(bytes) : heap.allocate(wanted, KIND);
         } catch (MemoryExhaustedException e) {
-            budget.give(bytes);
+            budget.count(-bytes);
             return 0;
         }
         long surplus = size(address) - bytes;
         if (surplus != 0) {
-            budget.give(-surplus);
+            budget.count(surplus);
         }
         return address;
     }
@@ -151,7 +137,7 @@ public final class NetworkMemory implements BufferPool {
 
     @Override
     public void release(long address) {
-        budget.give(size(address));
+        budget.count(-size(address));
         heap.free(CheckedMode.ON ? address - Guards.BYTES : address, KIND);
     }
 
@@ -168,6 +154,6 @@ public final class NetworkMemory implements BufferPool {
 
     @Override
     public void giveBack(long chunk) {
-        budget.give(Loans.end(pages, chunk));
+        budget.count(-Loans.end(pages, chunk));
     }
 }

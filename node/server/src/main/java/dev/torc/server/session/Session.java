@@ -9,10 +9,10 @@ import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
-import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Push;
+import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.request.PartialRequest;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
@@ -22,7 +22,6 @@ import dev.torc.store.Fetcher;
 import dev.torc.store.SsdTier;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -275,11 +274,13 @@ class Session implements ConnectionHandler, ClientConnection {
         moreToRun |= client.isStopped();
         long seen = context.log.takeUnsafeSeen();
         boolean wroteUnsafe = after > before && !context.log.mayTellOf(after);
-        if ((wroteUnsafe || seen > Long.MIN_VALUE) && !broken) {
-            heldUntil = wroteUnsafe ? Math.max(after, seen) : seen;
+        long copied = context.writes.end(client) ? context.held.askSuccessors() : Long.MIN_VALUE;
+        long until = Math.max(Math.max(seen, copied), wroteUnsafe ? after : Long.MIN_VALUE);
+        if (until > Long.MIN_VALUE && !broken) {
+            heldUntil = until;
             heldSinceNs = context.loop.turnStartNs();
             held = true;
-            context.held.add(this);
+            context.held.add(this, copied > Long.MIN_VALUE);
         }
         return done;
     }
@@ -309,16 +310,11 @@ class Session implements ConnectionHandler, ClientConnection {
         held = false;
         if (!broken) {
             output.truncate(heldFrom);
-            byte[] error = inProtocol(Errors.OUTCOME_UNKNOWN);
+            byte[] error = Errors.OUTCOME_UNKNOWN.encoded(client.protocol() == Reply.MEMCACHED);
             output.write(error, 0, error.length);
             client.closeAfterReply(true);
             connection.wake();
         }
-    }
-
-    /** Returns an error in the client's protocol. */
-    byte[] inProtocol(ErrorReply error) {
-        return ("-" + error.text() + "\r\n").getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Sends the held replies, because what they tell of is safe. */
@@ -444,7 +440,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     private void countTransport(long bytes) {
         if (bytes != transportBytes) {
-            context.budget.transportHolds(bytes - transportBytes);
+            context.budget.count(bytes - transportBytes);
             transportBytes = bytes;
         }
     }
@@ -564,7 +560,7 @@ class Session implements ConnectionHandler, ClientConnection {
         output.close();
         context.sessions.remove(this);
         countTransport(0);
-        context.budget.disconnected();
+        context.budget.count(-Client.OBJECT_BYTES);
         context.eviction.closed(client);
         context.server.forget(client);
         context.server.pause().forget(client);

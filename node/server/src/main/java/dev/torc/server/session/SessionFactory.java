@@ -1,11 +1,11 @@
 package dev.torc.server.session;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
 import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.protocol.reply.MemcachedErrors;
 import dev.torc.settings.NetworkSettings;
 import dev.torc.storage.FileNames;
 import dev.torc.transport.Connection;
@@ -14,7 +14,6 @@ import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.Transport;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +40,6 @@ public final class SessionFactory implements HandlerFactory {
         this.pages = pages;
         this.persistence = persistence;
         this.attendance = new Attendance(server, contexts.keySet());
-    }
-
-    private static byte[] line(ErrorReply error) {
-        return ("-" + error.text() + "\r\n").getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Whether only clients of this machine are let in. */
@@ -78,7 +73,7 @@ public final class SessionFactory implements HandlerFactory {
             return refuse(connection, Errors.MAX_CLIENTS);
         }
         context.sessions.add(session);
-        budget.connected();
+        budget.count(Client.OBJECT_BYTES);
         return session;
     }
 
@@ -95,7 +90,7 @@ public final class SessionFactory implements HandlerFactory {
     }
 
     private @Nullable ConnectionHandler refuse(Connection connection, ErrorReply why) {
-        connection.farewell(isMemcached(connection) ? MemcachedErrors.reply(why.text()) : line(why));
+        connection.farewell(why.encoded(isMemcached(connection)));
         server.clients().countRefused();
         return null;
     }

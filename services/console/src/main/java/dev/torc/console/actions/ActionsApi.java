@@ -6,11 +6,11 @@ import dev.torc.backup.Sources;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.User;
+import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Instant;
@@ -104,8 +104,7 @@ public final class ActionsApi {
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(e.getMessage()).replaceFirst("^[a-zA-Z.]+: ", ""), e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw Work.interrupted();
         }
     }
 

@@ -1,14 +1,16 @@
 package dev.torc.console.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.sun.net.httpserver.HttpExchange;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import java.io.BufferedWriter;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -57,25 +59,14 @@ public final class Exchange {
         }
     }
 
+    /** The JDK reads each byte of the request line as one character. */
     private static byte[] decoded(String part, boolean plusIsBlank) throws Problem {
-        ByteArrayOutputStream out = new ByteArrayOutputStream(part.length());
-        for (int i = 0; i < part.length(); i++) {
-            char c = part.charAt(i);
-            if (c == '%') {
-                int high = i + 2 < part.length() ? Character.digit(part.charAt(i + 1), 16) : -1;
-                int low = i + 2 < part.length() ? Character.digit(part.charAt(i + 2), 16) : -1;
-                if (high < 0 || low < 0) {
-                    throw Problem.badRequest("'" + part + "' (expected: % and two hexadecimal digits)");
-                }
-                out.write(high * 16 + low);
-                i += 2;
-            } else if (c == '+' && plusIsBlank) {
-                out.write(' ');
-            } else {
-                out.write(c); // the JDK reads each byte of the request line as one character
-            }
+        try {
+            return URLDecoder.decode(plusIsBlank ? part : part.replace("+", "%2B"), ISO_8859_1)
+                    .getBytes(ISO_8859_1);
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest("'" + part + "' (expected: % and two hexadecimal digits)");
         }
-        return out.toByteArray();
     }
 
     public String method() {

@@ -41,12 +41,9 @@ public final class Guard {
                             + " given by --host)");
         }
         String origin = exchange.header("Origin");
-        if (origin != null && !isFrom(origin, host)) {
-            throw new Problem(Problem.FORBIDDEN, "requests from other sites are refused");
-        }
         String site = exchange.header("Sec-Fetch-Site");
         boolean isOther = site != null && !site.equals("same-origin") && !site.equals("none");
-        if (isOther && !isLink(exchange)) {
+        if (origin != null && !isFrom(origin, host) || isOther && !isLink(exchange)) {
             throw new Problem(Problem.FORBIDDEN, "requests from other sites are refused");
         }
         if (exchange.method().equals("POST") && !exchange.isJson()) {

@@ -24,8 +24,6 @@ public final class JsonReader {
 
     /** A number that neither {@link Long} nor {@link Double} writes as it was read. */
     private static final class Written extends BigDecimal {
-        private static final long serialVersionUID = 1;
-
         private final String text;
 
         Written(String text) {

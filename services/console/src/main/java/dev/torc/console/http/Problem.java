@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Ends a request with an HTTP status and a text for the caller. */
 public final class Problem extends IOException {
-    private static final long serialVersionUID = 1;
-
     public static final int BAD_REQUEST = 400;
     public static final int UNAUTHORIZED = 401;
     public static final int FORBIDDEN = 403;

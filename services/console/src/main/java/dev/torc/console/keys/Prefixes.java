@@ -91,8 +91,7 @@ final class Prefixes {
     }
 
     private List<byte[]> bigKeys(Node node) throws IOException {
-        RespValue reply = commands.at(node, List.<byte[][]>of(words("TORC", "BIGKEYS", "COUNT", BIG_KEYS)))
-                .getFirst();
+        RespValue reply = commands.ask(node, words("TORC", "BIGKEYS", "COUNT", BIG_KEYS));
         List<byte[]> keys = new ArrayList<>();
         for (RespValue entry : reply.isError() ? List.<RespValue>of() : reply.items()) {
             RespValue db = entry.get("db");

@@ -5,7 +5,6 @@ import static dev.torc.nodes.NodeClient.words;
 import dev.torc.console.http.Bytes;
 import dev.torc.console.users.Commands;
 import dev.torc.nodes.LoadMeter;
-import dev.torc.nodes.NodeAccess;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /**
@@ -49,51 +49,43 @@ final class Activity {
     }
 
     static Map<String, Object> of(Watcher.View view, Commands commands) throws IOException {
-        List<Members.Member> members = view.members().shards().stream()
-                .flatMap(shard -> shard.nodes().stream())
+        List<Members.Member> members = view.members().inShards().stream()
                 .filter(member -> {
                     NodeWatch watch = view.watches().get(member.node());
                     return watch != null && watch.problem().isEmpty();
                 })
                 .toList();
-        Lists all = new Lists();
-        for (Lists of : askAll(members, view, commands)) {
-            all.hotKeys.addAll(of.hotKeys);
-            all.bigKeys.addAll(of.bigKeys);
-            all.slow.addAll(of.slow);
-            all.clients.addAll(of.clients);
-            all.problems.addAll(of.problems);
-        }
+        List<Lists> all = members.stream()
+                .gather(Gatherers.mapConcurrent(AT_A_TIME, member -> ask(commands, member, view)))
+                .toList();
         Map<String, Object> data = new LinkedHashMap<>();
-        data.put("hotKeys", first(all.hotKeys, "usesPerSecond"));
-        data.put("bigKeys", first(all.bigKeys, "bytes"));
-        data.put("slow", first(all.slow, "at"));
-        data.put("clients", first(all.clients, "tot-mem"));
-        data.put("problems", all.problems);
+        data.put("hotKeys", first(all, of -> of.hotKeys, "usesPerSecond"));
+        data.put("bigKeys", first(all, of -> of.bigKeys, "bytes"));
+        data.put("slow", first(all, of -> of.slow, "at"));
+        data.put("clients", first(all, of -> of.clients, "tot-mem"));
+        data.put("problems", all.stream().flatMap(of -> of.problems.stream()).toList());
         return data;
     }
 
-    /** Returns the entries with the largest values of a field. */
-    private static List<Map<String, Object>> first(List<Map<String, Object>> entries, String field) {
-        entries.sort(Comparator.comparingLong((Map<String, Object> entry) -> number(entry, field))
-                .reversed());
-        return List.copyOf(entries.subList(0, Math.min(entries.size(), SHOWN_MAX)));
+    /** Returns the entries of one list of all nodes that have the largest values of a field. */
+    private static List<Map<String, Object>> first(
+            List<Lists> all, Function<Lists, List<Map<String, Object>>> list, String field) {
+        return all.stream()
+                .flatMap(of -> list.apply(of).stream())
+                .sorted(Comparator.comparingLong((Map<String, Object> entry) -> number(entry, field))
+                        .reversed())
+                .limit(SHOWN_MAX)
+                .toList();
     }
 
     private static long number(Map<String, Object> entry, String field) {
         return entry.get(field) instanceof Long number ? number : 0;
     }
 
-    private static List<Lists> askAll(List<Members.Member> members, Watcher.View view, Commands commands) {
-        return members.stream()
-                .gather(Gatherers.mapConcurrent(AT_A_TIME, member -> ask(commands, member, view)))
-                .toList();
-    }
-
     private static Lists ask(Commands commands, Members.Member member, Watcher.View view) {
         Lists lists = new Lists();
         Node node = member.node();
-        String address = NodeAccess.address(node);
+        String address = node.address();
         NodeWatch watch = view.watches().get(node);
         Figures figures = watch == null ? null : watch.newest();
         boolean hasMany = figures != null && figures.clients() > CLIENTS_MAX;
@@ -111,17 +103,14 @@ final class Activity {
                 }
             }
             slow(replies.get(0), address, lists);
-            RespValue hot = replies.get(1);
-            RespValue big = replies.get(2);
             if (member.isPrimary()) { // replicas have the same keys
-                keys(hot, address, "uses-per-second", "usesPerSecond", lists.hotKeys);
-                keys(big, address, "bytes", "bytes", lists.bigKeys);
+                keys(replies.get(1), address, "uses-per-second", "usesPerSecond", lists.hotKeys);
+                keys(replies.get(2), address, "bytes", "bytes", lists.bigKeys);
             }
-            RespValue clients = replies.get(3);
             if (hasMany) {
                 lists.problems.add(address + " has more than " + CLIENTS_MAX + " clients: they are not listed");
             } else {
-                clients(clients, address, lists);
+                clients(replies.get(3), address, lists);
             }
         } catch (IOException e) {
             lists.problems.add(String.valueOf(e.getMessage()));

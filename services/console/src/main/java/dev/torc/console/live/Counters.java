@@ -14,10 +14,10 @@ import java.util.TreeMap;
  * @param calls commands on data
  * @param latencies how many of them took up to so many microseconds; the counts add up from bound to bound
  */
-record Counters(long nanos, Map<String, String> info, long calls, TreeMap<Long, Long> latencies) {
+record Counters(long nanos, InfoReply info, long calls, TreeMap<Long, Long> latencies) {
     /** @param histogram reply to LATENCY HISTOGRAM, or an error from a server that does not have it */
     static Counters read(long nanos, RespValue info, RespValue histogram) throws IOException {
-        Map<String, String> fields = InfoReply.parse(info.text()).fields();
+        InfoReply fields = InfoReply.parse(info.text());
         long calls = 0;
         TreeMap<Long, Long> byBound = new TreeMap<>();
         if (histogram.isError()) {
@@ -44,14 +44,13 @@ record Counters(long nanos, Map<String, String> info, long calls, TreeMap<Long, 
     }
 
     long number(String field) {
-        String value = info.getOrDefault(field, "0");
-        return value.matches("-?[0-9]{1,18}") ? Long.parseLong(value) : 0;
+        return info.number(field);
     }
 
     /** Returns how many keys all databases have. */
     long keys() {
         long keys = 0;
-        for (Map.Entry<String, String> field : info.entrySet()) {
+        for (Map.Entry<String, String> field : info.fields().entrySet()) {
             if (field.getKey().matches("db[0-9]+") && field.getValue().startsWith("keys=")) {
                 String count = field.getValue().substring(5).split(",", 2)[0];
                 keys += count.matches("[0-9]{1,18}") ? Long.parseLong(count) : 0;

@@ -1,7 +1,6 @@
 package dev.torc.console.live;
 
 import dev.torc.console.live.Members.Member;
-import dev.torc.nodes.NodeAccess;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
 import java.util.ArrayDeque;
@@ -116,7 +115,7 @@ final class Events {
     }
 
     private Seen noticeNode(long at, Member member, Track shard, Look look) {
-        String address = NodeAccess.address(member.node());
+        String address = member.node().address();
         Seen before = nodes.get(member.node().id());
         if (before == null || !before.shard.equals(shard)) {
             if (!nodes.isEmpty()) {
@@ -159,7 +158,7 @@ final class Events {
         if (old == null) {
             return;
         }
-        String address = NodeAccess.address(primary);
+        String address = primary.address();
         if (old.failedAt != 0 && at - old.failedAt <= FAILED_MS) {
             add(at, Kind.FAILOVER, shard, address + " took over from " + old.address + ", which was down.");
         } else {

@@ -35,6 +35,11 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
     /** @param health as CLUSTER SHARDS has it: online, failed or loading */
     record Member(Node node, boolean isPrimary, String health) {}
 
+    /** Returns the nodes of all shards. */
+    List<Member> inShards() {
+        return shards.stream().flatMap(shard -> shard.nodes().stream()).toList();
+    }
+
     /** Asks a node for the others. */
     static Members ask(NodeAccess access, Node asked, NodeClient client) throws IOException {
         List<Shard> shards = new ArrayList<>();

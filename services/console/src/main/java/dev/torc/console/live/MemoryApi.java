@@ -5,7 +5,8 @@ import static dev.torc.nodes.NodeClient.words;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.User;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.protocol.client.InfoReply;
+import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,9 +33,7 @@ public final class MemoryApi {
 
     public void serve(Exchange exchange, User user) throws IOException {
         Watcher.View view = watcher.view();
-        List<Members.Member> members = view.members().shards().stream()
-                .flatMap(shard -> shard.nodes().stream())
-                .toList();
+        List<Members.Member> members = view.members().inShards();
         exchange.allowance().take((long) members.size() * CURVE_BYTES);
         Commands commands = user.commands();
         List<NodeCurve> curves = new ArrayList<>();
@@ -43,7 +42,7 @@ public final class MemoryApi {
         for (Answer answer : members.stream()
                 .gather(Gatherers.mapConcurrent(AT_A_TIME, member -> ask(commands, member, view)))
                 .toList()) {
-            String address = NodeAccess.address(answer.member.node());
+            String address = answer.member.node().address();
             if (answer.curve == null) {
                 String prefix = answer.problem.contains(address) ? "" : address + ": ";
                 problems.add("A node is left out. " + prefix + answer.problem);
@@ -68,10 +67,8 @@ public final class MemoryApi {
             return new Answer(member, null, watch.problem());
         }
         try {
-            NodeCurve curve = NodeCurve.of(
-                    commands.runAt(member.node(), words("INFO", "curve", "memory", "ssd"))
-                            .text(),
-                    member.isPrimary());
+            RespValue info = commands.runAt(member.node(), words("INFO", "curve", "memory", "ssd"));
+            NodeCurve curve = new NodeCurve(InfoReply.parse(info.text()), member.isPrimary());
             return curve.status().isEmpty()
                     ? new Answer(member, null, "it is Redis or an older Torc, and has no INFO curve")
                     : new Answer(member, curve, "");

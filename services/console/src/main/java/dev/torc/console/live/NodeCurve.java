@@ -1,14 +1,14 @@
 package dev.torc.console.live;
 
+import dev.torc.protocol.client.InfoReply;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** What a node's {@code INFO curve memory ssd} says about its hit ratio by memory. */
-record NodeCurve(Map<String, String> info, boolean isPrimary) {
+record NodeCurve(InfoReply info, boolean isPrimary) {
     private static final String OK = "ok";
     private static final String POINT = "curve_hit_ratio_at_";
     private static final List<String> CAUSES = List.of("first_use", "expired", "evicted", "invalidated");
@@ -16,41 +16,26 @@ record NodeCurve(Map<String, String> info, boolean isPrimary) {
     /** Nodes without an estimate may serve this part of the reads. They count with today's hit ratio at all sizes. */
     private static final double UNKNOWN_SHARE_MAX = 0.02;
 
-    static NodeCurve of(String text, boolean isPrimary) {
-        Map<String, String> info = new HashMap<>();
-        text.lines()
-                .map(line -> line.split(":", 2))
-                .filter(parts -> parts.length == 2)
-                .forEach(parts -> {
-                    info.put(parts[0], parts[1]);
-                });
-        return new NodeCurve(info, isPrimary);
-    }
-
     /** Returns {@code ok}, or why there is no estimate; empty for a server that has no curve at all. */
     String status() {
-        return info.getOrDefault("curve_status", "");
+        return info.text("curve_status");
     }
 
     private boolean isOk() {
         return status().equals(OK);
     }
 
-    private long number(String field) {
-        return Long.parseLong(info.getOrDefault(field, "0"));
-    }
-
     private long reads() {
-        return number("curve_reads");
+        return info.number("curve_reads");
     }
 
     private double hitsAt(int percent) {
-        String ratio = info.get(POINT + percent);
-        return ratio == null ? number("curve_hits") : Double.parseDouble(ratio) * reads();
+        String ratio = info.fields().get(POINT + percent);
+        return ratio == null ? info.number("curve_hits") : Double.parseDouble(ratio) * reads();
     }
 
     private static long total(List<NodeCurve> nodes, String field) {
-        return nodes.stream().mapToLong(node -> node.number(field)).sum();
+        return nodes.stream().mapToLong(node -> node.info.number(field)).sum();
     }
 
     /** Returns as JSON the curve of several nodes if the memory of each is scaled alike. Reads are their weights. */
@@ -66,8 +51,8 @@ record NodeCurve(Map<String, String> info, boolean isPrimary) {
         data.put("hits", total(nodes, "curve_hits"));
         data.put("memory", memory);
         data.put("used", total(holders, "used_memory"));
-        data.put("limited", nodes.stream().allMatch(node -> node.number("maxmemory") > 0));
-        data.put("evicts", nodes.stream().noneMatch(node -> "noeviction".equals(node.info.get("maxmemory_policy"))));
+        data.put("limited", nodes.stream().allMatch(node -> node.info.number("maxmemory") > 0));
+        data.put("evicts", nodes.stream().noneMatch(node -> "noeviction".equals(node.info.text("maxmemory_policy"))));
         data.put("ssd", total(nodes, "ssd_size_bytes") > 0);
         data.put("sampledKeys", total(holders, "curve_sampled_keys"));
         if (status.equals(OK)) {
@@ -96,7 +81,7 @@ record NodeCurve(Map<String, String> info, boolean isPrimary) {
     private static List<Map<String, Object>> points(List<NodeCurve> nodes, long reads, long memory) {
         List<Map<String, Object>> points = new ArrayList<>();
         for (int percent : nodes.stream()
-                .flatMap(node -> node.info.keySet().stream())
+                .flatMap(node -> node.info.fields().keySet().stream())
                 .filter(field -> field.startsWith(POINT))
                 .mapToInt(field -> Integer.parseInt(field.substring(POINT.length())))
                 .distinct()

@@ -141,12 +141,7 @@ final class NodeWatch implements AutoCloseable {
     /** Returns INFO's fields; empty while the node does not answer. */
     Map<String, String> info() {
         Counters known = last;
-        return known == null ? Map.of() : known.info();
-    }
-
-    long uptimeSeconds() {
-        Counters known = last;
-        return known == null ? 0 : known.number("uptime_in_seconds");
+        return known == null ? Map.of() : known.info().fields();
     }
 
     private void disconnect() {

@@ -3,7 +3,7 @@ package dev.torc.console.live;
 import dev.torc.console.live.Members.Member;
 import dev.torc.console.live.Members.Shard;
 import dev.torc.console.live.NodeWatch.HotKey;
-import dev.torc.nodes.NodeAccess;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.topology.Node;
 import dev.torc.topology.load.Outlier;
 import dev.torc.topology.load.ShardLoad;
@@ -14,50 +14,34 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes and their figures as JSON, with shards that stand out and what causes it. */
-final class Picture {
+/**
+ * The nodes and their figures as JSON, with shards that stand out and what causes it.
+ *
+ * @param managers what they know
+ * @param showsKeys whether its reader may see which keys others use at a node
+ */
+record Picture(Watcher.View view, Knowledge managers, Predicate<Node> showsKeys) {
     /** Part of its shard's operations from which a key is named as the cause. */
     private static final double CAUSE_PART = 0.25;
 
     /** Below this rate no key is a problem. */
     private static final long CAUSE_MIN = 500;
 
-    private final Members members;
-    private final Map<Node, NodeWatch> watches;
-    private final List<Track> tracks;
-    private final Timeline timeline;
-    private final Knowledge managers;
-    private final Predicate<Node> showsKeys;
-
-    /**
-     * Creates the picture of a moment.
-     *
-     * @param managers what they know
-     * @param showsKeys whether its reader may see which keys others use at a node
-     */
-    Picture(Watcher.View view, Knowledge managers, Predicate<Node> showsKeys) {
-        this.showsKeys = showsKeys;
-        this.members = view.members();
-        this.watches = view.watches();
-        this.tracks = view.tracks();
-        this.timeline = view.timeline();
-        this.managers = managers;
-    }
-
     /** @param since the history of figures begins after this moment, in Unix milliseconds; null for none */
     Map<String, Object> toMap(@Nullable Long since) {
+        Members members = view.members();
         List<ShardLoad> loads = new ArrayList<>();
         for (int i = 0; i < members.shards().size(); i++) {
             Figures figures = figures(members.shards().get(i));
             if (figures != null) {
                 loads.add(new ShardLoad(
-                        tracks.get(i).name(), 1, figures.operations(), figures.usedBytes(), figures.maxBytes()));
+                        view.tracks().get(i).name(), 1, figures.operations(), figures.usedBytes(), figures.maxBytes()));
             }
         }
         List<Outlier> outliers = Outlier.among(loads);
         List<Object> shards = new ArrayList<>();
         for (int i = 0; i < members.shards().size(); i++) {
-            shards.add(shard(members.shards().get(i), tracks.get(i), outliers, since));
+            shards.add(shard(members.shards().get(i), view.tracks().get(i), outliers, since));
         }
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("now", System.currentTimeMillis());
@@ -66,13 +50,14 @@ final class Picture {
         data.put(
                 "spares",
                 members.spares().stream()
-                        .map(member -> Map.of("id", member.node().id(), "address", NodeAccess.address(member.node())))
+                        .map(Member::node)
+                        .map(node -> Map.of("id", node.id(), "address", node.address()))
                         .toList());
+        List<Map<String, String>> infos =
+                view.watches().values().stream().map(NodeWatch::info).toList();
         data.put(
                 "objectives",
-                Objective.of(watches.values().stream().map(NodeWatch::info).toList()).stream()
-                        .map(Objective::toJson)
-                        .toList());
+                Objective.of(infos).stream().map(Objective::toJson).toList());
         data.put("sources", sources().toJson());
         data.putAll(managers.more());
         return data;
@@ -80,12 +65,13 @@ final class Picture {
 
     /** A shard without slots has no values that could be old. */
     private SourceFigures sources() {
+        Members members = view.members();
         SourceFigures sources = new SourceFigures();
         for (int i = 0; i < members.shards().size(); i++) {
             Shard shard = members.shards().get(i);
             NodeWatch primary = primary(shard);
             if (!members.isCluster() || !shard.slots().isEmpty()) {
-                sources.add(tracks.get(i).name(), primary == null ? Map.of() : primary.info());
+                sources.add(view.tracks().get(i).name(), primary == null ? Map.of() : primary.info());
             }
         }
         return sources;
@@ -94,7 +80,7 @@ final class Picture {
     private @Nullable NodeWatch primary(Shard shard) {
         return shard.nodes().isEmpty()
                 ? null
-                : watches.get(shard.nodes().getFirst().node());
+                : view.watches().get(shard.nodes().getFirst().node());
     }
 
     private @Nullable Figures figures(Shard shard) {
@@ -129,7 +115,9 @@ final class Picture {
         if (since != null) {
             data.put(
                     "history",
-                    timeline.since(track, since).stream().map(Figures::toMap).toList());
+                    view.timeline().since(track, since).stream()
+                            .map(Figures::toMap)
+                            .toList());
         }
         List<Object> nodes = new ArrayList<>();
         for (Member member : shard.nodes()) {
@@ -157,10 +145,10 @@ final class Picture {
     }
 
     private Map<String, Object> node(Member member, @Nullable NodeWatch primary) {
-        NodeWatch watch = watches.get(member.node());
+        NodeWatch watch = view.watches().get(member.node());
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("id", member.node().id());
-        data.put("address", NodeAccess.address(member.node()));
+        data.put("address", member.node().address());
         data.put("role", member.isPrimary() ? "primary" : "replica");
         data.put("zone", member.node().zone());
         String problem = watch == null ? "not asked yet" : watch.problem();
@@ -171,7 +159,7 @@ final class Picture {
         if (watch != null && !watch.info().isEmpty()) {
             Map<String, String> info = watch.info();
             data.put("version", info.getOrDefault("torc_version", info.getOrDefault("redis_version", "")));
-            data.put("uptimeSeconds", watch.uptimeSeconds());
+            data.put("uptimeSeconds", new InfoReply(info).number("uptime_in_seconds"));
         }
         if (!member.isPrimary() && primary != null) {
             addLag(member.node(), primary.info(), data);

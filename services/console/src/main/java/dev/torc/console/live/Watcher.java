@@ -165,20 +165,15 @@ public final class Watcher implements AutoCloseable {
         List<NodeWatch> gone = new ArrayList<>();
         List<Future<?>> looks = new ArrayList<>();
         synchronized (this) {
-            List<Node> known = now.shards().stream()
-                    .flatMap(shard -> shard.nodes().stream())
-                    .map(Members.Member::node)
-                    .toList();
+            List<Node> known = now.inShards().stream().map(Members.Member::node).toList();
             watches.entrySet().removeIf(entry -> !known.contains(entry.getKey()) && gone.add(entry.getValue()));
             isBehindProxy |= now.isBehindProxy();
             if (now.isCluster() && !isBehindProxy) { // a proxy has users of its own
                 logins.watched(known.subList(0, Math.min(known.size(), ASKED_MAX)));
             }
-            for (Members.Shard shard : now.shards()) {
-                for (Members.Member member : shard.nodes()) {
-                    NodeWatch watch = watches.computeIfAbsent(member.node(), NodeWatch::new);
-                    looks.add(threads.submit(() -> watch.look(access, member.isPrimary())));
-                }
+            for (Members.Member member : now.inShards()) {
+                NodeWatch watch = watches.computeIfAbsent(member.node(), NodeWatch::new);
+                looks.add(threads.submit(() -> watch.look(access, member.isPrimary())));
             }
         }
         gone.forEach(NodeWatch::close);

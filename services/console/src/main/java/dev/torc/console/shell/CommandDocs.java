@@ -21,8 +21,7 @@ final class CommandDocs {
     /** Returns name, summary, group, version and syntax of each command and subcommand. */
     static List<Object> read(Commands commands) throws IOException {
         CommandDocs docs = new CommandDocs();
-        docs.add(checked(
-                commands.anywhere(List.<byte[][]>of(words("COMMAND", "DOCS"))).getFirst()));
+        docs.add(checked(commands.askAny(words("COMMAND", "DOCS"))));
         return docs.all;
     }
 

@@ -9,7 +9,6 @@ import dev.torc.console.users.Commands;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -152,7 +151,7 @@ final class CommandTable {
 
     private Info ask(Commands commands, String name, String both) throws IOException {
         byte[][] question = words("COMMAND", "INFO", name);
-        RespValue reply = commands.anywhere(List.<byte[][]>of(question)).getFirst();
+        RespValue reply = commands.askAny(question);
         boolean isLent = reply.isError() && reply.text().startsWith("NOPERM") && watcher.access() != null;
         reply = checked(isLent ? watcher.ask(question) : reply);
         if (reply.items().isEmpty() || reply.item(0).isNull()) {
@@ -162,13 +161,12 @@ final class CommandTable {
             known.clear();
         }
         RespValue command = reply.item(0);
-        List<Info> subcommands = new ArrayList<>();
-        if (command.items().size() > 9) {
-            for (RespValue subcommand : command.item(9).items()) {
-                subcommands.add(info(subcommand));
-            }
+        List<RespValue> subcommands =
+                command.items().size() > 9 ? command.item(9).items() : List.of();
+        for (RespValue subcommand : subcommands) {
+            Info info = info(subcommand);
+            known.put(info.name, info);
         }
-        subcommands.forEach(info -> known.put(info.name, info));
         if (subcommands.isEmpty()) {
             known.put(name, info(command));
         }

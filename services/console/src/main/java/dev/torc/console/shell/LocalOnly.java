@@ -29,9 +29,7 @@ final class LocalOnly {
         if (setting == null) {
             return;
         }
-        RespValue reply = user.commands()
-                .at(node, List.<byte[][]>of(words("CONFIG", "GET", setting)))
-                .getFirst();
+        RespValue reply = user.commands().ask(node, words("CONFIG", "GET", setting));
         if (reply.isError()
                 || reply.items().size() != 2
                 || !reply.item(1).text().equals("yes")) {

@@ -9,7 +9,6 @@ import dev.torc.console.http.Problem;
 import dev.torc.console.live.Watcher;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.User;
-import dev.torc.nodes.NodeAccess;
 import dev.torc.protocol.client.RespType;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
@@ -81,7 +80,7 @@ public final class ShellApi {
         }
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
         data.put("reply", json(checked(reply), isTyped));
-        data.put("node", NodeAccess.address(node));
+        data.put("node", node.address());
         return data;
     }
 
@@ -90,8 +89,7 @@ public final class ShellApi {
         if (info.flags().contains("movablekeys")) {
             List<Object> question = new ArrayList<>(List.of("COMMAND", "GETKEYS"));
             question.addAll(words);
-            RespValue keys = commands.anywhere(List.<byte[][]>of(words(question.toArray())))
-                    .getFirst();
+            RespValue keys = commands.askAny(words(question.toArray()));
             return keys.isError() || keys.items().isEmpty()
                     ? null
                     : keys.item(0).bytes();
@@ -102,7 +100,7 @@ public final class ShellApi {
     /** Only nodes of the cluster are asked, since a request must not make the console connect to other machines. */
     private static Node named(Commands commands, String address) throws IOException {
         for (Node node : commands.primaries()) {
-            if (address.equals(NodeAccess.address(node))) {
+            if (address.equals(node.address())) {
                 return node;
             }
         }

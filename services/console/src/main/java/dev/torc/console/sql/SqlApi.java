@@ -5,15 +5,14 @@ import dev.torc.console.http.Problem;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.User;
 import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.Work;
 import dev.torc.sql.keys.Limits;
 import dev.torc.sql.keys.QueryException;
 import dev.torc.sql.keys.ShardReader;
 import dev.torc.sql.keys.Shards;
 import dev.torc.sql.process.Result;
 import dev.torc.sql.process.SqlProcess;
-import dev.torc.terminal.Json;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -48,13 +47,8 @@ public final class SqlApi implements AutoCloseable {
                 number(request, "rows", usual.rows(), ROWS_MAX),
                 number(request, "rate", usual.keysPerSecond(), usual.keysPerSecond()),
                 number(request, "sample", usual.sample(), SAMPLE_MAX));
-        Result result = run(sql, user, limits, Exchange.flag(request, "replicas"));
         exchange.reply(
-                200,
-                new Json()
-                        .put("columns", result.columns())
-                        .put("rows", result.rows())
-                        .put("truncated", result.isTruncated()));
+                200, run(sql, user, limits, Exchange.flag(request, "replicas")).toJson());
     }
 
     private static int number(Map<String, @Nullable Object> request, String name, int otherwise, int max)
@@ -87,8 +81,7 @@ public final class SqlApi implements AutoCloseable {
                 throw new Problem(Problem.TOO_MANY, "another query is running: try again later");
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw Work.interrupted();
         }
     }
 

@@ -179,7 +179,17 @@ public final class Commands {
      * @throws Problem if the reply is an error
      */
     public RespValue runAt(Node node, byte[]... words) throws IOException {
-        return checked(at(node, List.<byte[][]>of(words)).getFirst());
+        return checked(ask(node, words));
+    }
+
+    /** Runs a command at a node and returns its reply, which may be an error. */
+    public RespValue ask(Node node, byte[]... words) throws IOException {
+        return at(node, List.<byte[][]>of(words)).getFirst();
+    }
+
+    /** Runs a command at any node that answers, and returns its reply, which may be an error. */
+    public RespValue askAny(byte[]... words) throws IOException {
+        return anywhere(List.<byte[][]>of(words)).getFirst();
     }
 
     /** Runs commands at a node, and returns their replies, which may be errors. */
@@ -231,7 +241,7 @@ public final class Commands {
     }
 
     /** Runs commands at any node that answers, also while the cluster lacks a primary. */
-    public List<RespValue> anywhere(List<byte[][]> commands) throws IOException {
+    List<RespValue> anywhere(List<byte[][]> commands) throws IOException {
         return anywhere(node -> at(node, commands));
     }
 

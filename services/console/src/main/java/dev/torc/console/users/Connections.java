@@ -34,7 +34,7 @@ final class Connections implements AutoCloseable {
 
     private record Idle(NodeAccess access, Node node, NodeClient client, long sinceNanos) {
         boolean isFor(NodeAccess login, Node at) {
-            return access.equals(login) && NodeAccess.address(node).equals(NodeAccess.address(at));
+            return access.equals(login) && node.address().equals(at.address());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.topology.Node;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,15 +27,13 @@ final class KnownNodes {
 
     /** Returns nodes for a command that any of them can answer, the most promising first. */
     Set<Node> candidates() {
-        Set<Node> nodes = new LinkedHashSet<>(cluster.nodes());
+        SequencedSet<Node> nodes = new LinkedHashSet<>(cluster.nodes());
         nodes.addAll(watched.get());
-        Set<Node> ordered = new LinkedHashSet<>();
         Node last = answeredLast;
         if (last != null && nodes.contains(last)) {
-            ordered.add(last);
+            nodes.addFirst(last);
         }
-        ordered.addAll(nodes);
-        return ordered;
+        return nodes;
     }
 
     void answered(Node node) {

@@ -8,9 +8,9 @@ import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.ServerAddress;
 import dev.torc.nodes.SlotMap;
+import dev.torc.nodes.Work;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -177,8 +177,7 @@ public final class Logins implements AutoCloseable {
                 trials.release();
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw Work.interrupted();
         }
     }
 

@@ -5,7 +5,6 @@ import dev.torc.nodes.NodeAccess;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.List;
 
 /** The sender of one request, whose login the servers have just accepted. It keeps no rights: it asks for each. */
 public final class User {
@@ -46,20 +45,15 @@ public final class User {
         return isLocal;
     }
 
-    private RespValue ask(Right right) throws IOException {
-        return commands.anywhere(List.<byte[][]>of(right.command())).getFirst();
-    }
-
     /** Asks any node for a right. */
     public boolean may(Right right) throws IOException {
-        return right.isGrantedBy(ask(right));
+        return right.isGrantedBy(commands.askAny(right.command()));
     }
 
     /** Asks one node for a right. A node that does not answer grants none. */
     public boolean mayAt(Node node, Right right) {
         try {
-            return right.isGrantedBy(
-                    commands.at(node, List.<byte[][]>of(right.command())).getFirst());
+            return right.isGrantedBy(commands.ask(node, right.command()));
         } catch (IOException e) {
             return false;
         }
@@ -67,7 +61,7 @@ public final class User {
 
     /** @throws Problem unless a node grants the right now */
     public void require(Right right) throws IOException {
-        RespValue reply = ask(right);
+        RespValue reply = commands.askAny(right.command());
         if (right.isGrantedBy(reply)) {
             return;
         }

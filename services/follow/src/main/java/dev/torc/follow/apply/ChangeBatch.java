@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** What some changes invalidate, each name once. A source fills it, and the follower empties it. */
 public final class ChangeBatch {
-    /** From so many changed rows of a table in one transaction on, the whole table is invalidated instead of keys. */
+    /** From so many changed rows of a table in one transaction on, the whole table is invalidated instead of rows. */
     public static final int HUGE_ROWS = 100_000;
 
     private static final int NAMES_MAX = 10_000;
@@ -28,13 +28,9 @@ public final class ChangeBatch {
         rows++;
     }
 
-    /** Adds the keys of a row's old or new values. */
-    public void addKeys(Rule rule, Row row) {
+    /** Adds the keys and tags of a row's old or new values. */
+    public void addRow(Rule rule, Row row) {
         add(rule.keys(), row, keys);
-    }
-
-    /** Adds the tags of a row's old or new values. */
-    public void addTags(Rule rule, Row row) {
         add(rule.tags(), row, tags);
     }
 

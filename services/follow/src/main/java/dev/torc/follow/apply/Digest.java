@@ -1,9 +1,9 @@
 package dev.torc.follow.apply;
 
+import dev.torc.protocol.text.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 
@@ -14,17 +14,13 @@ public record Digest(long high, long low) {
     }
 
     public static Digest of(List<byte[]> pieces) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            for (byte[] piece : pieces) {
-                sha.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, piece.length));
-                sha.update(piece);
-            }
-            ByteBuffer bytes = ByteBuffer.wrap(sha.digest());
-            return new Digest(bytes.getLong(), bytes.getLong());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
+        MessageDigest sha = Digests.named("SHA-256");
+        for (byte[] piece : pieces) {
+            sha.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, piece.length));
+            sha.update(piece);
         }
+        ByteBuffer bytes = ByteBuffer.wrap(sha.digest());
+        return new Digest(bytes.getLong(), bytes.getLong());
     }
 
     /** Returns the first characters of the digest in Base64. There are 21. */

@@ -83,10 +83,6 @@ public final class FollowStatus {
         return gaps.get();
     }
 
-    public long tables() {
-        return tables.get();
-    }
-
     /** Returns a line for people. */
     public String line(long nowMs) {
         String state = !isActive

@@ -2,14 +2,11 @@ package dev.torc.follow.apply;
 
 import dev.torc.follow.rules.Rule;
 import dev.torc.nodes.Cluster;
-import dev.torc.nodes.ClusterClient;
 import dev.torc.store.Marks;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +22,13 @@ import org.slf4j.LoggerFactory;
  * marks rise after the invalidations, in the same journal, and only if the shard has lost nothing in between.
  *
  * <p>Each failure has the same cure: read the marks again, and read the log from the lowest on. Where the log cannot
- * tell what has changed since then, whole tables are invalidated.
+ * tell what has changed since then, whole tables are invalidated. A shard that fails is left out until it answers
+ * again, and the others go on: see {@link Shards}.
  */
 public final class Follower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration START_PATIENCE = Duration.ofMinutes(1);
-    private static final int ANSWER_MS = 15_000;
 
     /** How often a position is stored while its time stands still. */
     private static final long STORE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -42,7 +38,8 @@ public final class Follower implements AutoCloseable {
 
     private final ChangeSource source;
     private final List<Rule> rules;
-    private final ClusterClient client;
+    private final Cluster cluster;
+    private final MissingShards missing;
     private final FollowStatus status;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = Thread.ofPlatform().name("follower").daemon().unstarted(this::run);
@@ -55,8 +52,8 @@ public final class Follower implements AutoCloseable {
     private Follower(ChangeSource source, List<Rule> rules, Cluster cluster, FollowStatus status) {
         this.source = source;
         this.rules = rules;
-        this.client =
-                new ClusterClient(cluster, PATIENCE, node -> cluster.access().connect(node, ANSWER_MS));
+        this.cluster = cluster;
+        this.missing = new MissingShards(cluster, status.source());
         this.status = status;
     }
 
@@ -70,9 +67,10 @@ public final class Follower implements AutoCloseable {
         Follower follower = new Follower(source, rules, cluster, status);
         try {
             source.check();
-            cluster.retry(START_PATIENCE, _ -> ShardMarks.ask(follower.client, status.source()));
+            cluster.retry(START_PATIENCE, _ -> Shards.open(cluster, status.source(), follower.missing))
+                    .close();
+            follower.missing.requireNoRefusal();
         } catch (IOException e) {
-            follower.client.close();
             source.close();
             throw e;
         }
@@ -86,8 +84,7 @@ public final class Follower implements AutoCloseable {
     }
 
     private void run() {
-        try (source;
-                client) {
+        try (source) {
             do {
                 attempt();
                 pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS);
@@ -117,35 +114,62 @@ public final class Follower implements AutoCloseable {
             }
         } finally {
             status.active(false);
-            client.close(); // replies may be unread
         }
     }
 
     private void follow() throws IOException {
-        ShardMarks shards = ShardMarks.ask(client, status.source());
-        CacheInvalidator invalidator = new CacheInvalidator(client, rules, status);
-        long vouchedMs = shards.lowest().heardMs();
-        try (ChangeSource.Reading reading = source.open(shards.lowest())) {
+        try (Shards shards = Shards.open(cluster, status.source(), missing);
+                ChangeSource.Reading reading = source.open(shards.lowest())) {
             status.active(true);
-            if (reading.hasGap() || !reading.log().text().equals(shards.lowest().log())) {
-                invalidator.tables(outdated(reading, shards.lowest()));
-                shards.jump(withTime(reading.position(), vouchedMs));
-            }
+            CacheInvalidator invalidator = new CacheInvalidator(shards, rules, status);
+            bridgeGaps(reading, shards, invalidator);
             lastLog = reading.log();
             ChangeBatch batch = new ChangeBatch();
             while (!isClosing()) {
                 Marks position = applyRows(reading, batch, invalidator);
-                invalidator.tables(batch.tables());
+                invalidator.tables(batch.tables(), shards.all());
                 batch.clearTables();
-                boolean rises = !invalidator.isWalking() && position.heardMs() > vouchedMs;
-                vouchedMs = rises ? position.heardMs() : vouchedMs;
-                shards.raise(withTime(position, vouchedMs));
-                reading.stored(position);
-                if (rises) {
-                    status.heard(vouchedMs);
-                    pauseMs = PAUSE_MIN_MS;
+                long beforeMs = shards.heardMs();
+                invalidator.reach(position);
+                if (!missing.needLog()) {
+                    reading.stored(position);
+                }
+                if (shards.heardMs() > beforeMs) {
+                    risen(shards.heardMs());
                 }
             }
+        }
+    }
+
+    /** Brings each shard to the reading's beginning, and invalidates the tables whose changes it will not get. */
+    private void bridgeGaps(ChangeSource.Reading reading, Shards shards, CacheInvalidator invalidator)
+            throws IOException {
+        Marks lowest = shards.lowest();
+        List<Shard> farBehind = shards.farBehind();
+        if (!farBehind.isEmpty()) {
+            LOG.warn("{} cannot catch up with {}. All tables are invalidated there", farBehind, status.source());
+            status.gaps.incrementAndGet();
+            invalidator.tables(rules, farBehind);
+        }
+        boolean allJump = reading.hasGap() || !reading.log().text().equals(lowest.log());
+        if (allJump) {
+            invalidator.tables(outdated(reading, lowest), shards.all());
+        }
+        Marks beginning = reading.position();
+        shards.each(shard -> {
+            if (allJump || farBehind.contains(shard)) {
+                shard.jump(beginning);
+            }
+        });
+    }
+
+    private void risen(long heardMs) {
+        pauseMs = PAUSE_MIN_MS;
+        if (missing.isEmpty()) {
+            missing.noneIsBehind();
+            status.heard(heardMs);
+        } else {
+            status.stoppedBy(missing.problem());
         }
     }
 
@@ -186,12 +210,6 @@ public final class Follower implements AutoCloseable {
                 "A rule or a table has changed. These tables are invalidated: {}",
                 changed.stream().map(Rule::table).toList());
         return changed;
-    }
-
-    private static Marks withTime(Marks position, long timeMs) {
-        SortedMap<Integer, Marks.Mark> marks = new TreeMap<>(position.byPartition());
-        marks.replaceAll((_, mark) -> new Marks.Mark(mark.offset(), timeMs, false));
-        return new Marks(position.log(), position.partitions(), marks);
     }
 
     private boolean isClosing() {

@@ -1,9 +1,9 @@
 package dev.torc.follow.debezium;
 
 import dev.torc.follow.apply.ChangedException;
+import dev.torc.nodes.Work;
 import dev.torc.relay.KafkaAccess;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -114,8 +114,7 @@ final class Brokers implements AutoCloseable {
         } catch (ExecutionException e) {
             throw failure(e.getCause() == null ? e : e.getCause());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw Work.interrupted();
         }
     }
 

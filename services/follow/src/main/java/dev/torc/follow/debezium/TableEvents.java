@@ -121,11 +121,9 @@ final class TableEvents {
         }
     }
 
-    /** The rows of a huge transaction still get their tags, since tagged values may lack the table's tag. */
     private void addNames(Row row, ChangeBatch batch) {
-        batch.addTags(rule, row);
         if (rowsOfTransaction < ChangeBatch.HUGE_ROWS) {
-            batch.addKeys(rule, row);
+            batch.addRow(rule, row);
         }
     }
 }

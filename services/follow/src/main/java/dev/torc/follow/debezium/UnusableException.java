@@ -2,8 +2,6 @@ package dev.torc.follow.debezium;
 
 /** An event does not tell which row has changed. The message says what to change, and has none of the row's values. */
 final class UnusableException extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final boolean lacksOldValues;
 
     UnusableException(String what) {

@@ -167,11 +167,9 @@ final class PgOutput {
         }
     }
 
-    /** The rows of a huge transaction still get their tags, since tagged values may lack the table's tag. */
     private static void add(Rule rule, Row row, long rowsSoFar, ChangeBatch batch) {
-        batch.addTags(rule, row);
         if (rowsSoFar < ChangeBatch.HUGE_ROWS) {
-            batch.addKeys(rule, row);
+            batch.addRow(rule, row);
         } else if (rowsSoFar == ChangeBatch.HUGE_ROWS) {
             batch.addTable(rule);
         }

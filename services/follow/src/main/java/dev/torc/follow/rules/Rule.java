@@ -1,6 +1,7 @@
 package dev.torc.follow.rules;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param table a table's name, or a schema's and a table's with a dot between them
  * @param keys the keys of a row, also those in caches of the Java client and Spring
  * @param tags the tags of a row
- * @param tableTags end the values of all rows, together with {@code tablePatterns}
+ * @param tableTags end the values of all rows, together with {@code tablePatterns} and the {@link #tagFamilies}
  * @param query reads what a key's value should be, for the inspector
  */
 public record Rule(
@@ -21,6 +22,18 @@ public record Rule(
         List<String> tableTags,
         List<String> tablePatterns,
         @Nullable Template query) {
+
+    /** For INVALIDATE FAMILY, this stands for all tags. */
+    public static final String ALL_FAMILIES = "*";
+
+    /** Returns the families that have the tags of all rows, as INVALIDATE FAMILY takes them. */
+    public List<String> tagFamilies() {
+        return tags.stream()
+                .filter(tag -> !tag.columns().isEmpty())
+                .map(tag -> Objects.requireNonNullElse(tag.family(), ALL_FAMILIES))
+                .distinct()
+                .toList();
+    }
 
     /** Returns the columns that keys and tags are made of. */
     public SortedSet<String> columns() {

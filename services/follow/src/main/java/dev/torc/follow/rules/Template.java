@@ -104,6 +104,15 @@ public record Template(List<Part> parts) {
         return pattern.toString();
     }
 
+    /**
+     * Returns the family of all rows' tags: their text up to the first colon. It is null if a value is a part of it.
+     */
+    public @Nullable String family() {
+        return parts.getFirst() instanceof Fixed first && first.text.contains(":")
+                ? first.text.substring(0, first.text.indexOf(':'))
+                : null;
+    }
+
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

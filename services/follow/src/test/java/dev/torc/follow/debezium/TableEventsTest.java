@@ -178,15 +178,15 @@ class TableEventsTest {
     }
 
     @Test
-    void aHugeTransactionInvalidatesTheTableInsteadOfKeys() {
+    void aHugeTransactionInvalidatesTheTableInsteadOfRows() {
         ChangeEvent insert = parsed(event("c", "null", ROW, SOURCE));
         ChangeBatch batch = new ChangeBatch();
         for (int row = 1; row < ChangeBatch.HUGE_ROWS; row++) {
             table.add(insert, writtenMs, batch);
         }
         assertThat(batch.tables()).isEmpty();
-        assertThat(names(insert)).containsExactly("c:10", TABLE);
-        assertThat(names(insert)).containsExactly("c:10");
+        assertThat(names(insert)).containsExactly(TABLE);
+        assertThat(names(insert)).isEmpty();
         table.beginAgain();
         assertThat(names(insert)).containsExactly("p:1", "c:10");
     }

@@ -128,9 +128,21 @@ class ChangedRowsTest {
         cache.set("product:1", "product:77", "word:a", "session:1");
         cache.setTagged("page", "table:products");
         cache.setTagged("products:5", "cache:products");
+        cache.setTagged("list", "category:10");
+        cache.setTagged("cart", "user:10");
         following.commit("TRUNCATE products");
         assertThat(cache.existing("product:1", "product:77", "word:a", "session:1", "page", "products:5"))
                 .containsExactly("word:a", "session:1");
+        assertThat(cache.existing("list", "cart")).containsExactly("cart");
+    }
+
+    @Test
+    void truncateEndsAllTaggedValuesIfATagMayBeOfAnyFamily() throws IOException {
+        cache.set("session:1");
+        cache.setTagged("a", "plain");
+        cache.setTagged("b", "with:colon");
+        following.commit("TRUNCATE words");
+        assertThat(cache.existing("session:1", "a", "b")).containsExactly("session:1");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.torc.follow.TestPostgres;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.Follower;
 import dev.torc.nodes.Cluster;
+import dev.torc.peers.FreePort;
 import dev.torc.store.Marks;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,7 +37,7 @@ class RecoveryTest {
                 "CREATE TABLE products (id int PRIMARY KEY, price int)",
                 "INSERT INTO products VALUES (1, 0), (2, 0)",
                 "CREATE PUBLICATION cached FOR TABLE products");
-        following = new Following(at, "products: {keys: 'product:{id}'}");
+        following = new Following(at, "products: {keys: 'product:{id}', tags: 'shows:{id}'}");
         cache = following.cache;
     }
 
@@ -48,9 +49,16 @@ class RecoveryTest {
     @Test
     void theFirstStartEndsValuesOfWhichNobodyKnowsTheAge() throws IOException {
         cache.set(KEYS);
+        assertStartEndsTheTable();
+        assertThat(following.status.gaps()).isZero();
+    }
+
+    private void assertStartEndsTheTable() throws IOException {
+        cache.setTagged("page", "shows:2");
+        cache.setTagged("cart", "user:2");
         following.start();
         assertThat(cache.existing(KEYS)).containsExactly("session:1");
-        assertThat(following.status.gaps()).isZero();
+        assertThat(cache.existing("page", "cart")).containsExactly("cart");
     }
 
     @Test
@@ -190,9 +198,44 @@ class RecoveryTest {
         }
     }
 
+    /** The standby has no slot, and lacks the last commit. No log will ever name the row that has gone back. */
+    @Test
+    void aPromotedStandbyEndsTheTablesAndIsFollowed() throws Exception {
+        following.close();
+        try (LocalPostgres primary = TestPostgres.start()) {
+            prepare(primary);
+            try (LocalPostgres standby = primary.standby(FreePort.find())) {
+                String hosts = primary.url().replaceFirst("/postgres$", ",")
+                        + standby.url().split("@", -1)[1] + "?targetServerType=primary";
+                following.database = Database.at(hosts, null);
+                following.start();
+                standby.kill();
+                following.commit(CHANGE_FIRST);
+                cache.set(KEYS);
+                cache.setTagged("page", "shows:1");
+                cache.setTagged("cart", "user:1");
+
+                primary.kill();
+                standby.restart();
+                standby.run("SELECT pg_promote()");
+                following.catchUp();
+
+                assertThat(TestPostgres.ask(standby, "SELECT sum(price) FROM products"))
+                        .containsExactly("0");
+                assertThat(cache.existing(KEYS)).containsExactly("session:1");
+                assertThat(cache.existing("page", "cart")).containsExactly("cart");
+                assertThat(following.status.gaps()).isPositive();
+
+                cache.set(KEYS);
+                standby.run(CHANGE_FIRST);
+                following.catchUp();
+                assertThat(cache.existing(KEYS)).containsExactly("product:2", "session:1");
+            }
+        }
+    }
+
     private void assertRecoveredFromAGap() throws IOException {
-        following.start();
-        assertThat(cache.existing(KEYS)).containsExactly("session:1");
+        assertStartEndsTheTable();
         assertThat(following.status.gaps()).isPositive();
 
         cache.set(KEYS);

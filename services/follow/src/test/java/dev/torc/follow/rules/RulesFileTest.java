@@ -47,6 +47,11 @@ class RulesFileTest {
                 .containsExactly("product:7", "größe:7", "shelf:7", "pages:7");
         assertThat(products.tags()).map(Template::toString).containsExactly("category:{category_id}", "010");
         assertThat(products.tableTags()).containsExactly("table:products", "cache:shelf", "cache:pages", "010");
+        assertThat(products.tagFamilies()).containsExactly("category");
+        assertThat(parse("t: {tags: ['a:b:{id}', 'a:{id}', 'b-{id}:c', '{id}']}")
+                        .getFirst()
+                        .tagFamilies())
+                .containsExactly("a", Rule.ALL_FAMILIES);
         assertThat(products.tablePatterns()).containsExactly("product:*", "größe:*");
         assertThat(products.columns()).containsExactly("category_id", "id");
         assertThat(products.query()).hasToString("SELECT name, price FROM products WHERE id = {id}");

@@ -43,26 +43,21 @@ final class AcknowledgedWrites {
 
     /** Runs WAIT or WAITAOF. Returns false if the command must first wait for earlier replies. */
     boolean await(CommandSpec spec, CommandWords words) {
-        if (!client.queue().isEmpty()) {
-            client.waitForAll();
+        if (client.mustWaitForAll()) {
             return false;
         }
         List<NodeAddress> primaries =
                 loop.placement().shards().stream().map(Shard::primary).toList();
         if (primaries.isEmpty()) {
-            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
-            return true;
+            return client.refuse(Errors.CLUSTER_DOWN);
         }
         boolean lost = nodes.entrySet().stream()
                 .anyMatch(each ->
                         !primaries.contains(each.getKey()) || client.links().breaks(each.getKey()) != each.getValue());
         if (lost) {
             forget();
-            client.queue()
-                    .answer(Answer.error(
-                            "UNCERTAIN a node that had writes of this client was lost, or is no primary any "
-                                    + "more: its replicas may have them or not"));
-            return true;
+            return client.refuse("UNCERTAIN a node that had writes of this client was lost, or is no primary any "
+                    + "more: its replicas may have them or not");
         }
         List<NodeAddress> asked = nodes.isEmpty()
                 ? List.of(primaries.get((int) (client.id() % primaries.size())))

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.protocol.reply.ErrorReply;
 import java.nio.charset.StandardCharsets;
 
 /** Writes the proxy's own short replies in the client's version of RESP. One character is one byte. */
@@ -19,6 +20,10 @@ final class Answer {
     static byte[] error(String text) {
         String line = text.replace('\r', ' ').replace('\n', ' ');
         return ("-" + line + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    static byte[] error(ErrorReply error) {
+        return error(error.text());
     }
 
     /** Returns a reply line of memcached's protocol. */

@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.users.User;
 import dev.torc.nodes.RateLimit;
+import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.request.PartialRequest;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser.Outcome;
@@ -161,6 +162,9 @@ class Client implements ConnectionHandler {
         int kind = loop.placement().isMemcached()
                 ? LinkKind.MEMCACHED
                 : LinkKind.of(state.resp3, fromReplica, state.database);
+        if (state.confirmsDeletes && !fromReplica) {
+            kind = LinkKind.confirmingDeletes(kind);
+        }
         return queue.fetchesLarge() ? LinkKind.bulk(kind) : kind;
     }
 
@@ -252,11 +256,7 @@ class Client implements ConnectionHandler {
             waitNs = Math.max(waitNs, rate.charge(ran, loop.nowNs()));
         }
         if (waitNs > 0) {
-            throttled = true;
-            loop.later(waitNs, () -> {
-                throttled = false;
-                wake();
-            });
+            holdFor(waitNs);
         }
     }
 
@@ -325,8 +325,12 @@ class Client implements ConnectionHandler {
 
     /** Repeats the command that was just refused as long as CLIENT PAUSE holds it. */
     void waitForPause() {
+        holdFor(PAUSE_CHECK_NS);
+    }
+
+    private void holdFor(long ns) {
         throttled = true;
-        loop.later(PAUSE_CHECK_NS, () -> {
+        loop.later(ns, () -> {
             throttled = false;
             wake();
         });
@@ -335,6 +339,22 @@ class Client implements ConnectionHandler {
     /** Repeats the command that was just refused once all earlier ones are answered. */
     void waitForAll() {
         waitsForAll = true;
+    }
+
+    /** Whether earlier commands are unanswered. If so, the current one must wait, and is repeated after them. */
+    boolean mustWaitForAll() {
+        waitsForAll |= !queue.isEmpty();
+        return !queue.isEmpty();
+    }
+
+    /** Answers the current command with an error. Returns true, since the command need not be repeated. */
+    boolean refuse(String error) {
+        queue.answer(Answer.error(error));
+        return true;
+    }
+
+    boolean refuse(ErrorReply error) {
+        return refuse(error.text());
     }
 
     /**
@@ -449,7 +469,7 @@ class Client implements ConnectionHandler {
     public void closed() {
         broken = true;
         queue.close();
-        transaction.close();
+        transaction.discard();
         subscriptions.close();
         tracking.close();
         input.release();

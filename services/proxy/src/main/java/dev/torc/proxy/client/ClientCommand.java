@@ -48,14 +48,14 @@ final class ClientCommand {
         try {
             millis = Long.parseLong(words.text(2));
         } catch (NumberFormatException e) {
-            return Answer.error(Errors.TIMEOUT_NOT_AN_INTEGER.text());
+            return Answer.error(Errors.TIMEOUT_NOT_AN_INTEGER);
         }
         if (millis < 0 || millis > PAUSE_MAX_MS) {
             return Answer.error(millis < 0 ? Errors.TIMEOUT_NEGATIVE.text() : Errors.TIMEOUT_OUT_OF_RANGE.text());
         }
         boolean writesOnly = words.count() > 3 && words.is(3, "write");
         if (words.count() > 3 && !writesOnly && !words.is(3, "all")) {
-            return Answer.error(Errors.BAD_PAUSE_MODE.text());
+            return Answer.error(Errors.BAD_PAUSE_MODE);
         }
         loop.proxy().pause().begin(millis, writesOnly);
         return Answer.OK;
@@ -73,7 +73,7 @@ final class ClientCommand {
         } else if (words.is(2, "skip")) {
             state.replies = state.replies == ReplyMode.OFF ? ReplyMode.OFF : ReplyMode.SKIP_NEXT;
         } else {
-            return Answer.error(Errors.SYNTAX.text());
+            return Answer.error(Errors.SYNTAX);
         }
         return NOTHING;
     }

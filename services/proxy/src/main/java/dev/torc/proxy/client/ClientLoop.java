@@ -1,21 +1,17 @@
 package dev.torc.proxy.client;
 
 import dev.torc.protocol.reply.Errors;
-import dev.torc.protocol.reply.MemcachedErrors;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
 import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.LoopMemory;
 import dev.torc.proxy.link.NodeStats;
-import dev.torc.proxy.link.RequestStore;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
-import dev.torc.proxy.topology.Shard;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,13 +41,12 @@ public final class ClientLoop {
     private final ProxyState proxy;
     private final LoopMemory memory;
     private final UserLinks links;
-    private final RequestStore parked;
     private final Requests requests = new Requests(COMMANDS_MAX);
     private final RequestParser parser = new RequestParser(requests);
     private final Dispatcher dispatcher;
     private final WarmUp warmUp;
     private final @Nullable HotKeys hotKeys;
-    private @Nullable MemcachedDispatcher memcached;
+    private final MemcachedDispatcher memcached;
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueNs));
     private final LoopStats stats;
     private final Set<Tracking> tracking = new LinkedHashSet<>();
@@ -66,19 +61,14 @@ public final class ClientLoop {
         this.stats = proxy.newLoopStats();
         this.memory = memory;
         this.links = new UserLinks(loop, memory, proxy.settings().nodes());
-        this.parked = new RequestStore(memory.pool());
         this.placement = proxy.placement();
         this.dispatcher = new Dispatcher(this);
+        this.memcached = new MemcachedDispatcher(this);
         this.warmUp = new WarmUp(this);
         int hot = proxy.settings().hotKeys();
         this.hotKeys = hot == 0 ? null : new HotKeys(this, proxy.written(), hot);
         this.nextCheckNs = System.nanoTime();
         this.nextTrackingCheckNs = nextCheckNs;
-    }
-
-    /** Serves an accepted connection in Redis's protocol. Returns null if it is refused. */
-    public @Nullable ConnectionHandler open(Connection connection) {
-        return open(connection, false);
     }
 
     /**
@@ -103,8 +93,7 @@ public final class ClientLoop {
     }
 
     private static void refuse(Connection connection, boolean speaksMemcached) {
-        String why = Errors.MAX_CLIENTS.text();
-        connection.farewell(speaksMemcached ? MemcachedErrors.reply(why) : Answer.error(why));
+        connection.farewell(Errors.MAX_CLIENTS.encoded(speaksMemcached));
     }
 
     void closed(Client client) {
@@ -149,16 +138,13 @@ public final class ClientLoop {
         }
         List.copyOf(tracking).forEach(Tracking::moved);
         List.copyOf(subscribers).forEach(Subscriptions::moved);
-        later(RETIRE_NS, () -> links.retire(node -> !isPrimary(node)));
+        later(RETIRE_NS, () -> links.retire(node -> !isPlaced(node)));
     }
 
-    private boolean isPrimary(NodeAddress node) {
-        Set<NodeAddress> primaries = new HashSet<>();
-        for (Shard shard : placement.shards()) {
-            primaries.add(shard.primary());
-            primaries.addAll(shard.replicas());
-        }
-        return primaries.contains(node);
+    private boolean isPlaced(NodeAddress node) {
+        return placement.shards().stream()
+                .anyMatch(shard ->
+                        shard.primary().equals(node) || shard.replicas().contains(node));
     }
 
     /** Applies settings that have changed. */
@@ -166,7 +152,7 @@ public final class ClientLoop {
         links.settings(proxy.settings().nodes());
     }
 
-    public LoopStats stats() {
+    LoopStats stats() {
         return stats;
     }
 
@@ -209,18 +195,13 @@ public final class ClientLoop {
     }
 
     /** Returns how many connections to nodes this loop has. May be called from any thread. */
-    public int connectionsToNodes() {
+    int connectionsToNodes() {
         return links.size();
     }
 
     /** Returns the figures of each node. May be called from any thread. */
-    public Map<NodeAddress, NodeStats> nodes() {
+    Map<NodeAddress, NodeStats> nodes() {
         return links.own().stats();
-    }
-
-    /** Returns the store for requests that no connection takes at the moment. */
-    RequestStore parked() {
-        return parked;
     }
 
     Requests requests() {
@@ -251,12 +232,7 @@ public final class ClientLoop {
     }
 
     MemcachedDispatcher memcached() {
-        MemcachedDispatcher made = memcached;
-        if (made == null) {
-            made = new MemcachedDispatcher(this);
-            memcached = made;
-        }
-        return made;
+        return memcached;
     }
 
     Dispatcher dispatcher() {

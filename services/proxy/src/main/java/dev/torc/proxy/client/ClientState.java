@@ -11,6 +11,7 @@ final class ClientState {
     String library = "";
     String libraryVersion = "";
     boolean followsRedirects;
+    boolean confirmsDeletes;
 
     /** Shown by CLIENT LIST. They change nothing, since clients share their connections to nodes. */
     boolean noEvict;

@@ -94,8 +94,7 @@ final class Dispatcher {
         }
         if (refusal != null || spec == null) {
             client.transaction().refused();
-            client.queue().answer(Answer.error(String.valueOf(refusal)));
-            return true;
+            return client.refuse(String.valueOf(refusal));
         }
         if (loop.proxy().pause().holds(spec)) {
             client.waitForPause();
@@ -163,12 +162,9 @@ final class Dispatcher {
             case ALL -> splitter.toAll(client, spec, words);
             case READERS -> splitter.toReaders(client, spec, words);
             case SCAN -> splitter.scan(client, spec, words);
-            case SUBSCRIBE, USERS, REFUSED -> {
-                client.queue()
-                        .answer(Answer.error("ERR '" + spec.fullName().replace('|', ' ')
-                                + "' is not served by the proxy (expected: sent to a node itself)"));
-                yield true;
-            }
+            case SUBSCRIBE, USERS, REFUSED ->
+                client.refuse("ERR '" + spec.fullName().replace('|', ' ')
+                        + "' is not served by the proxy (expected: sent to a node itself)");
         };
     }
 
@@ -193,8 +189,7 @@ final class Dispatcher {
     private boolean byKey(Client client, CommandSpec spec, @Nullable BlockingCommand blocking) {
         int group = keys.of(spec, words, client);
         if (group == KeyGroups.SEVERAL) {
-            client.queue().answer(Answer.error(KeyGroups.crossSlot(loop.placement())));
-            return true;
+            return client.refuse(KeyGroups.crossSlot(loop.placement()));
         }
         return send(client, spec, group, blocking);
     }
@@ -210,8 +205,7 @@ final class Dispatcher {
             }
         }
         boolean alone = blocking != null;
-        if (alone && !client.queue().isEmpty()) {
-            client.waitForAll();
+        if (alone && client.mustWaitForAll()) {
             return false;
         }
         if (!alone && !hasRoom(client, group)) {
@@ -311,7 +305,7 @@ final class Dispatcher {
         client.queue().add(request);
         String problem = trySend(client, request, address, length);
         if (problem != null) {
-            if (loop.parked().keep(request, address, length)) {
+            if (request.keep(loop.memory().pool(), address, length)) {
                 client.queue().failed(request, Request.Fate.NOT_EXECUTED, problem);
             } else {
                 client.breakOff("there is no memory for its request");
@@ -335,7 +329,8 @@ final class Dispatcher {
                 blocking.encodeAgain(request, (loop.nowNs() - request.arrivedNs) / 1_000_000, encoder);
                 request.repliesBefore = asking + blocking.questions();
             }
-            boolean kept = encoder.isComplete() && loop.parked().keep(request, encoder.address(), encoder.length());
+            boolean kept =
+                    encoder.isComplete() && request.keep(loop.memory().pool(), encoder.address(), encoder.length());
             encoder.clear();
             if (!kept) {
                 request.once = true;

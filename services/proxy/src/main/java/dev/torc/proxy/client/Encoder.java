@@ -3,7 +3,10 @@ package dev.torc.proxy.client;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.proxy.link.Bytes;
+import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.link.Request;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes requests to nodes that differ from the client's own bytes. One object serves a loop. */
 final class Encoder {
@@ -39,8 +42,12 @@ final class Encoder {
             complete &= bytes.append(words.start(), words.encodedLength());
             return this;
         }
-        command(words.count());
-        for (int i = 0; i < words.count(); i++) {
+        return command(words.count()).words(words, 0, words.count());
+    }
+
+    /** Appends the words of a command from index {@code from} up to, but without, {@code to}. */
+    Encoder words(CommandWords words, int from, int to) {
+        for (int i = from; i < to; i++) {
             word(words.address(i), words.length(i));
         }
         return this;
@@ -48,8 +55,7 @@ final class Encoder {
 
     /** Appends text that already is an encoded command, one byte for each character. */
     Encoder text(String text) {
-        complete &= bytes.append(text.getBytes(StandardCharsets.ISO_8859_1));
-        return this;
+        return bytes(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Appends bytes that already are encoded commands. */
@@ -81,6 +87,18 @@ final class Encoder {
     /** Whether there was memory for all that was appended. */
     boolean isComplete() {
         return complete;
+    }
+
+    /**
+     * Sends the commands as one request, and clears the encoder.
+     *
+     * @param repliesBefore number of replies before the one that counts
+     * @return false if there is no connection or no memory
+     */
+    boolean sendTo(@Nullable NodeLink link, Request request, int repliesBefore) {
+        boolean sent = link != null && complete && link.send(request, address(), length(), repliesBefore);
+        clear();
+        return sent;
     }
 
     long address() {

@@ -24,8 +24,7 @@ final class Greetings {
         if (user == null) {
             return true;
         }
-        if (!client.queue().isEmpty()) {
-            client.waitForAll();
+        if (client.mustWaitForAll()) {
             return false;
         }
         boolean isOwn = user.equals(Tenant.DEFAULT) || loop.settings().tenants().get(user) != null;
@@ -45,11 +44,11 @@ final class Greetings {
 
     byte[] auth(Client client, CommandWords words) {
         if (words.count() > 3) {
-            return Answer.error(Errors.SYNTAX.text());
+            return Answer.error(Errors.SYNTAX);
         }
         Tenant open = loop.settings().tenants().get(Tenant.DEFAULT);
         if (open != null && !open.needsPassword() && words.count() == 2) {
-            return Answer.error(Errors.NO_PASSWORD_SET.text());
+            return Answer.error(Errors.NO_PASSWORD_SET);
         }
         String user = words.count() == 3 ? words.text(1) : Tenant.DEFAULT;
         String refusal = refusal(client, user, words.text(words.count() - 1));

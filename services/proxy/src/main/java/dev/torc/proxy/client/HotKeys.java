@@ -137,10 +137,9 @@ final class HotKeys {
         value.uses = 0;
         value.askedNs = now;
         Question question = new Question(name, value, now, written.count(value.hash));
-        if (!encoder.isComplete() || !value.from.send(question, encoder.address(), encoder.length(), 0)) {
+        if (!encoder.sendTo(value.from, question, 0)) {
             values.remove(name);
         }
-        encoder.clear();
     }
 
     private final class Question extends Request {

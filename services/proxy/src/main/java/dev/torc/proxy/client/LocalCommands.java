@@ -71,7 +71,7 @@ final class LocalCommands {
                         .array(0)
                         .bytes());
         for (String name : Set.of("cluster", "readonly", "readwrite", "asking")) {
-            answers(name, (client, words) -> Answer.error(Errors.NO_CLUSTER.text()));
+            answers(name, (client, words) -> Answer.error(Errors.NO_CLUSTER));
         }
         answers("quit", (client, words) -> {
             client.closeAfterReplies();
@@ -90,7 +90,7 @@ final class LocalCommands {
         answers("discard", (client, words) -> {
             boolean open = client.transaction().isOpen();
             client.transaction().discard();
-            return open ? Answer.OK : Answer.error(Errors.DISCARD_WITHOUT_MULTI.text());
+            return open ? Answer.OK : Answer.error(Errors.DISCARD_WITHOUT_MULTI);
         });
         answers("unwatch", (client, words) -> {
             client.transaction().unwatch();
@@ -126,9 +126,7 @@ final class LocalCommands {
      */
     private void answersAlone(String name, Handler isReady, Answering answering) {
         handlers.put(name, (client, words) -> {
-            if ((client.tracking().isOn() || client.user() != null)
-                    && !client.queue().isEmpty()) {
-                client.waitForAll();
+            if ((client.tracking().isOn() || client.user() != null) && client.mustWaitForAll()) {
                 return false;
             }
             if (!isReady.run(client, words)) {

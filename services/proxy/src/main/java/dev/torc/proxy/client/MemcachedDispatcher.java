@@ -6,7 +6,6 @@ import dev.torc.protocol.memcached.MemcachedParser.Outcome;
 import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.protocol.memcached.Verb;
 import dev.torc.proxy.topology.NodeAddress;
-import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import java.util.List;
 
@@ -111,8 +110,7 @@ final class MemcachedDispatcher {
     }
 
     private int group() {
-        Placement placement = loop.placement();
-        return placement.group(request.keyAddress(), request.keyLength());
+        return loop.placement().group(request.keyAddress(), request.keyLength());
     }
 
     private void say(Client client, String line) {
@@ -216,7 +214,7 @@ final class MemcachedDispatcher {
             say(client, "SERVER_ERROR flush_all with a delay is not served by the proxy");
             return;
         }
-        Merge reply = new MemcachedReply.Flushed(shards.size(), request.noReply());
+        Merge reply = MemcachedReply.ofFlush(shards.size(), request.noReply());
         for (Shard shard : shards) {
             ClientRequest sent = new ClientRequest(client.queue());
             sent.group = shard.group();

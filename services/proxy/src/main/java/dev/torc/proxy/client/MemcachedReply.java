@@ -17,6 +17,7 @@ final class MemcachedReply implements Merge {
     private @Nullable Verb quiet;
     private int missing;
     private boolean failed;
+    private boolean flushes;
 
     /**
      * @param parts number of keys that were requested; each reply ends with END, and only the last END is kept
@@ -25,6 +26,13 @@ final class MemcachedReply implements Merge {
     MemcachedReply(int parts, boolean silent) {
         this.missing = parts;
         this.silent = silent;
+    }
+
+    /** Returns a merge of the nodes' replies to flush_all. */
+    static MemcachedReply ofFlush(int parts, boolean silent) {
+        MemcachedReply reply = new MemcachedReply(parts, silent);
+        reply.flushes = true;
+        return reply;
     }
 
     /** Sets a meta command whose flag q was removed before a memcached server got it. */
@@ -49,6 +57,9 @@ final class MemcachedReply implements Merge {
             failed = true;
             return output.append(text, bytes);
         }
+        if (flushes) {
+            return missing > 0 || output.append(Answer.memcached("OK"));
+        }
         bytes -= missing > 0 ? END : 0;
         return bytes <= 0 || isUnwanted(text) || output.append(text, bytes);
     }
@@ -69,34 +80,5 @@ final class MemcachedReply implements Merge {
         int first = Memory.getByte(text);
         return quiet != null
                 && (quiet == Verb.META_GET ? first == 'E' : quiet != Verb.META_DEBUG && (first == 'H' || first == 'V'));
-    }
-
-    /** Combines the nodes' replies to flush_all. */
-    static final class Flushed implements Merge {
-        private final boolean silent;
-        private int missing;
-        private boolean failed;
-
-        Flushed(int parts, boolean silent) {
-            this.missing = parts;
-            this.silent = silent;
-        }
-
-        @Override
-        public boolean add(long address, int length, Bytes output) {
-            missing--;
-            if (failed || silent) {
-                return true;
-            }
-            if (Memory.getByte(address) == '-') {
-                failed = true;
-                return output.append(MemcachedErrors.reply(Memory.toLatin1(address + 1, length - 3)));
-            }
-            if (isError(address)) {
-                failed = true;
-                return output.append(address, length);
-            }
-            return missing > 0 || output.append(Answer.memcached("OK"));
-        }
     }
 }

@@ -3,6 +3,7 @@ package dev.torc.proxy.client;
 import static dev.torc.proxy.client.Replies.firstElement;
 import static dev.torc.proxy.client.Replies.lengthOf;
 import static dev.torc.proxy.client.Replies.number;
+import static dev.torc.proxy.client.Replies.orError;
 import static dev.torc.proxy.client.Replies.writeLine;
 
 import dev.torc.commands.call.spec.CommandSpec;
@@ -33,33 +34,28 @@ final class Merges {
             return Merges::oneOf;
         }
         if (isInvalidation(spec)) {
-            return (replies, output) -> allSucceeded(replies, true, output);
+            return orError(true, Merges::first);
         }
         if (SubscriberMerges.isFor(spec)) {
-            return spec.fullName().endsWith("|numpat")
-                    ? (replies, output) -> sum(replies, false, output)
-                    : SubscriberMerges.of(spec);
+            return orError(false, spec.fullName().endsWith("|numpat") ? Merges::sum : SubscriberMerges.of(spec));
         }
         List<String> tips = spec.tips();
         if (tips.contains("response_policy:agg_sum")) {
-            return (replies, output) -> sum(replies, spec.isWrite(), output);
+            return orError(spec.isWrite(), Merges::sum);
         }
         if (tips.contains("response_policy:agg_min") || tips.contains("response_policy:agg_logical_and")) {
-            return Merges::least;
+            return orError(false, Merges::least);
         }
         if (tips.contains("response_policy:all_succeeded")) {
-            return (replies, output) -> allSucceeded(replies, spec.isWrite(), output);
+            return orError(spec.isWrite(), Merges::first);
         }
         if (tips.contains("response_policy:one_succeeded")) {
             return Merges::oneSucceeded;
         }
-        return Merges::allElements;
+        return orError(false, Merges::allElements);
     }
 
-    private static boolean sum(Replies replies, boolean writes, Bytes output) {
-        if (replies.firstError() >= 0) {
-            return replies.writeError(writes, output);
-        }
+    private static boolean sum(Replies replies, Bytes output) {
         long sum = 0;
         for (int i = 0; i < replies.parts(); i++) {
             sum += number(replies.address(i));
@@ -69,9 +65,6 @@ final class Merges {
 
     /** Returns the least number, or for arrays the least number at each index. */
     private static boolean least(Replies replies, Bytes output) {
-        if (replies.firstError() >= 0) {
-            return replies.writePart(replies.firstError(), output);
-        }
         boolean array = Memory.getByte(replies.address(0)) == '*';
         long count = array ? number(replies.address(0)) : 1;
         for (int i = 1; i < replies.parts(); i++) {
@@ -96,8 +89,8 @@ final class Merges {
         return written;
     }
 
-    private static boolean allSucceeded(Replies replies, boolean writes, Bytes output) {
-        return replies.firstError() < 0 ? replies.writePart(0, output) : replies.writeError(writes, output);
+    private static boolean first(Replies replies, Bytes output) {
+        return replies.writePart(0, output);
     }
 
     private static boolean oneSucceeded(Replies replies, Bytes output) {
@@ -123,9 +116,6 @@ final class Merges {
 
     /** Returns one array with the elements of all. */
     private static boolean allElements(Replies replies, Bytes output) {
-        if (replies.firstError() >= 0) {
-            return replies.writePart(replies.firstError(), output);
-        }
         long count = 0;
         for (int i = 0; i < replies.parts(); i++) {
             count += Math.max(0, number(replies.address(i)));
@@ -183,11 +173,9 @@ final class Merges {
                 return output.append(address, length);
             }
             long cursorAt = Replies.firstElement(address);
-            long digitsAt = Replies.firstElement(cursorAt);
-            int digits = (int) Replies.number(cursorAt);
-            long cursor = Long.parseUnsignedLong(Memory.toLatin1(digitsAt, digits));
+            long cursor = Long.parseUnsignedLong(Replies.text(cursorAt));
             String next = Long.toUnsignedString(ScanCursor.after(cursor, shard, shards));
-            long rest = digitsAt + digits + 2;
+            long rest = Replies.next(cursorAt);
             return output.append(new Answer(false).array(2).bulk(next).bytes())
                     && output.append(rest, (int) (address + length - rest));
         }

@@ -24,11 +24,9 @@ final class Monitor {
     void begin(Encoder encoder) {
         ClientLoop loop = client.loop();
         if (!loop.settings().tenants().all().stream().allMatch(client.state()::sees)) {
-            client.queue()
-                    .answer(Answer.error(
-                            "ERR MONITOR would show the commands of other tenants (expected: sent to a node itself)"));
+            client.refuse("ERR MONITOR would show the commands of other tenants (expected: sent to a node itself)");
         } else if (loop.placement().shards().isEmpty()) {
-            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
+            client.refuse(Errors.CLUSTER_DOWN);
         } else if (!isOn()) {
             encoder.command(1).word("MONITOR");
             loop.placement().shards().forEach(shard -> watch(shard, encoder));

@@ -22,9 +22,6 @@ final class NodesInfo {
 
     /** Makes one reply of the replies of all primaries to INFO. */
     static boolean merge(Replies replies, boolean resp3, Bytes output) {
-        if (replies.firstError() >= 0) {
-            return replies.writePart(replies.firstError(), output);
-        }
         List<String> terms = new ArrayList<>();
         long evicted = 0;
         for (int i = 0; i < replies.parts(); i++) {

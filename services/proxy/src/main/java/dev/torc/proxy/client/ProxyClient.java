@@ -153,6 +153,11 @@ record ProxyClient(Client client) implements ListedClient {
     }
 
     @Override
+    public void confirmDeletes() {
+        client.state().confirmsDeletes = true;
+    }
+
+    @Override
     public void noEvict(boolean to) {
         client.state().noEvict = to;
     }

@@ -82,7 +82,7 @@ public final class ProxyState {
 
     /** Returns how many requests the nodes have answered. */
     long requests() {
-        return loops.stream().mapToLong(LoopStats::requests).sum();
+        return loops.stream().mapToLong(loop -> loop.requests).sum();
     }
 
     /** Returns the cluster's whole databases, as a node has told them when a client first selected one. */

@@ -85,11 +85,16 @@ final class Replies implements Merge {
     }
 
     /**
-     * Writes the first error. If other parts of a write were executed, the error says so.
+     * Returns a rule that applies {@code rule} if no part has failed, and writes the first error otherwise.
      *
-     * @param writes whether the command changes something
+     * @param writes whether the command changes something; if other parts of it were executed, the error says so
      */
-    boolean writeError(boolean writes, Bytes output) {
+    static Rule orError(boolean writes, Rule rule) {
+        return (replies, output) ->
+                replies.firstError() < 0 ? rule.write(replies, output) : replies.writeError(writes, output);
+    }
+
+    private boolean writeError(boolean writes, Bytes output) {
         int failed = 0;
         for (int i = 0; i < parts; i++) {
             failed += isError(i) ? 1 : 0;

@@ -10,6 +10,7 @@ import dev.torc.proxy.topology.Placement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -209,9 +210,13 @@ final class RequestQueue {
 
     /** Returns the requests that may be waiting on a node for a key or for replicas. */
     List<ClientRequest> blocking() {
+        return those(request -> request.alone);
+    }
+
+    private List<ClientRequest> those(Predicate<ClientRequest> wanted) {
         List<ClientRequest> all = new ArrayList<>();
         for (ClientRequest r = head; r != null; r = r.following) {
-            if (r.alone) {
+            if (wanted.test(r)) {
                 all.add(r);
             }
         }
@@ -512,12 +517,7 @@ final class RequestQueue {
     }
 
     private void sendAgain() {
-        List<ClientRequest> all = new ArrayList<>();
-        for (ClientRequest r = head; r != null; r = r.following) {
-            if (r.state == State.TO_REPEAT) {
-                all.add(r);
-            }
-        }
+        List<ClientRequest> all = those(request -> request.state == State.TO_REPEAT);
         Placement before = placement;
         placement = loop.placement();
         // In another pool the same group means another server, which may lack the keys or speak another protocol.

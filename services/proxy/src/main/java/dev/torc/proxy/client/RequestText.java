@@ -20,14 +20,10 @@ final class RequestText {
      */
     static long find(long address, int word) {
         long at = Replies.firstElement(address);
-        for (int i = 0; ; i++) {
-            int bytes = (int) Replies.number(at);
-            long start = Replies.firstElement(at);
-            if (i == word) {
-                return start - address << 32 | bytes;
-            }
-            at = start + bytes + 2;
+        for (int i = 0; i < word; i++) {
+            at = Replies.next(at);
         }
+        return Replies.firstElement(at) - address << 32 | Replies.number(at);
     }
 
     /**

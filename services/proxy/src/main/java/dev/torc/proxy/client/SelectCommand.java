@@ -32,15 +32,12 @@ final class SelectCommand {
         try {
             database = Integer.parseInt(words.text(1));
         } catch (NumberFormatException e) {
-            client.queue().answer(Answer.error(Errors.NOT_AN_INTEGER.text()));
-            return true;
+            return client.refuse(Errors.NOT_AN_INTEGER);
         }
         if (database < 0 || database >= LinkKind.DATABASES_MAX) {
-            client.queue().answer(Answer.error(Errors.DB_OUT_OF_RANGE.text()));
-            return true;
+            return client.refuse(Errors.DB_OUT_OF_RANGE);
         }
-        if (database != client.state().database && !client.queue().isEmpty()) {
-            client.waitForAll();
+        if (database != client.state().database && client.mustWaitForAll()) {
             return false;
         }
         if (database < loop.proxy().databases() || loop.placement().isMemcached()) {
@@ -69,16 +66,10 @@ final class SelectCommand {
             encoder.command(2).word("CLUSTER").word("SLOTS");
         }
         encoder.all(words);
-        if (link != null
-                && encoder.isComplete()
-                && link.send(
-                        new Question(client, database, link),
-                        encoder.address(),
-                        encoder.length(),
-                        mayBeWhole ? 1 : 0)) {
+        if (link != null && encoder.sendTo(link, new Question(client, database, link), mayBeWhole ? 1 : 0)) {
             client.waitForNode();
         } else {
-            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
+            client.refuse(Errors.CLUSTER_DOWN);
         }
         encoder.clear();
     }

@@ -45,15 +45,10 @@ final class Splitter {
             while (to < sorted.length && group(sorted[to]) == group(sorted[from])) {
                 partOfKey[(int) sorted[to++]] = part;
             }
-            encoder.command(spec.firstKey() + (to - from) * step);
-            for (int word = 0; word < spec.firstKey(); word++) {
-                encoder.word(words.address(word), words.length(word));
-            }
+            encoder.command(spec.firstKey() + (to - from) * step).words(words, 0, spec.firstKey());
             for (int i = from; i < to; i++) {
                 int at = keys.position((int) sorted[i]);
-                for (int word = at; word < at + step; word++) {
-                    encoder.word(words.address(word), words.length(word));
-                }
+                encoder.words(words, at, at + step);
             }
             send(client, spec, words, group(sorted[from]), merge, written(spec, words, keys, sorted, from, to));
             from = to;
@@ -99,14 +94,12 @@ final class Splitter {
     /** Sends REGION FRESH or REGION WAIT. Returns false if the command must first wait for earlier replies. */
     boolean toReaders(Client client, CommandSpec spec, CommandWords words) {
         boolean waits = spec.isBlocking();
-        if (waits && !client.queue().isEmpty()) {
-            client.waitForAll();
+        if (waits && client.mustWaitForAll()) {
             return false;
         }
         List<Shard> shards = loop.placement().shards();
         if (shards.isEmpty()) {
-            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
-            return true;
+            return client.refuse(Errors.CLUSTER_DOWN);
         }
         Merge merge = Merges.of(spec, pool, shards.size());
         for (Shard shard : shards) {
@@ -129,7 +122,7 @@ final class Splitter {
     /** Answers INFO NODES with what every primary replies to INFO. */
     boolean describeNodes(Client client, CommandSpec info, CommandWords words) {
         boolean resp3 = client.state().resp3;
-        Replies.Rule rule = (replies, output) -> NodesInfo.merge(replies, resp3, output);
+        Replies.Rule rule = Replies.orError(false, (replies, output) -> NodesInfo.merge(replies, resp3, output));
         return toAll(client, info, words, 1, parts -> new Replies(pool, parts, rule));
     }
 
@@ -137,15 +130,11 @@ final class Splitter {
     private boolean toAll(Client client, CommandSpec spec, CommandWords words, int count, IntFunction<Merge> merges) {
         List<Shard> shards = loop.placement().shards();
         if (shards.isEmpty()) {
-            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
-            return true;
+            return client.refuse(Errors.CLUSTER_DOWN);
         }
         Merge merge = merges.apply(shards.size());
         for (Shard shard : shards) {
-            encoder.command(count);
-            for (int i = 0; i < count; i++) {
-                encoder.word(words.address(i), words.length(i));
-            }
+            encoder.command(count).words(words, 0, count);
             send(client, spec, words, shard.group(), merge, null);
         }
         return true;
@@ -155,21 +144,17 @@ final class Splitter {
     boolean scan(Client client, CommandSpec spec, CommandWords words) {
         List<Shard> shards = loop.placement().shards();
         if (shards.isEmpty() || shards.size() > ScanCursor.SHARDS_MAX) {
-            client.queue().answer(Answer.error(Errors.CLUSTER_DOWN.text()));
-            return true;
+            return client.refuse(Errors.CLUSTER_DOWN);
         }
         long cursor;
         try {
             cursor = Long.parseUnsignedLong(words.text(1));
         } catch (NumberFormatException e) {
-            client.queue().answer(Answer.error("ERR invalid cursor"));
-            return true;
+            return client.refuse("ERR invalid cursor");
         }
         int shard = Math.min(ScanCursor.shard(cursor), shards.size() - 1);
         encoder.command(words.count()).word("SCAN").word(Long.toUnsignedString(ScanCursor.ofNode(cursor)));
-        for (int i = 2; i < words.count(); i++) {
-            encoder.word(words.address(i), words.length(i));
-        }
+        encoder.words(words, 2, words.count());
         send(client, spec, words, shards.get(shard).group(), new Merges.Page(shard, shards.size()), null);
         return true;
     }

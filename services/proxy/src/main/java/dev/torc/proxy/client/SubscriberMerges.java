@@ -6,7 +6,6 @@ import static dev.torc.proxy.client.Replies.number;
 import static dev.torc.proxy.client.Replies.writeLine;
 
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.memory.Memory;
 import dev.torc.proxy.link.Bytes;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -26,17 +25,11 @@ final class SubscriberMerges {
 
     /** Merges lists of names. Each name appears once. */
     private static boolean names(Replies replies, Bytes output) {
-        if (replies.firstError() >= 0) {
-            return replies.writePart(replies.firstError(), output);
-        }
         Set<String> names = new LinkedHashSet<>();
         for (int i = 0; i < replies.parts(); i++) {
             long end = replies.address(i) + replies.length(i);
-            for (long at = firstElement(replies.address(i)); at < end; ) {
-                int length = (int) number(at);
-                long name = firstElement(at);
-                names.add(Memory.toLatin1(name, length));
-                at = name + length + 2;
+            for (long at = firstElement(replies.address(i)); at < end; at = Replies.next(at)) {
+                names.add(Replies.text(at));
             }
         }
         Answer answer = new Answer(false).array(names.size());
@@ -46,9 +39,6 @@ final class SubscriberMerges {
 
     /** Adds up the numbers behind each name. All nodes list the names in the same order. */
     private static boolean counts(Replies replies, Bytes output) {
-        if (replies.firstError() >= 0) {
-            return replies.writePart(replies.firstError(), output);
-        }
         long elements = number(replies.address(0));
         long[] at = new long[replies.parts()];
         for (int i = 0; i < at.length; i++) {

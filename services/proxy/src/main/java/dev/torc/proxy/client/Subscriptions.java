@@ -88,8 +88,7 @@ final class Subscriptions {
 
     /** Runs a command. Returns false if it must first wait for earlier replies. */
     boolean dispatch(CommandSpec spec, CommandWords words, Encoder encoder) {
-        if (!client.queue().isEmpty()) {
-            client.waitForAll();
+        if (client.mustWaitForAll()) {
             return false;
         }
         if (spec.changesSubscriptions()) {
@@ -97,9 +96,9 @@ final class Subscriptions {
         } else if (spec.name().equals("monitor")) {
             monitor.begin(encoder);
         } else if (!spec.name().equals("ping")) {
-            client.queue().answer(Answer.error(Errors.notWhileSubscribed(spec.fullName())));
+            client.refuse(Errors.notWhileSubscribed(spec.fullName()));
         } else if (words.count() > 2) {
-            client.queue().answer(Answer.error(LocalCommands.WRONG_PING));
+            client.refuse(LocalCommands.WRONG_PING);
         } else {
             String text = words.count() == 2 ? words.text(1) : "";
             client.queue()
@@ -115,7 +114,7 @@ final class Subscriptions {
             bytes += Subscription.heapBytes(words.length(i));
         }
         if (subscribes && !loop.proxy().hasRoomForSubscriptions(bytes)) {
-            client.queue().answer(Answer.error("OOM too many subscriptions (expected: a larger heap of the proxy)"));
+            client.refuse("OOM too many subscriptions (expected: a larger heap of the proxy)");
             return;
         }
         for (int i = 1; i < words.count(); i++) {

@@ -51,20 +51,13 @@ final class TrackedLink {
         }
         open.listen(this::message);
         Encoder encoder = new Encoder(loop.memory().pool());
-        encoder.command(2).word("HELLO").word("3");
-        boolean sent = send(open, encoder);
-        encoder.command(3).word("CLIENT").word("TRACKING").word("ON");
-        if (!sent || !send(open, encoder)) {
+        boolean sent = encoder.command(2).word("HELLO").word("3").sendTo(open, new Setup(open), 0);
+        sent &= encoder.command(3).word("CLIENT").word("TRACKING").word("ON").sendTo(open, new Setup(open), 0);
+        if (!sent) {
             open.close();
             return null;
         }
         return open;
-    }
-
-    private boolean send(NodeLink to, Encoder encoder) {
-        boolean sent = encoder.isComplete() && to.send(new Setup(to), encoder.address(), encoder.length(), 0);
-        encoder.clear();
-        return sent;
     }
 
     /** A command that sets the connection up. If it fails, the connection is useless and closed. */
@@ -89,11 +82,6 @@ final class TrackedLink {
                 on.close();
             }
         }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
-        }
     }
 
     /** Handles a message: {@code invalidate} and an array of keys, or null. */
@@ -107,10 +95,8 @@ final class TrackedLink {
         }
         long at = Replies.firstElement(keys);
         for (long left = Replies.number(keys); left > 0; left--) {
-            long key = Replies.firstElement(at);
-            int bytes = (int) Replies.number(at);
-            changed.accept(Memory.toLatin1(key, bytes));
-            at = key + bytes + 2;
+            changed.accept(Replies.text(at));
+            at = Replies.next(at);
         }
     }
 

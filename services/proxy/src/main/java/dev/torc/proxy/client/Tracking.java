@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class Tracking {
     private static final byte[] ALL_CHANGED = ">2\r\n$10\r\ninvalidate\r\n_\r\n".getBytes(StandardCharsets.US_ASCII);
 
-    private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII);
-
     private final ClientLoop loop;
     private final Client client;
     private final Map<NodeAddress, NodeLink> links = new HashMap<>();
@@ -63,9 +61,8 @@ final class Tracking {
 
     /** Runs CLIENT TRACKING. Returns false if the command must first wait for earlier replies. */
     boolean turn(CommandWords words) {
-        if (!client.queue().isEmpty()) {
-            client.waitForAll(); // pending requests are on other connections
-            return false;
+        if (client.mustWaitForAll()) {
+            return false; // pending requests are on other connections
         }
         if (words.is(2, "off") && words.count() == 3) {
             close();
@@ -86,8 +83,7 @@ final class Tracking {
             problem = Errors.CLUSTER_DOWN.text();
         }
         if (problem != null) {
-            client.queue().answer(Answer.error(problem));
-            return true;
+            return client.refuse(problem);
         }
         turnOn(words);
         return true;
@@ -115,7 +111,7 @@ final class Tracking {
                 more.contains("bcast") ? primaries() : primaries().subList(0, 1)) {
             NodeLink link = link(node);
             unanswered++;
-            if (link == null || !send(link, command, new Setup(link, whenAnswered))) {
+            if (link == null || !link.send(new Setup(link, whenAnswered), command, 0)) {
                 refusal = "ERR " + node + " cannot be reached";
                 unanswered--;
             }
@@ -191,26 +187,13 @@ final class Tracking {
         }
     }
 
-    /** A PING whose reply is ignored. It only shows that the node is there. */
-    private static final class Ping extends Request {
-        @Override
-        protected void replied(long address, int replyLength) {
-            release();
-        }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
-        }
-    }
-
     // ---- what the client says of it
 
     /** Returns CLIENT CACHING in the form that precedes the next command. */
     byte[] caching(CommandWords words) {
         boolean yes = words.is(2, "yes");
         if (!yes && !words.is(2, "no")) {
-            return Answer.error(Errors.SYNTAX.text());
+            return Answer.error(Errors.SYNTAX);
         }
         if (!options.contains("optin") && !options.contains("optout")) {
             return Answer.error(
@@ -269,20 +252,12 @@ final class Tracking {
         link.listen((address, length) -> push(Memory.toArray(address, length)));
         link.whenClosed(() -> lost(node, link));
         for (byte[] command : commands) {
-            if (!send(link, command, new Setup(link, null))) {
+            if (!link.send(new Setup(link, null), command, 0)) {
                 link.close();
                 return null;
             }
         }
         return link;
-    }
-
-    private boolean send(NodeLink link, byte[] command, Request request) {
-        Encoder encoder = new Encoder(loop.memory().pool());
-        encoder.bytes(command);
-        boolean sent = encoder.isComplete() && link.send(request, encoder.address(), encoder.length(), 0);
-        encoder.clear();
-        return sent;
     }
 
     private void push(byte[] message) {
@@ -322,9 +297,7 @@ final class Tracking {
         if (broadcasts()) {
             primaries().forEach(this::link);
         }
-        for (NodeLink link : List.copyOf(links.values())) {
-            send(link, PING, new Ping());
-        }
+        List.copyOf(links.values()).forEach(NodeLink::ping);
     }
 
     private void closeLinks() {

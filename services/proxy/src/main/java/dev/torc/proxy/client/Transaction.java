@@ -95,7 +95,7 @@ final class Transaction {
 
     void begin() {
         if (open) {
-            client.queue().answer(Answer.error(Errors.NESTED_MULTI.text()));
+            client.refuse(Errors.NESTED_MULTI);
             return;
         }
         open = true;
@@ -125,7 +125,7 @@ final class Transaction {
         }
         if (error != null) {
             refused = true;
-            client.queue().answer(Answer.error(error));
+            client.refuse(error);
             return;
         }
         group = keys == ClientRequest.ANY_GROUP ? group : keys;
@@ -149,25 +149,21 @@ final class Transaction {
     /** Runs EXEC. Returns false if the command must first wait for earlier replies. */
     boolean execute() {
         if (!open) {
-            client.queue().answer(Answer.error(Errors.EXEC_WITHOUT_MULTI.text()));
-            return true;
+            return client.refuse(Errors.EXEC_WITHOUT_MULTI);
         }
         NodeLink own = watch;
-        if (own != null && !client.queue().isEmpty()) {
-            client.waitForAll();
+        if (own != null && client.mustWaitForAll()) {
             return false;
         }
         if (refused) {
             discard();
-            client.queue().answer(Answer.error(Errors.EXEC_ABORTED.text()));
-            return true;
+            return client.refuse(Errors.EXEC_ABORTED);
         }
         if (demandsFreshness
                 && group == ClientRequest.ANY_GROUP
                 && loop.placement().shards().size() > 1) {
             discard();
-            client.queue().answer(Answer.error(Errors.execAborted(FOR_WHICH_SHARD)));
-            return true;
+            return client.refuse(Errors.execAborted(FOR_WHICH_SHARD));
         }
         boolean otherGroup = own != null && group != ClientRequest.ANY_GROUP && group != watchedGroup;
         if (own != null && (!own.isUsable() || otherGroup)) {
@@ -201,16 +197,13 @@ final class Transaction {
     /** Runs WATCH. Returns false if the command must first wait for earlier replies. */
     boolean watch(CommandWords words, int keys) {
         if (open) {
-            client.queue().answer(Answer.error(Errors.WATCH_INSIDE_MULTI.text()));
-            return true;
+            return client.refuse(Errors.WATCH_INSIDE_MULTI);
         }
-        if (!client.queue().isEmpty()) {
-            client.waitForAll();
+        if (client.mustWaitForAll()) {
             return false;
         }
         if (keys == KeyGroups.SEVERAL || watch != null && keys != watchedGroup) {
-            client.queue().answer(Answer.error(KeyGroups.crossSlot(loop.placement())));
-            return true;
+            return client.refuse(KeyGroups.crossSlot(loop.placement()));
         }
         NodeLink link = watch;
         if (link == null) {
@@ -218,8 +211,7 @@ final class Transaction {
             link = shard == null ? null : client.links().take(shard.primary(), client.linkKind());
         }
         if (link == null) {
-            client.queue().answer(Answer.error(Errors.SLOT_NOT_SERVED.text()));
-            return true;
+            return client.refuse(Errors.SLOT_NOT_SERVED);
         }
         watchedKeys = watchedKeys() + words.count() - 1;
         watch = link;
@@ -255,9 +247,5 @@ final class Transaction {
         written = WrittenKeys.NONE;
         group = ClientRequest.ANY_GROUP;
         commands.clear();
-    }
-
-    void close() {
-        discard();
     }
 }

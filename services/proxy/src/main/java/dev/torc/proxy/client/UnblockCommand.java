@@ -37,18 +37,18 @@ final class UnblockCommand {
 
     static void run(Client by, CommandWords words) {
         if (words.count() > 4) {
-            by.queue().answer(Answer.error(Errors.SYNTAX.text()));
+            by.refuse(Errors.SYNTAX);
             return;
         }
         if (words.count() == 4 && !words.is(3, "timeout") && !words.is(3, "error")) {
-            by.queue().answer(Answer.error(Errors.BAD_UNBLOCK_REASON.text()));
+            by.refuse(Errors.BAD_UNBLOCK_REASON);
             return;
         }
         Client target;
         try {
             target = by.loop().proxy().byId().get(Long.parseLong(words.text(2)));
         } catch (NumberFormatException e) {
-            by.queue().answer(Answer.error(Errors.NOT_AN_INTEGER.text()));
+            by.refuse(Errors.NOT_AN_INTEGER);
             return;
         }
         if (target == null || !by.state().sees(target.state().tenant())) {
@@ -84,11 +84,7 @@ final class UnblockCommand {
         NodeLink link = loop.links().shared(own.node(), LinkKind.of(false, false, 0));
         Encoder encoder = new Encoder(loop.memory().pool());
         encoder.command(4).word("CLIENT").word("UNBLOCK").word(id).word(reason);
-        boolean sent = link != null
-                && encoder.isComplete()
-                && link.send(new Question(), encoder.address(), encoder.length(), 0);
-        encoder.clear();
-        return sent;
+        return encoder.sendTo(link, new Question(), 0);
     }
 
     private final class Question extends Request {

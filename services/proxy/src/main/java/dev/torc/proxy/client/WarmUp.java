@@ -21,19 +21,6 @@ final class WarmUp {
         this.encoder = new Encoder(loop.memory().pool());
     }
 
-    /** A request whose reply is ignored. */
-    private static final class Aside extends Request {
-        @Override
-        protected void replied(long address, int replyLength) {
-            release();
-        }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
-        }
-    }
-
     /** Asks the key's former server for the value. Returns false if there is no such server or it cannot be reached. */
     boolean ask(Client client, ClientRequest request) {
         request.mayWarmUp = false;
@@ -46,11 +33,9 @@ final class WarmUp {
             return false;
         }
         encoder.command(2).word("PTTL").word(key, (int) found);
-        boolean sent = encoder.appendCopy(address, request.length())
-                && link.send(request, encoder.address(), encoder.length(), 1);
-        encoder.clear();
-        request.warmsUp = sent;
-        return sent;
+        encoder.appendCopy(address, request.length());
+        request.warmsUp = encoder.sendTo(link, request, 1);
+        return request.warmsUp;
     }
 
     /** Copies a value that was found to the key's new server, unless the key has a value there again. */
@@ -86,15 +71,12 @@ final class WarmUp {
             if (former != null) {
                 encoder.command(2).word("UNLINK").word(key, length);
                 sendAside(client, former);
-                encoder.clear();
             }
         }
     }
 
+    /** Sends the encoder's content, and ignores the reply. */
     private void sendAside(Client client, NodeAddress to) {
-        NodeLink link = loop.links().shared(to, client.linkKind());
-        if (link != null && encoder.isComplete()) {
-            link.send(new Aside(), encoder.address(), encoder.length(), 0);
-        }
+        encoder.sendTo(loop.links().shared(to, client.linkKind()), new Request(), 0);
     }
 }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The properties that all clients of a shared connection must have in common, since a node keeps them for the whole
  * connection. A kind is a small number: the lowest bit is the protocol, the next whether replicas are read, the next
- * whether the clients fetch large values, the next whether the node speaks memcached's protocol. The database is above.
+ * whether the clients fetch large values, the next whether the node speaks memcached's protocol, the next whether
+ * deletes wait for replicas. The database is above.
  */
 public final class LinkKind {
     /** Most databases that clients can use, however many the nodes have. */
@@ -20,7 +21,8 @@ public final class LinkKind {
     public static final int MEMCACHED = 8;
 
     private static final int BULK = 4;
-    private static final int DATABASE_SHIFT = 4;
+    private static final int CONFIRMED_DELETES = 16;
+    private static final int DATABASE_SHIFT = 5;
 
     private static final int RESP3 = 1;
     private static final int REPLICA = 2;
@@ -37,6 +39,11 @@ public final class LinkKind {
      */
     public static int bulk(int kind) {
         return kind | BULK;
+    }
+
+    /** Returns the kind for clients whose deletes wait for replicas. */
+    public static int confirmingDeletes(int kind) {
+        return kind | CONFIRMED_DELETES;
     }
 
     static boolean isMemcached(int kind) {
@@ -76,6 +83,10 @@ public final class LinkKind {
         if ((kind & REPLICA) != 0) {
             greeting.add("READONLY");
         }
+        if ((kind & CONFIRMED_DELETES) != 0) {
+            greeting.optionalCommand = greeting.commands;
+            greeting.add("CLIENT", "CAPA", "confirmed-deletes");
+        }
         if (mayBlock) {
             greeting.idCommand = greeting.commands;
             greeting.add("CLIENT", "ID");
@@ -108,6 +119,7 @@ public final class LinkKind {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private int commands;
         private int idCommand = -1;
+        private int optionalCommand = -1;
 
         private void add(String... words) {
             add(Stream.of(words).map(LinkKind::bytes).toList());
@@ -126,6 +138,11 @@ public final class LinkKind {
         /** Returns the index of CLIENT ID among the commands, or -1. */
         int idCommand() {
             return idCommand;
+        }
+
+        /** Returns the index of the command that earlier releases refuse, or -1. */
+        int optionalCommand() {
+            return optionalCommand;
         }
 
         int commands() {

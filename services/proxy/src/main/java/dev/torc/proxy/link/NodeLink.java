@@ -39,7 +39,6 @@ public final class NodeLink implements ConnectionHandler {
     }
 
     private final NodeAddress node;
-    private final String name;
     private final NodeStats stats;
     private final int kind;
     private final LinkTable table;
@@ -80,7 +79,6 @@ public final class NodeLink implements ConnectionHandler {
     NodeLink(LinkTable table, NodeAddress node, int kind, long nowNs) {
         this.table = table;
         this.node = node;
-        this.name = node.toString();
         this.stats = table.stats(node);
         this.kind = kind;
         this.scanner = LinkKind.isMemcached(kind) ? new MemcachedReplyScanner() : new RespReplyEnd();
@@ -92,11 +90,6 @@ public final class NodeLink implements ConnectionHandler {
 
     public NodeAddress node() {
         return node;
-    }
-
-    /** Returns the node's address for people. */
-    String name() {
-        return name;
     }
 
     int kind() {
@@ -112,34 +105,34 @@ public final class NodeLink implements ConnectionHandler {
     boolean greet(LinkSettings settings, @Nullable String as, boolean mayBlock) {
         LinkKind.Greeting greeting = LinkKind.greeting(kind, settings, as, mayBlock);
         byte[] bytes = greeting.bytes();
-        Bytes copy = new Bytes(memory.pool());
-        if (!copy.append(bytes)) {
-            return false;
-        }
-        boolean taken = send(new Opening(greeting.idCommand()), copy.first(), copy.length(), greeting.commands() - 1);
-        copy.release();
         greetingLeft = bytes.length;
-        return taken;
+        return send(new Opening(greeting.idCommand(), greeting.optionalCommand()), bytes, greeting.commands() - 1);
     }
 
     /** A command of the greeting. */
     private final class Opening extends Request {
-        private int repliesBeforeId;
+        private final int idCommand;
+        private final int optionalCommand;
+        private int replies;
 
-        Opening(int repliesBeforeId) {
-            this.repliesBeforeId = repliesBeforeId;
+        Opening(int idCommand, int optionalCommand) {
+            this.idCommand = idCommand;
+            this.optionalCommand = optionalCommand;
         }
 
         @Override
         protected void passed(long address, int replyLength) {
             String reply = Memory.toLatin1(address, replyLength - 2);
-            if (repliesBeforeId-- == 0) {
+            int command = replies++;
+            if (command == idCommand) {
                 idReply = reply; // a node that refuses CLIENT still serves all other commands
                 return;
             }
             String refusal = LinkKind.refusal(kind, reply);
-            if (refusal != null) {
-                refuse(refusal);
+            if (refusal != null && command != optionalCommand) {
+                close("it refuses the proxy: " + refusal);
+            } else if (refusal != null) {
+                stats.refusesConfirmedDeletes(node, refusal);
             }
         }
 
@@ -152,24 +145,6 @@ public final class NodeLink implements ConnectionHandler {
                 stats.works();
             }
         }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
-        }
-    }
-
-    /** A request whose reply only shows that the node is there. */
-    private static final class Probe extends Request {
-        @Override
-        protected void replied(long address, int replyLength) {
-            release();
-        }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
-        }
     }
 
     /**
@@ -177,16 +152,14 @@ public final class NodeLink implements ConnectionHandler {
      * reply.
      */
     void probe() {
-        Bytes ping = new Bytes(memory.pool());
-        if (unanswered == 0 && ping.append(PING)) {
-            send(new Probe(), ping.first(), ping.length(), 0);
+        if (unanswered == 0) {
+            ping();
         }
-        ping.release();
     }
 
-    private void refuse(String error) {
-        problem = "it refuses the proxy: " + error;
-        close();
+    /** Sends a PING whose reply only shows that the node is there. */
+    public void ping() {
+        send(new Request(), PING, 0);
     }
 
     /** Sets the listener for pushed messages. */
@@ -276,9 +249,17 @@ public final class NodeLink implements ConnectionHandler {
         return true;
     }
 
+    /** Sends a request from the Java heap, like {@link #send(Request, long, int, int)}. */
+    public boolean send(Request request, byte[] commands, int repliesBefore) {
+        Bytes copy = new Bytes(memory.pool());
+        boolean taken = copy.append(commands) && send(request, copy.first(), copy.length(), repliesBefore);
+        copy.release();
+        return taken;
+    }
+
     /** Sends a command whose replies go to the listener. */
     public boolean tell(long address, int length) {
-        Request told = new Opening(-1);
+        Request told = new Request();
         if (state == State.CLOSED || !log.append(told, address, length)) {
             return false;
         }
@@ -309,8 +290,7 @@ public final class NodeLink implements ConnectionHandler {
         long missing = scanner.needed() - input.length();
         int wanted = Math.clamp(missing, 1024, Math.max(1024, input.length()));
         if (input.roomLength() == 0 && !input.reserve(wanted)) {
-            problem = "there is no memory for its replies (network-memory)";
-            close();
+            close("there is no memory for its replies (network-memory)");
             input.release();
             return LoopMemory.READ_BYTES; // the bytes read here are thrown away
         }
@@ -327,8 +307,7 @@ public final class NodeLink implements ConnectionHandler {
             if (input.isEmpty()) {
                 int done = deliver(memory.readAddress(), bytes);
                 if (done < bytes && !input.append(memory.readAddress() + done, bytes - done)) {
-                    problem = "there is no memory for its replies (network-memory)";
-                    close();
+                    close("there is no memory for its replies (network-memory)");
                 }
             } else {
                 input.added(bytes);
@@ -337,8 +316,7 @@ public final class NodeLink implements ConnectionHandler {
                 }
             }
         } catch (MalformedReplyException e) {
-            problem = String.valueOf(e.getMessage());
-            close();
+            close(String.valueOf(e.getMessage()));
         }
         if (!waiting.isEmpty() && !isFull()) {
             wakeWaiting();

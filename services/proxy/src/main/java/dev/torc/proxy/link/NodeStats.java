@@ -1,9 +1,16 @@
 package dev.torc.proxy.link;
 
+import dev.torc.proxy.topology.NodeAddress;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * One event loop's counters for one node. The loop's thread writes them. Other threads may read slightly old values.
  */
 public final class NodeStats {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeStats.class);
+
+    private boolean hasWarned;
     private long requests;
     private long nanoseconds;
     private long lost;
@@ -22,6 +29,18 @@ public final class NodeStats {
         doubtfulSinceNs = doubtful ? doubtfulSinceNs : sinceNs;
         doubtful = true;
         failedNs = nowNs;
+    }
+
+    /** Warns once that the node refuses CLIENT CAPA. */
+    void refusesConfirmedDeletes(NodeAddress node, String error) {
+        if (!hasWarned) {
+            hasWarned = true;
+            LOG.warn(
+                    "{} refuses CLIENT CAPA, so a failover can undo a delete. Give the proxy's user +client|capa, or"
+                            + " upgrade the node: {}",
+                    node,
+                    error);
+        }
     }
 
     /** Records that a connection was opened. */

@@ -1,11 +1,13 @@
 package dev.torc.proxy.link;
 
+import dev.torc.protocol.reply.BufferPool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that goes to a node unchanged and has one reply that counts. Subclasses define what happens with the reply.
+ * A request that goes to a node unchanged and has one reply that counts. Subclasses define what happens with the reply;
+ * this class ignores it.
  */
-public abstract class Request {
+public class Request {
     private @Nullable Chunk chunk;
     private int offset;
     private int length;
@@ -36,10 +38,14 @@ public abstract class Request {
     }
 
     /** Handles the reply. Its bytes are valid during this call. The request may be sent again from here. */
-    protected abstract void replied(long address, int replyLength);
+    protected void replied(long address, int replyLength) {
+        release();
+    }
 
     /** Called when no reply will come. May send the request again. */
-    protected abstract void failed(Fate fate, String why);
+    protected void failed(Fate fate, String why) {
+        release();
+    }
 
     /** Handles a reply that precedes the one that counts. */
     protected void passed(long address, int replyLength) {}
@@ -52,6 +58,14 @@ public abstract class Request {
         if (before != null) {
             before.leave();
         }
+    }
+
+    /** Copies the bytes of a request that cannot be sent yet. Returns false if there is no memory for them. */
+    public final boolean keep(BufferPool pool, long from, int bytes) {
+        RequestLog log = new RequestLog(pool, bytes);
+        boolean kept = log.append(this, from, bytes);
+        log.close();
+        return kept;
     }
 
     /** Returns the address of the request's bytes, valid from sending until {@link #release}. */
@@ -82,7 +96,7 @@ public abstract class Request {
 
     /** Returns the address of the node that answered, for logs. */
     public final String node() {
-        return by == null ? "" : by.name();
+        return by == null ? "" : by.node().toString();
     }
 
     /** Returns the connection on which the reply arrived, or null. */

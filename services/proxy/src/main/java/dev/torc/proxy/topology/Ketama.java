@@ -15,7 +15,7 @@ final class Ketama {
     /** Memcached's usual port. It is left out of a server's name. */
     private static final int USUAL_PORT = 11211;
 
-    /** Points in ascending order. The upper half holds the unsigned position, the lower half the server's index. */
+    /** Points in ascending order. The upper half holds the position, the lower half the server's index. */
     private final long[] points;
 
     Ketama(List<PoolServer> servers) {
@@ -29,24 +29,19 @@ final class Ketama {
             for (int i = 0; i < hashes; i++) {
                 byte[] name = (name(servers.get(server)) + "-" + i).getBytes(StandardCharsets.UTF_8);
                 for (int part = 0; part < POINTS_PER_HASH; part++) {
-                    all[at++] = Integer.toUnsignedLong(KeyHash.md5(name, part)) << 32 | server;
+                    all[at++] = point(KeyHash.md5(name, part)) | server;
                 }
             }
         }
-        Arrays.sort(all, 0, all.length);
-        points = sortedUnsigned(all);
+        Arrays.sort(all);
+        points = all;
     }
 
-    /** Moves points with positions from 2^31 on to the end, since their sign bit made them sort first. */
-    private static long[] sortedUnsigned(long[] sorted) {
-        int negative = 0;
-        while (negative < sorted.length && sorted[negative] < 0) {
-            negative++;
-        }
-        long[] turned = new long[sorted.length];
-        System.arraycopy(sorted, negative, turned, 0, sorted.length - negative);
-        System.arraycopy(sorted, 0, turned, sorted.length - negative, negative);
-        return turned;
+    /**
+     * Returns the least point at an unsigned position. Its sign bit is flipped, so that points sort as signed numbers.
+     */
+    private static long point(int position) {
+        return (long) position << 32 ^ Long.MIN_VALUE;
     }
 
     private static String name(PoolServer server) {
@@ -59,17 +54,8 @@ final class Ketama {
 
     /** Returns the index of the server whose point follows the hash. */
     int server(int hash) {
-        long wanted = Integer.toUnsignedLong(hash);
-        int from = 0;
-        int to = points.length;
-        while (from < to) {
-            int middle = (from + to) >>> 1;
-            if (points[middle] >>> 32 < wanted) {
-                from = middle + 1;
-            } else {
-                to = middle;
-            }
-        }
-        return (int) points[from == points.length ? 0 : from];
+        int found = Arrays.binarySearch(points, point(hash));
+        int next = found < 0 ? -found - 1 : found;
+        return (int) points[next == points.length ? 0 : next];
     }
 }

@@ -1,8 +1,9 @@
 package dev.torc.proxy.topology;
 
 import dev.torc.memory.Memory;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.torc.protocol.text.Digests;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * Hash functions by which clients and proxies place keys. All return 32 bits. Source: the functions of these names in
@@ -48,15 +49,7 @@ public enum KeyHash {
 
     /** Returns four of the 16 bytes of MD5, lowest byte first. */
     static int md5(byte[] text, int part) {
-        try {
-            byte[] digest = MessageDigest.getInstance("MD5").digest(text);
-            int from = 4 * part;
-            return (digest[from + 3] & 0xFF) << 24
-                    | (digest[from + 2] & 0xFF) << 16
-                    | (digest[from + 1] & 0xFF) << 8
-                    | (digest[from] & 0xFF);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // cannot happen, since every Java runtime has MD5
-        }
+        byte[] digest = Digests.named("MD5").digest(text);
+        return ByteBuffer.wrap(digest).order(ByteOrder.LITTLE_ENDIAN).getInt(4 * part);
     }
 }

@@ -17,11 +17,6 @@ public final class PoolPlacement implements Placement {
     private final Ketama ketama;
     private final List<Shard> shards = new ArrayList<>();
 
-    /** Creates a pool of servers that speak Redis's protocol. */
-    public PoolPlacement(List<PoolServer> servers, KeyHash hash, String tag) {
-        this(servers, hash, tag, false);
-    }
-
     /**
      * Creates a pool of servers.
      *

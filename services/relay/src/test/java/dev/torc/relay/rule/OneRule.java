@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -22,6 +23,11 @@ import java.util.random.RandomGenerator;
 public final class OneRule {
     /** A read asks for this many changes of each other region, the newest first. */
     private static final int ASKED = 3;
+
+    /** A step makes one of so many choices. The first {@link #CHANGES} change rows. */
+    private static final int CHOICES = 200;
+
+    private static final int CHANGES = 46;
 
     private static final int STORY_LINES = 20_000;
 
@@ -43,6 +49,10 @@ public final class OneRule {
     private final RandomGenerator random;
     private final List<Item> items = new ArrayList<>();
     private final List<Load> loads = new ArrayList<>();
+
+    /** Failed patterns are sent again, as their error says. Until then they may end their older keys at any time. */
+    private final List<Runnable> repetitions = new ArrayList<>();
+
     private final Deque<Line> story = new ArrayDeque<>();
     private long versions;
     private boolean mayMiss;
@@ -54,7 +64,7 @@ public final class OneRule {
     public OneRule(Regions regions, RandomGenerator random, int numbers) {
         this.regions = regions;
         this.random = random;
-        for (Item.Form form : Item.Form.values()) {
+        for (Form form : Form.values()) {
             for (int number = 0; number < numbers; number++) {
                 items.add(new Item(false, form, number));
                 items.add(new Item(true, form, number));
@@ -78,16 +88,24 @@ public final class OneRule {
     public void valuesStay() {
         mayMiss = false;
         note("all is calm");
+        List<Runnable> due = List.copyOf(repetitions);
+        repetitions.clear();
+        due.forEach(Runnable::run);
     }
 
     /** A region may have lost what its clients did since a time. */
     public void mayHaveLost(String region, long sinceMs) {
+        forgive(touch -> touch.region().equals(region) && touch.endMs() >= sinceMs);
+    }
+
+    /** A replica has taken over. It may lack what was done since a time, unless the replies have waited for it. */
+    public void failedOver(String region, long sinceMs) {
+        forgive(touch -> touch.region().equals(region) && touch.endMs() >= sinceMs && !touch.isConfirmed());
+    }
+
+    private void forgive(Predicate<Item.Touch> mayBeLost) {
         valuesMayGo();
-        for (Item item : items) {
-            item.touches.replaceAll(touch -> touch.region().equals(region) && touch.endMs() >= sinceMs
-                    ? new Item.Touch(region, 0, touch.endMs())
-                    : touch);
-        }
+        items.forEach(item -> item.touches.replaceAll(touch -> mayBeLost.test(touch) ? touch.lost() : touch));
     }
 
     public Checks checks() {
@@ -97,21 +115,45 @@ public final class OneRule {
     // ---- steps
 
     public void step() {
-        String region = any(regions.names());
+        step(any(regions.names()), random.nextInt(CHOICES));
+    }
+
+    /** Changes some rows, and tells a region. */
+    public void change(String region) {
+        step(region, random.nextInt(CHANGES));
+    }
+
+    /** Invalidates a pattern in a region, and loads its keys again. */
+    public void matchAndFill(String region) {
+        step(region, CHANGES - 1);
+        fill(region);
+    }
+
+    /** Reads every key in a region, and loads the missing ones. */
+    public void fill(String region) {
+        items.replaceAll(Item::orNext);
+        items.stream().filter(item -> !read(region, item, false)).forEach(item -> store(region, item, false));
+    }
+
+    private void step(String region, int choice) {
+        items.replaceAll(Item::orNext);
         Item item = any(items);
-        int choice = random.nextInt(200);
-        if (choice < 16) {
-            change(region, item, any(any(Ways.toDelete(item.form))), List.of(item));
-        } else if (choice < 32) {
+        if (choice < 12) {
+            change(region, item, anyOf(Ways.DELETES, item.form.deletes), Confirmed.DELETES, List.of(item));
+        } else if (choice < 18) {
+            change(region, item, anyOf(Ways.ENDINGS, item.form.endings), Confirmed.WRITES, List.of(item));
+        } else if (choice < 40) {
             item.version = ++versions;
             store(region, item, true);
-        } else if (choice < 38) {
-            change(region, item, "INVALIDATE TAG T", those(item, true));
-        } else if (choice < 39) {
-            change(region, item, "INVALIDATE MATCH " + item.pattern, those(item, false));
-        } else if (choice < 40) {
+        } else if (choice < 45) {
+            change(region, item, "INVALIDATE TAG T", Confirmed.INVALIDATIONS, those(item, true));
+        } else if (choice < CHANGES) {
+            change(region, item, "INVALIDATE MATCH " + item.pattern, Confirmed.INVALIDATIONS, those(item, false));
+        } else if (choice < CHANGES + 1) {
             run(region, item, "SELECT 5;SET K V;FLUSHDB;SELECT 0", 0, "");
-        } else if (choice < 52 && !loads.isEmpty()) {
+        } else if (choice < CHANGES + 3 && item.form.isTagged()) {
+            tagFurther(region, item);
+        } else if (choice < 58 && !loads.isEmpty()) {
             endLoad(loads.remove(random.nextInt(loads.size())));
         } else if (!read(region, item, choice % 5 == 0) && choice % 5 != 0) {
             load(region, item);
@@ -133,32 +175,51 @@ public final class OneRule {
                 .toList();
     }
 
-    private void change(String region, Item named, String way, List<Item> changed) {
+    private void change(String region, Item named, String way, Confirmed kind, List<Item> changed) {
         long version = ++versions;
         boolean isAcknowledged = isDone(run(region, named, way, version, ""));
-        if (way.startsWith("INVALIDATE MATCH") && regions.mayWalkAgain(region)) {
-            valuesMayGo();
-        }
         for (Item item : changed) {
             item.version = version;
-            touch(region, item, isAcknowledged ? version : 0);
+            touch(region, item, isAcknowledged ? version : 0, false, kind);
         }
         if (!isAcknowledged && changed.size() > 1) {
             valuesMayGo(); // it may still reach a shard
+            if (way.startsWith("INVALIDATE MATCH")) {
+                repetitions.add(() -> change(region, named, way, kind, those(named, false)));
+            }
         }
         regions.pause();
     }
 
-    private void touch(String region, Item item, long floor) {
-        item.touches.add(new Item.Touch(region, floor, regions.nowMs()));
+    /** Gives a value a tag that was invalidated just now. The value may end, but no older one may stay. */
+    private void tagFurther(String region, Item item) {
+        if (!isDone(run(region, item, "INVALIDATE TAG S;TAG K S", 0, ""))) {
+            valuesMayGo(); // it may still reach a shard
+        }
+        touch(region, item, 0, false, Confirmed.WRITES);
+        regions.pause();
+    }
+
+    private void touch(String region, Item item, long floor, boolean isAddition, Confirmed kind) {
+        boolean isConfirmed = kind.compareTo(regions.confirmed(region)) <= 0;
+        item.touches.add(new Item.Touch(region, floor, isAddition, isConfirmed, regions.nowMs()));
         item.promise = null;
     }
 
     private void store(String region, Item item, boolean isChange) {
         boolean hasHeardAll = hasHeardAll(region, item);
-        boolean isDone = isDone(run(region, item, any(Ways.toStore(item.form)), item.version, ""));
-        touch(region, item, isDone && isChange ? item.version : 0);
-        if (isDone && hasHeardAll && !mayMiss) {
+        boolean isCalm = hasHeardAll && !mayMiss;
+        String way = isChange ? anyOf(item.form.stores, item.form.additions) : any(item.form.stores);
+        boolean isAddition = item.form.additions.contains(way);
+        item.willStore();
+        if (isAddition && !hasHeardAll && item.isReplicated() && item.form == Form.LIST) {
+            item.blindPushes.add(item.version);
+        }
+        boolean isDone = isDone(run(region, item, way, item.version, ""));
+        // What a region adds to a replicated value is lost if another one has replaced that value meanwhile.
+        boolean counts = isDone && isChange && (isCalm || !isAddition || !item.isReplicated());
+        touch(region, item, counts ? item.version : 0, isAddition, Confirmed.WRITES);
+        if (isDone && isCalm) {
             item.promise = new Item.Promise(region, item.version, regions.nowMs());
         }
         regions.pause();
@@ -185,7 +246,7 @@ public final class OneRule {
     }
 
     private void load(String region, Item item) {
-        if (item.form.isHash() || random.nextBoolean()) {
+        if (!item.form.takesLeases() || random.nextBoolean()) {
             store(region, item, false);
             return;
         }
@@ -201,7 +262,7 @@ public final class OneRule {
         RespReply reply = run(load.region, item, Ways.toEndLoad(item.form), load.version, load.token)
                 .getFirst();
         if (item.isReplicated() && reply.kind() != RespReply.NULL_BULK) {
-            touch(load.region, item, 0);
+            touch(load.region, item, 0, false, Confirmed.WRITES);
         }
         regions.pause();
     }
@@ -221,48 +282,56 @@ public final class OneRule {
         boolean mayHaveCome =
                 promise != null && item.isReplicated() && !promise.region().equals(region);
         commands.add(promise != null && mayHaveCome ? vouchFor(promise.region(), promise.endMs()) : List.of("PING"));
-        commands.addAll(Ways.commands(Ways.toRead(item.form), item, 0, ""));
+        commands.addAll(Ways.commands(any(item.form.reads), item, 0, ""));
         List<RespReply> replies = regions.call(region, item.key, atReplica, commands);
         RespReply value = replies.getLast();
         if (value.isError()) {
             return true;
         }
-        long version = value.isText() ? Ways.version(value.text()) : -1;
+        List<Long> shown = item.form.versions(value, item);
         String reader = region + (atReplica ? "'s replica" : "");
-        tell(item.key, reader + " reads " + (version < 0 ? "nothing" : "version " + version));
+        tell(item.key, reader + " reads " + shown);
+        if (shown.contains(-1L)) {
+            throw broken(item, reader + " has counted an increment twice: " + value);
+        }
         for (int i = 0; i < asked.size(); i++) {
             if (!replies.get(i).isError()) {
                 afterOthers++;
-                check(item, version, asked.get(i), reader);
+                check(item, shown, asked.get(i), reader);
             }
         }
         item.touches.reversed().stream()
-                .filter(touch -> !atReplica && touch.region().equals(region) && touch.floor() > 0)
-                .findFirst()
-                .ifPresent(touch -> {
+                .filter(touch -> touch.region().equals(region) && touch.floor() > 0)
+                .filter(touch -> !atReplica || touch.isConfirmed() && regions.doReplicasKeepUp())
+                .limit(ASKED)
+                .forEach(touch -> {
                     afterOwn++;
-                    check(item, version, touch, reader);
+                    check(item, shown, touch, reader);
                 });
         if (promise != null
                 && (promise.region().equals(region)
                         || mayHaveCome && !replies.get(asked.size()).isError())) {
             promised++;
-            if (version != promise.version()) {
+            if (shown.isEmpty() || shown.getLast() != promise.version()) {
                 throw broken(item, reader + " has lost " + promise);
             }
         }
-        return version >= 0;
+        return !shown.isEmpty();
     }
 
-    private void check(Item item, long version, Item.Touch change, String reader) {
-        if (version >= 0 && version < change.floor()) {
-            throw broken(item, reader + " serves version " + version + " after " + change);
+    private void check(Item item, List<Long> shown, Item.Touch change, String reader) {
+        boolean isRewritten = !change.region().equals(Regions.HOME)
+                && shown.stream().anyMatch(version -> version > change.floor() && item.blindPushes.contains(version));
+        if (!shown.isEmpty()
+                && !isRewritten
+                && (change.isAddition() ? shown.getLast() : shown.getFirst()) < change.floor()) {
+            throw broken(item, reader + " serves " + shown + " after " + change);
         }
     }
 
     private List<RespReply> run(String region, Item item, String way, long version, String token) {
         List<RespReply> replies = regions.call(region, item.key, false, Ways.commands(way, item, version, token));
-        String about = way.startsWith("INVALIDATE TAG") ? item.tag : way.contains("MATCH") ? item.pattern : item.key;
+        String about = way.equals("INVALIDATE TAG T") ? item.tag : way.contains("MATCH") ? item.pattern : item.key;
         String reply = replies.getLast().toString();
         tell(
                 about,
@@ -277,6 +346,11 @@ public final class OneRule {
 
     private <T> T any(List<T> some) {
         return some.get(random.nextInt(some.size()));
+    }
+
+    /** Returns a way from either list, which are equally likely unless the second is empty. */
+    private String anyOf(List<String> ways, List<String> others) {
+        return any(others.isEmpty() || random.nextBoolean() ? ways : others);
     }
 
     private void tell(String about, String text) {

@@ -5,7 +5,21 @@ import java.util.List;
 
 /** Regions as a client sees them. They replicate the keys that begin with {@code r}. */
 public interface Regions {
+    /** The only region that may write replicated lists. */
+    String HOME = "eu";
+
+    /** The value of {@code region-homes}. */
+    String HOMES = "r*{LIST.* " + HOME;
+
     List<String> names();
+
+    /** Returns which replies wait for replicas in a region. */
+    Confirmed confirmed(String region);
+
+    /** Returns whether replicas are certain to have what was confirmed. */
+    default boolean doReplicasKeepUp() {
+        return false;
+    }
 
     /** Returns the Unix time, which all regions share. */
     long nowMs();
@@ -22,12 +36,4 @@ public interface Regions {
 
     /** Runs commands at each primary of a region, or at more nodes. Returns all replies. */
     List<RespReply> callPrimaries(String region, List<List<String>> commands);
-
-    /**
-     * Returns whether another node may take a region's last pattern over without a word from the runner. That node
-     * deletes later values too.
-     */
-    default boolean mayWalkAgain(String region) {
-        return false;
-    }
 }

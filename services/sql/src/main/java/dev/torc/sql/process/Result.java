@@ -1,5 +1,6 @@
 package dev.torc.sql.process;
 
+import dev.torc.terminal.Json;
 import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,4 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param isTruncated whether further rows were left out
  */
 public record Result(List<String> columns, List<List<@Nullable Object>> rows, boolean isTruncated)
-        implements Serializable {}
+        implements Serializable {
+    public Json toJson() {
+        return new Json().put("columns", columns).put("rows", rows).put("truncated", isTruncated);
+    }
+}

@@ -38,7 +38,7 @@ final class TextReading {
             entry("dev.torc.app.warmup.Priorities", KERNEL),
             entry("dev.torc.server.OomScore", KERNEL),
             entry("dev.torc.server.OpenFileLimit", KERNEL),
-            entry("dev.torc.server.ProcessFacts", KERNEL),
+            entry("dev.torc.server.JvmProcess", KERNEL),
             entry("dev.torc.app.cluster.Supervisor", LOG),
             entry("dev.torc.relay.LocalBroker", LOG),
             entry("dev.torc.app.cluster.TryProcess", PIPE),

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -48,12 +49,11 @@ class SsdScriptsTest {
             "sorted-sets",
             "geo");
 
-    /**
-     * What the test's server does otherwise, because it has a tiny memory, no replication, and must not evict. Its
-     * DBSIZE counts keys that have expired during a sleep.
-     */
+    /** What the test's server does otherwise, because it has a tiny memory, no replication, and must not evict. */
     private static final Pattern OTHERWISE =
-            Pattern.compile("maxmemory|REPLICA|PFCOUNT|REFCOUNT|SLOWLOG|sleep \\d.*DBSIZE", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("maxmemory|REPLICA|PFCOUNT|REFCOUNT|SLOWLOG", Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern SLEEP = Pattern.compile("sleep \\d", Pattern.CASE_INSENSITIVE);
 
     private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 150);
     private static final long SEED = Long.getLong("torc.differential.seed", Long.getLong("torc.seed", 1));
@@ -146,8 +146,14 @@ class SsdScriptsTest {
                     if (script.oracle() == Oracle.REDIS
                             && !OTHERWISE.matcher(script.steps().toString()).find()) {
                         Script.Session session = script.sessions().getFirst();
+                        boolean sleeps =
+                                SLEEP.matcher(script.steps().toString()).find();
                         for (Mismatch mismatch : duel.run(script.steps(), session)) {
-                            failures.add(script.source() + ": " + mismatch);
+                            // The server must not free keys, so its DBSIZE counts those that expire during a sleep.
+                            if (!(sleeps
+                                    && mismatch.step().toUpperCase(Locale.ROOT).contains("DBSIZE"))) {
+                                failures.add(script.source() + ": " + mismatch);
+                            }
                         }
                     }
                 }

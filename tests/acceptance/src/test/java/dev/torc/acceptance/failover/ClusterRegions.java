@@ -4,6 +4,7 @@ import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.relay.LocalBroker;
+import dev.torc.relay.rule.Confirmed;
 import dev.torc.relay.rule.Regions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ final class ClusterRegions implements Regions, AutoCloseable {
     private final Map<Place, Integer> owners = new HashMap<>();
     private @Nullable LocalBroker broker;
     private int turn;
+    private Confirmed confirmed = Confirmed.DELETES;
 
     ClusterRegions(Path home) {
         this.home = home;
@@ -50,6 +52,8 @@ final class ClusterRegions implements Regions, AutoCloseable {
                     region,
                     "--region-replicate",
                     "r*",
+                    "--region-homes",
+                    HOMES,
                     "--busy-reply-threshold",
                     "50",
                     "--ssd-dir",
@@ -103,6 +107,18 @@ final class ClusterRegions implements Regions, AutoCloseable {
         return NAMES;
     }
 
+    /** Its connections ask for confirmed deletes, as the Java client does. A test may set more. */
+    @Override
+    public Confirmed confirmed(String region) {
+        return confirmed;
+    }
+
+    /** Sets {@code replicas-confirm} on all nodes that run now. */
+    void confirm(Confirmed kind) {
+        confirmed = kind == Confirmed.WRITES ? kind : Confirmed.DELETES;
+        NAMES.forEach(region -> callAll(region, "CONFIG", "SET", "replicas-confirm", kind.setting()));
+    }
+
     @Override
     public long nowMs() {
         return System.currentTimeMillis();
@@ -145,6 +161,7 @@ final class ClusterRegions implements Regions, AutoCloseable {
             if (connection == null) {
                 connection = new RespConnection(TestCluster.HOST, port, TIMEOUT_MS);
                 connections.put(port, connection);
+                connection.callAll(List.of(List.of("CLIENT", "CAPA", "confirmed-deletes")));
             }
         } catch (IOException _) {
             return Collections.nCopies(commands.size(), UNKNOWN);
@@ -169,20 +186,6 @@ final class ClusterRegions implements Regions, AutoCloseable {
         return cluster(region).clientPorts().stream()
                 .map(port -> callAt(port, List.of(List.of(command))).getFirst())
                 .toList();
-    }
-
-    /** Waits until the pattern is done, if all nodes answer. */
-    @Override
-    public boolean mayWalkAgain(String region) {
-        List<RespReply> states = TestCluster.await("the pattern is done")
-                .pollDelay(0, TimeUnit.MILLISECONDS)
-                .until(
-                        () -> callAll(region, "INVALIDATE", "STATUS"),
-                        all -> all.stream().anyMatch(RespReply::isError)
-                                || all.stream()
-                                        .allMatch(state ->
-                                                state.get("patterns").items().isEmpty()));
-        return states.stream().anyMatch(RespReply::isError);
     }
 
     @Override

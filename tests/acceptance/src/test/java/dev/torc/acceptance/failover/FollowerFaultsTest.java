@@ -33,7 +33,8 @@ class FollowerFaultsTest {
         PRIMARY_KILLED,
         POSTGRES_KILLED,
         SHARD_BACK_FROM_OLD_FILES,
-        SLOTS_MOVED
+        SLOTS_MOVED,
+        TABLE_REWRITTEN
     }
 
     private final Random random = new Random(SEED);
@@ -87,6 +88,7 @@ class FollowerFaultsTest {
         int shard = random.nextInt(2);
         switch (blow) {
             case FOLLOWER_KILLED -> follower.start(follow);
+            case TABLE_REWRITTEN -> rows.rewriteAll(postgres);
             case POSTGRES_KILLED -> postgres.restart();
             case PRIMARY_KILLED -> {
                 cluster.node(cluster.members(shard).getFirst()).kill();

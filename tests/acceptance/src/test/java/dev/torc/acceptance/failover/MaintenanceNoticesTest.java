@@ -3,112 +3,217 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.clients.NpmFolder;
+import dev.torc.app.logging.Logging;
+import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
-import io.lettuce.core.RedisException;
-import io.lettuce.core.RedisURI;
-import io.lettuce.core.cluster.ClusterClientOptions;
-import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
-import io.lettuce.core.cluster.RedisClusterClient;
-import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import dev.torc.topology.Topology;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lettuce and node-redis count up while all nodes of a shard restart, as by {@code torc cluster restart}. */
-@Timeout(400)
+/**
+ * Lettuce, node-redis and redis-py count up with a short time-out, while servers hand over and restart.
+ * {@code -Dtorc.rounds=N} lets a cluster hand over or move a slot more than twice.
+ */
+@Timeout(600)
 class MaintenanceNoticesTest {
-    private final Set<String> heardByLettuce = ConcurrentHashMap.newKeySet();
-    private final Set<String> failuresOfLettuce = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean ends = new AtomicBoolean();
+    @TempDir
+    static Path npm;
+
+    @TempDir
+    Path home;
+
+    private final List<AutoCloseable> started = new ArrayList<>();
+
+    @BeforeAll
+    static void install() throws Exception {
+        Logging.setLevel("nothing"); // Lettuce tells of each command
+        NpmFolder.install(npm);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable each : started.reversed()) {
+            each.close();
+        }
+    }
 
     @Test
-    void aRollingRestartIsAnnouncedAndFailsNoCommand(@TempDir Path home, @TempDir Path npm) throws Exception {
-        NpmFolder.install(npm);
-        Path output = npm.resolve("restart.log");
-        try (TestCluster cluster = TestCluster.calm(home, 1, 1);
-                RedisClusterClient lettuce = lettuce(cluster);
-                StatefulRedisClusterConnection<String, String> connection = lettuce.connect()) {
-            connection.addListener((node, message) -> heardByLettuce.add(message.getType()));
-            long first = connection.sync().incr("lettuce");
-            Thread counter = Thread.ofPlatform().start(() -> count(connection, first));
-            Process node = startNodeRedis(cluster, npm, output);
-            try {
-                TestCluster.await("node-redis counts")
-                        .until(() -> Files.readString(output).contains("counting"));
+    void aRollingRestartOfAClusterFailsNoCommand() throws Exception {
+        TestCluster cluster = keep(TestCluster.calm(home, 1, 1));
+        List<Counting> clients = new ArrayList<>(count(true, cluster.clientPorts()));
+        clients.add(keep(CountingProgram.nodeRedis(npm, true, "{count}use-replicas", true, cluster.clientPorts())));
+        clients.add(keep(CountingProgram.redisPy("{count}redis-py", cluster.clientPorts())));
+        clients.forEach(Counting::awaitProgress);
 
-                int primary = cluster.primary();
-                restart(cluster, 1 - primary);
-                cluster.failOver();
-                restart(cluster, primary);
-
-                node.getOutputStream().close();
-                assertThat(node.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            } finally {
-                node.destroyForcibly();
-                ends.set(true);
-                counter.join();
-            }
+        restart(cluster, 1 - cluster.primary());
+        for (int i = 0; i < Integer.getInteger("torc.rounds", 2); i++) {
+            int primary = cluster.primary();
+            cluster.failOver();
+            restart(cluster, primary);
         }
-        assertThat(failuresOfLettuce).isEmpty();
-        assertThat(heardByLettuce).contains("FAILING_OVER", "FAILED_OVER");
-        assertThat(Files.readAllLines(output)).contains("failures: none", "FAILING_OVER", "FAILED_OVER");
+
+        for (Counting client : clients) {
+            client.awaitProgress();
+            client.assertUnharmed();
+            assertThat(client.notices).contains("FAILING_OVER", "FAILED_OVER");
+        }
+    }
+
+    @Test
+    void slotsThatMoveFailNoCommand() throws Exception {
+        TestCluster cluster = keep(TestCluster.calm(home, 2, 0));
+        List<Counting> clients = count(true, cluster.clientPorts());
+        int slot;
+        try (RespConnection any = cluster.connect(0)) {
+            slot = Integer.parseInt(any.expect("CLUSTER", "KEYSLOT", "{count}").text());
+        }
+
+        // The slot becomes the last one of its shard. So the first move empties a shard, and the second does not.
+        Topology topology = cluster.topology();
+        cluster.exchange(IntStream.range(0, Topology.SLOTS)
+                .filter(other -> other != slot && topology.owner(other) == topology.owner(slot))
+                .toArray());
+        cluster.awaitBalance();
+        for (int i = 0; i < Integer.getInteger("torc.rounds", 2); i++) {
+            cluster.exchange(slot);
+            cluster.awaitBalance();
+            clients.forEach(Counting::awaitProgress);
+        }
+
+        for (Counting client : clients) {
+            client.assertUnharmed();
+            assertThat(client.notices).contains("MIGRATING", "SMIGRATING", "SMIGRATED", "MIGRATED");
+        }
+    }
+
+    /** The clients know only the first primary's address. Without MOVING they would get READONLY from it. */
+    @Test
+    void aRollingRestartOfAPrimaryAndItsReplicaFailsNoCommand() throws Exception {
+        Server first = start("first");
+        Server second = start("second");
+        second.follow(first);
+        List<Counting> clients = count(true, List.of(first.port));
+
+        second.restart();
+        second.follow(first);
+        first.failOver();
+        first.restart();
+        first.follow(second);
+        clients.forEach(Counting::awaitProgress);
+        second.failOver();
+
+        for (Counting client : clients) {
+            client.awaitProgress();
+            client.assertUnharmed();
+            assertThat(client.notices).contains("FAILING_OVER", "MOVING", "FAILED_OVER");
+        }
+    }
+
+    /** The replica stands still, so the writes wait until the failover is aborted. */
+    @Test
+    void aLongPauseTimesOutOnlyClientsWithoutNotices() throws Exception {
+        Server primary = start("primary");
+        Server replica = start("replica");
+        replica.follow(primary);
+        List<Counting> told = new ArrayList<>(count(true, List.of(primary.port)));
+        told.add(keep(CountingProgram.redisPy("redis-py", List.of(primary.port))));
+        told.forEach(Counting::awaitProgress);
+        List<Counting> untold = count(false, List.of(primary.port));
+
+        replica.process.pause();
+        primary.call("FAILOVER");
+        for (Counting client : untold) {
+            TestCluster.await(client.key + " times out").until(() -> client.failures.size() > 50);
+        }
+        primary.call("FAILOVER", "ABORT");
+
+        for (Counting client : told) {
+            client.assertUnharmed();
+            assertThat(client.longestWait()).as(client.key).isGreaterThan(Counting.TIMEOUT);
+        }
+        for (Counting client : untold) {
+            assertThat(client.failures).allMatch(failure -> failure.contains("Timeout"));
+            assertThat(client.notices).isEmpty();
+        }
+    }
+
+    private <T extends AutoCloseable> T keep(T resource) {
+        started.add(resource);
+        return resource;
+    }
+
+    /** Starts both libraries, and returns when they count. */
+    private List<Counting> count(boolean hearNotices, List<Integer> ports) throws Exception {
+        String prefix = hearNotices ? "{count}told-" : "{count}untold-";
+        List<Counting> clients = List.of(
+                keep(CountingProgram.nodeRedis(npm, false, prefix + "node-redis", hearNotices, ports)),
+                keep(new LettuceCounting(prefix + "lettuce", hearNotices, ports)));
+        clients.forEach(Counting::awaitProgress);
+        return clients;
     }
 
     private static void restart(TestCluster cluster, int node) throws Exception {
-        try (RespConnection last = cluster.connect(node)) {
-            assertThat(last.call("SHUTDOWN").kind()).isEqualTo(RespReply.CLOSED);
-        }
-        TestCluster.await("the process ends").until(() -> !cluster.node(node).isRunning());
+        shutDown(cluster.connect(node), cluster.node(node));
         cluster.startNode(node);
         cluster.awaitComplete();
     }
 
-    private static RedisClusterClient lettuce(TestCluster cluster) {
-        RedisClusterClient client = RedisClusterClient.create(cluster.clientPorts().stream()
-                .map(port -> RedisURI.create(TestCluster.HOST, port))
-                .toList());
-        client.setOptions(ClusterClientOptions.builder()
-                .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
-                        .adaptiveRefreshTriggersTimeout(Duration.ofMillis(100))
-                        .build())
-                .build());
-        return client;
-    }
-
-    private void count(StatefulRedisClusterConnection<String, String> connection, long first) {
-        long count = first;
-        while (!ends.get()) {
-            try {
-                long next = connection.sync().incr("lettuce");
-                if (next != count + 1) {
-                    failuresOfLettuce.add(next + " after " + count);
-                }
-                count = next;
-            } catch (RedisException e) {
-                failuresOfLettuce.add(e.toString());
-            }
-            LockSupport.parkNanos(1_000_000);
+    private static void shutDown(RespConnection last, TorcJvm process) {
+        try (last) {
+            assertThat(last.call("SHUTDOWN").kind()).isEqualTo(RespReply.CLOSED);
         }
+        TestCluster.await("the process ends").until(() -> !process.isRunning());
     }
 
-    private static Process startNodeRedis(TestCluster cluster, Path npm, Path output) throws Exception {
-        List<String> line = new ArrayList<>(List.of("node", "restart.js"));
-        cluster.clientPorts().forEach(port -> line.add(port.toString()));
-        return new ProcessBuilder(line)
-                .directory(npm.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+    private Server start(String name) throws IOException {
+        int port = FreePort.find();
+        String directory = Files.createDirectory(home.resolve(name)).toString();
+        List<String> arguments = new ArrayList<>(List.of("server", "--bind", TestCluster.HOST, "--dir", directory));
+        arguments.addAll(List.of("--port", Integer.toString(port), "--admin-port", "0"));
+        arguments.addAll(List.of("--event-loops", "1", "--maxmemory", "100mb"));
+        return new Server(keep(new TorcJvm(home.resolve(name + ".log"), arguments)), arguments, port);
+    }
+
+    /** A server outside a cluster. */
+    private record Server(TorcJvm process, List<String> arguments, int port) {
+        String call(String... words) throws IOException {
+            try (RespConnection connection = new RespConnection(TestCluster.HOST, port)) {
+                return connection.expect(words).text();
+            }
+        }
+
+        void awaitInfo(String text) {
+            TestCluster.await(text)
+                    .ignoreExceptions()
+                    .until(() -> call("INFO", "replication", "persistence").contains(text));
+        }
+
+        void follow(Server primary) throws IOException {
+            awaitInfo("\nloading:0");
+            call("REPLICAOF", TestCluster.HOST, Integer.toString(primary.port));
+            awaitInfo("master_link_status:up");
+            primary.awaitInfo("state=online");
+        }
+
+        void failOver() throws IOException {
+            call("FAILOVER");
+            awaitInfo("master_link_status:up");
+            awaitInfo("master_failover_state:no-failover");
+        }
+
+        void restart() throws IOException {
+            shutDown(new RespConnection(TestCluster.HOST, port), process);
+            process.start(arguments);
+        }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.relay.rule.Confirmed;
 import dev.torc.relay.rule.OneRule;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,6 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(3_600)
 class RegionFaultsTest {
     private static final int STEPS = 200;
+
+    /** How long a primary runs without its replica. The replica may still be promoted afterwards. */
+    private static final long ALONE_MS = 250;
+
     private static final long SEED = Long.getLong("torc.seed", 1);
 
     private interface Trouble {
@@ -40,7 +47,7 @@ class RegionFaultsTest {
         try (ClusterRegions started = new ClusterRegions(home)) {
             regions = started;
             regions.start();
-            rule = new OneRule(regions, random, 4);
+            rule = new OneRule(regions, random, 2);
             calmDown();
             for (int round = Integer.getInteger("torc.rounds", 1); round > 0; round--) {
                 List<Trouble> troubles = new ArrayList<>(List.of(
@@ -49,7 +56,8 @@ class RegionFaultsTest {
                         this::fullMemory,
                         this::valuesOnTheSsd,
                         this::plannedFailover,
-                        this::killedPrimary,
+                        () -> killedPrimary(Confirmed.INVALIDATIONS),
+                        () -> killedPrimary(Confirmed.WRITES),
                         this::restart,
                         this::killedRelay));
                 Collections.shuffle(troubles, random);
@@ -164,19 +172,45 @@ class RegionFaultsTest {
         configure("us", "maxmemory 100mb");
     }
 
-    private void killedPrimary() throws IOException {
+    /** A primary dies shortly after its link has broken, so its replica takes over without the last changes. */
+    private void killedPrimary(Confirmed confirmed) throws Exception {
         TestCluster us = regions.cluster("us");
-        int node = anyPrimary(us);
+        List<Integer> members = us.members(random.nextInt(2));
+        int node = members.getFirst();
+        TorcJvm replica = us.node(members.getLast());
+        regions.confirm(confirmed);
+        rule.fill("us");
         long safeMs = regions.nowMs();
         us.awaitEqualData();
         rule.valuesMayGo();
-        steps();
-        rule.note("node " + node + " of us is killed");
-        us.node(node).kill();
-        rule.mayHaveLost("us", safeMs);
-        steps();
+        rule.note("node " + node + " of us loses its replica, and is killed");
+        replica.pause();
+        try (RespConnection operator = us.connect(node)) {
+            operator.expect("CLIENT", "KILL", "TYPE", "replica");
+        }
+        CompletableFuture<?> killed = CompletableFuture.runAsync(
+                () -> kill(us.node(node), replica), CompletableFuture.delayedExecutor(ALONE_MS, TimeUnit.MILLISECONDS));
+        for (long endMs = regions.nowMs() + ALONE_MS; regions.nowMs() < endMs; ) {
+            rule.change("us");
+        }
+        killed.join();
+        rule.failedOver("us", safeMs);
+        regions.confirm(Confirmed.INVALIDATIONS);
         us.startNode(node);
-        stepsUntil("us is whole", () -> us.report().isComplete());
+        TestCluster.await("us is whole").pollInSameThread().until(() -> {
+            rule.readAll();
+            return us.report().isComplete();
+        });
+        steps();
+    }
+
+    private static void kill(TorcJvm primary, TorcJvm pausedReplica) {
+        primary.kill();
+        try {
+            pausedReplica.resume();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** The node comes back with the files that it had earlier, as after a restore of its disk. */

@@ -1,6 +1,7 @@
 package dev.torc.acceptance.failover;
 
 import dev.torc.follow.postgres.Database;
+import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.store.Marks;
@@ -40,6 +41,7 @@ final class VersionedRows implements AutoCloseable {
     private static final int READERS = 2;
     private static final int ANSWER_MS = 30_000;
     private static final int WORK = 50;
+    private static final int LEAP = 1_000_000;
     private static final long WRITE_PAUSE_NS = 20_000_000;
     private static final long READ_PAUSE_NS = 2_000_000;
 
@@ -56,6 +58,7 @@ final class VersionedRows implements AutoCloseable {
     private final AtomicLong tellingHits = new AtomicLong();
 
     private final List<Thread> threads = new ArrayList<>();
+    private int leaps;
     private volatile boolean isOpen = true;
 
     VersionedRows(Database database, List<Integer> ports, long seed) {
@@ -100,6 +103,16 @@ final class VersionedRows implements AutoCloseable {
                 }
                 return done[0] == 2 * ROWS;
             });
+        }
+    }
+
+    /** Raises the version of all rows, of which the log tells nothing, since the table is written anew. */
+    void rewriteAll(LocalPostgres postgres) throws IOException {
+        postgres.run("ALTER TABLE items ALTER version TYPE int USING version + " + LEAP);
+        leaps++;
+        long endMs = System.currentTimeMillis();
+        for (int id = 0; id < ROWS; id++) {
+            commits.computeIfAbsent(id, _ -> new ConcurrentLinkedQueue<>()).add(new Commit(leaps * LEAP, endMs));
         }
     }
 
@@ -175,8 +188,7 @@ final class VersionedRows implements AutoCloseable {
             } else if (lease.kind() != RespReply.NULL_BULK) {
                 String version = String.valueOf(ask("SELECT version FROM items WHERE id = " + id));
                 String tag = key.startsWith("page:") ? "shows:" + id : "unrelated";
-                String table = key.startsWith("page:") ? "table:items" : "other";
-                node.call("SET", key, version, "LEASE", lease.text(), "TAGS", "2", tag, table);
+                node.call("SET", key, version, "LEASE", lease.text(), "TAGS", "1", tag);
             }
             return heardMs;
         }

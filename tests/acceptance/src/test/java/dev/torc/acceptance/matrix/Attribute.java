@@ -40,8 +40,10 @@ final class Attribute {
     private static final String FIELDS =
             "HPEXPIREAT $ " + FAR + " FIELDS 2 e2 e3; HPEXPIREAT $ 4000000000000 FIELDS 1 e0";
     private static final String TTL = "PEXPIREAT $ " + FAR;
-    private static final String TAG = "TAG $ bystander %";
-    private static final String INVALIDATE = "INVALIDATE TAG %";
+    private static final String TAG = "TAG $ bystander row:%";
+    private static final String INVALIDATE = "INVALIDATE TAG row:%";
+    private static final String TAG_OF_FAMILY = "TAG $ bystander %:1";
+    private static final String INVALIDATE_FAMILY = "INVALIDATE FAMILY %";
     private static final String MATCH = "INVALIDATE MATCH *[{}]%}*";
     private static final String STALE_WITH_CAS = "MEMCACHED $ 'md $ I E4711'";
     private static final String CALL = "FCALL_RO f% 0; FUNCTION LIST LIBRARYNAME % WITHCODE";
@@ -90,7 +92,10 @@ final class Attribute {
                     .proof(INVALIDATE),
             ofKeys("invalidated before").then(TAG, INVALIDATE),
             ofKeys("invalidated meanwhile").then(TAG).meanwhile(INVALIDATE),
+            ofKeys("family of a tag", STRING).then(TAG_OF_FAMILY).proof(INVALIDATE_FAMILY),
+            ofKeys("family invalidated meanwhile", HASH).then(TAG_OF_FAMILY).meanwhile(INVALIDATE_FAMILY),
             ofKeys("matched meanwhile").meanwhile(MATCH),
+            ofKeys("matched and then written", STRING).meanwhile(MATCH, "SET $ later"),
             ofKeys("tagged meanwhile").meanwhile(TAG + "; " + TTL).proof(INVALIDATE),
             ofKeys("created meanwhile").createdMeanwhile().then(TTL, TAG).proof(INVALIDATE),
             ofKeys("deleted meanwhile").meanwhile("DEL $"),

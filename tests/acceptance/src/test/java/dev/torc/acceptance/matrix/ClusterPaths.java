@@ -104,9 +104,6 @@ final class ClusterPaths {
         });
         play.write(source, 1);
         cluster.torc("rebalance --stop").finish();
-        // The source passes unfinished patterns on some time after their keys have left.
-        SsdValues.await(
-                "the patterns", () -> target.keys("MATCH *matched_meanwhile*").isEmpty());
         return Arrival.at(target);
     }
 

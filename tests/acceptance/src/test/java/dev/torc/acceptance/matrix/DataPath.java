@@ -15,6 +15,7 @@ record DataPath(String name, Moment moment, Steps steps) {
             new DataPath("slot move", END, ClusterPaths::slotMove),
             new DataPath("cluster's failover", END, ClusterPaths::failover),
             new DataPath("cluster's backup", ONE, ClusterPaths::backup),
+            new DataPath("follow", END, ToolPaths::follow),
             new DataPath("sync", END, ToolPaths::sync),
             new DataPath("warm", ANY, ToolPaths::warm),
             new DataPath("backup", ONE, ToolPaths::backup),

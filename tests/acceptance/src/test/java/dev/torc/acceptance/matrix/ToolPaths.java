@@ -2,13 +2,15 @@ package dev.torc.acceptance.matrix;
 
 import dev.torc.acceptance.Project;
 import dev.torc.acceptance.matrix.DataPath.Arrival;
+import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Programs;
 import dev.torc.relay.LocalBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Paths through {@code torc} commands that copy from one server to another. */
+/** Paths through {@code torc} commands that copy from one server to another, or work on one. */
 final class ToolPaths {
     private ToolPaths() {}
 
@@ -36,6 +38,30 @@ final class ToolPaths {
         return Arrival.at(target);
     }
 
+    /**
+     * A follower invalidates a table whole, at its start and after a TRUNCATE. All rows must stay. The table's values
+     * are no rows, so the comparison reports them if they stay too.
+     */
+    static Arrival follow(Play play) throws Exception {
+        Programs.require(LocalPostgres.programs() != null, "PostgreSQL is not installed (Debian's package postgresql)");
+        LocalPostgres postgres = play.keep(LocalPostgres.start(FreePort.find()));
+        postgres.run("CREATE TABLE items (id int PRIMARY KEY)", "CREATE PUBLICATION torc_postgres FOR TABLE items");
+        Server server = play.fill(play.server());
+        Path rules = Files.writeString(play.folder("rules.yml"), "items: {keys: 'item:{id}', tags: 'shows:{id}'}");
+        server.expect("SELECT 0; SET item:1 old; SET page:1 old TAGS 1 shows:1");
+        Tool follower = play.keep(
+                new Tool("follow --database " + postgres.url() + " --server " + server.address() + " '" + rules + "'"));
+        play.write(server, 0.5);
+        awaitHeard(follower, server, "database:postgres");
+        server.expect("SELECT 0; SET item:2 old; SET page:2 old TAGS 1 shows:2");
+        play.useSsd(server);
+        postgres.run("TRUNCATE items");
+        play.write(server, 1);
+        awaitHeard(follower, server, "database:postgres");
+        follower.close();
+        return Arrival.at(server);
+    }
+
     /** All keys are replicated from region eu to region us, which becomes their home afterwards. */
     static Arrival regions(Play play) throws Exception {
         Path jars = Project.ROOT.resolve("tests/kafka/target/broker");
@@ -49,26 +75,26 @@ final class ToolPaths {
         List<Tool> relays = List.of(
                 play.keep(new Tool(relay + " --region eu --cluster " + eu.address())),
                 play.keep(new Tool(relay + " --region us --cluster " + us.address())));
-        awaitHeard(relays.getLast(), us);
+        awaitHeard(relays.getLast(), us, "eu");
         play.fill(eu);
         play.write(eu, 0.3);
-        awaitHeard(relays.getLast(), us);
+        awaitHeard(relays.getLast(), us, "eu");
         play.useSsd(eu);
         play.useSsd(us);
         play.write(eu, 1);
         eu.awaitPatterns("");
-        awaitHeard(relays.getLast(), us);
+        awaitHeard(relays.getLast(), us, "eu");
         relays.forEach(Tool::close);
         us.expect("CONFIG SET region-homes '* us'");
         return Arrival.at(us);
     }
 
-    /** Waits until a region has all that the other one has written so far. */
-    private static void awaitHeard(Tool relay, Server region) {
+    /** Waits until a server has all that a source has written so far. */
+    private static void awaitHeard(Tool tool, Server server, String source) {
         long nowMs = System.currentTimeMillis();
-        relay.await("the other region is heard", () -> {
-            Step fresh = Step.of("REGION FRESH " + Math.max(0, System.currentTimeMillis() - nowMs - 1));
-            return !region.call(fresh.commands()).getFirst().isError();
+        tool.await(source + " is heard", () -> {
+            Step fresh = Step.of("REGION FRESH " + Math.max(0, System.currentTimeMillis() - nowMs - 1) + " " + source);
+            return !server.call(fresh.commands()).getFirst().isError();
         });
     }
 }

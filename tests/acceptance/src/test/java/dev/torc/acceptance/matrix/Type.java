@@ -56,7 +56,8 @@ record Type(String name, Family family, String encoding, String build, List<Stri
             type("large string", STRING, "raw", "SET $ ~40000"),
             type("huge string", STRING, "raw", "SET $ ~280000", "SETRANGE $ 270000 ~9", "APPEND $ ~9", "SETBIT $ 9 1"),
             type("bitmap", STRING, "raw", "SET $ ''; SETBIT $ 80000 1", "SETBIT $ 7 1", "BITFIELD $ INCRBY u8 99 1"),
-            type("sparse HyperLogLog", STRING, "raw", SPARSE + "PFADD $ a b c", "PFADD $ ~9", "PFCOUNT $"),
+            // A PFCOUNT by itself goes on during a hand-over, and does not store its estimate then.
+            type("sparse HyperLogLog", STRING, "raw", SPARSE + "PFADD $ a b c", "PFADD $ x", "PFADD $ ~9; PFCOUNT $"),
             type("dense HyperLogLog", STRING, "raw", DENSE + "PFADD $" + times(20, " #"), "PFADD $ x y z"),
             type("small list", LIST, "listpack", "RPUSH $ a '' 1234 -5 ~30"),
             type("list in a tree", LIST, "listpack", "RPUSH $" + times(70, " # ~30")),

@@ -58,6 +58,11 @@ class GoldenFilesTest {
     private static void verify(LocalServer server, Build build) throws IOException {
         server.ask("SELECT 1");
         Sample.verify(server.client::call, build.level);
+        if (build == Build.TODAY) {
+            assertThat(server.ask("KEYS page:*"))
+                    .as("keys around a waiting pattern")
+                    .isEqualTo("page:after");
+        }
         server.ask("SELECT 0");
         Sample.verify(server.client::call, build.level);
         if (build.level >= FormatLevel.STREAMS) {

@@ -78,6 +78,9 @@ class GoldenFilesWriter {
                 }
                 client.expect("SELECT", "1");
                 Sample.write(client::call, build.level);
+                if (build == Build.TODAY) {
+                    leavePatternWaiting(client);
+                }
                 client.expect("SAVE");
             }
             server.stop();
@@ -85,6 +88,16 @@ class GoldenFilesWriter {
             Files.deleteIfExists(server.folder.resolve("appendonlydir/torc.lock"));
             Program.copy(server.folder.resolve("appendonlydir"), build.golden().resolve("appendonlydir"));
         }
+    }
+
+    /** Invalidates a pattern between two keys. The pause keeps its walk from starting. */
+    private static void leavePatternWaiting(RespConnection client) {
+        client.expect("SET", "page:before", "v");
+        client.expect("MULTI");
+        client.expect("INVALIDATE", "MATCH", "page:*");
+        client.expect("SET", "page:after", "v");
+        client.expect("CLIENT", "PAUSE", "600000", "WRITE");
+        client.expect("EXEC");
     }
 
     private static void writeRegionEvents(RespConnection client, Build build) throws IOException {

@@ -6,6 +6,7 @@ import static dev.torc.acceptance.versions.Program.HOST;
 import static dev.torc.acceptance.versions.Program.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,6 +67,30 @@ class ReleasedServersTest {
 
             old.start(release); // its own journal has what the link brought
             Sample.verify(old::call, release.level);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "SECOND"})
+    void aReleaseCopiesAPatternThatSparesKeysAndFinishesIt(Build release) throws Exception {
+        try (Program today = Program.server(home, "today").start(TODAY);
+                Program old = Program.server(home, "old").start(release);
+                RespConnection client = today.connect()) {
+            client.expect("MSET", "page:old", "v", "user:1", "v");
+            client.expect("MULTI");
+            client.expect("INVALIDATE", "MATCH", "page:*");
+            for (int i = 0; i < 100; i++) {
+                client.expect("SET", "page:" + i, "later");
+            }
+            client.expect("CLIENT", "PAUSE", "600000", "WRITE"); // the walk waits
+            client.expect("EXEC");
+
+            follow(old, today);
+            assertThat(old.call("DBSIZE").text()).isEqualTo("102");
+            old.call("REPLICAOF", "NO", "ONE");
+
+            await("the walk ends").until(() -> old.call("DBSIZE").text().equals("1"));
+            client.expect("CLIENT", "UNPAUSE");
         }
     }
 

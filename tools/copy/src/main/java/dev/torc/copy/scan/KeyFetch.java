@@ -197,9 +197,7 @@ public final class KeyFetch implements AutoCloseable {
 
     private static void requireSuccess(NodeClient source, List<RespValue> answers) throws IOException {
         for (RespValue answer : answers) {
-            if (answer.isError()) {
-                throw new RefusedException(source.address(), answer.text());
-            }
+            RefusedException.check(source.address(), answer);
         }
     }
 

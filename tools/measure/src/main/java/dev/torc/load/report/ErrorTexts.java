@@ -1,6 +1,5 @@
 package dev.torc.load.report;
 
-import dev.torc.terminal.Json;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,11 +37,5 @@ public final class ErrorTexts {
         StringBuilder lines = new StringBuilder();
         counts.forEach((text, count) -> lines.append(String.format("%,d × error: %s%n", count, text)));
         return lines.toString();
-    }
-
-    public Json json() {
-        Json json = new Json();
-        counts.forEach(json::put);
-        return json;
     }
 }

@@ -1,7 +1,9 @@
 package dev.torc.load.report;
 
 import dev.torc.terminal.Json;
+import dev.torc.terminal.TextTable;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Records latencies in nanoseconds, exact to three digits from a microsecond to a hundred seconds. */
@@ -24,14 +26,18 @@ public final class Latency {
         return histogram.getTotalCount();
     }
 
-    /** Returns the column heads for {@link #cells()}, all in milliseconds. */
-    public static String[] heads() {
-        return new String[] {"p50 ms", "p90", "p99", "p99.9", "p99.99", "max"};
+    /** Creates a table with these first columns, and then those of {@link #cells}, all in milliseconds. */
+    public static TextTable table(String... first) {
+        return TextTable.ofNumbers(join(first, "p50 ms", "p90", "p99", "p99.9", "p99.99", "max"));
     }
 
-    /** Returns the percentiles and the maximum as cells of a table. */
-    public String[] cells() {
-        return new String[] {cell(50), cell(90), cell(99), cell(99.9), cell(99.99), cell(100)};
+    /** Returns a row of a {@link #table}: its first cells, and then the percentiles and the maximum. */
+    public String[] cells(String... first) {
+        return join(first, cell(50), cell(90), cell(99), cell(99.9), cell(99.99), cell(100));
+    }
+
+    private static String[] join(String[] first, String... more) {
+        return Stream.concat(Stream.of(first), Stream.of(more)).toArray(String[]::new);
     }
 
     /** Returns the mean, the percentiles and the maximum in microseconds. */

@@ -5,6 +5,7 @@ import dev.torc.protocol.text.QuotedWords;
 import dev.torc.terminal.Quantity;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -19,16 +20,16 @@ public final class CommandMix {
     /** Most requests in a mix. An index must fit in a byte. */
     private static final int MAX_REQUESTS = 100;
 
-    private final List<String> names;
-    private final List<RequestTemplate> templates;
+    private record Request(String name, int weight, RequestTemplate template) {}
+
+    private final List<Request> requests;
     private final int[] weights;
     private final int totalWeight;
 
-    private CommandMix(List<String> names, List<RequestTemplate> templates, List<Integer> weights) {
-        this.names = List.copyOf(names);
-        this.templates = List.copyOf(templates);
-        this.weights = weights.stream().mapToInt(Integer::intValue).toArray();
-        totalWeight = weights.stream().mapToInt(Integer::intValue).sum();
+    private CommandMix(List<Request> requests) {
+        this.requests = List.copyOf(requests);
+        weights = requests.stream().mapToInt(Request::weight).toArray();
+        totalWeight = Arrays.stream(weights).sum();
     }
 
     /** The keys, values and protocol that requests are made from. */
@@ -42,36 +43,28 @@ public final class CommandMix {
      * @throws IllegalArgumentException with the text and the rule it breaks
      */
     public static CommandMix parse(String named, List<String> commands, Ingredients ingredients) {
-        List<String> names = new ArrayList<>();
-        List<RequestTemplate> templates = new ArrayList<>();
-        List<Integer> weights = new ArrayList<>();
+        List<Request> requests = new ArrayList<>();
         for (String item : named.isEmpty() ? new String[0] : named.split(",", -1)) {
             String[] parts = item.strip().toLowerCase(Locale.ROOT).split(":", -1);
             if (parts.length > 2) {
                 throw new IllegalArgumentException("mix '" + named + "': '" + item + "' (expected: NAME[:WEIGHT])");
             }
-            names.add(parts[0]);
-            weights.add(parts.length == 1 ? 1 : weight(named, parts[1]));
-            templates.add(compile(
-                    RequestCatalog.named(parts[0], ingredients.protocol, ingredients.keys, ingredients.ttlSeconds),
-                    ingredients));
+            int weight = parts.length == 1 ? 1 : weight(named, parts[1]);
+            String wire =
+                    RequestCatalog.named(parts[0], ingredients.protocol, ingredients.keys, ingredients.ttlSeconds);
+            requests.add(new Request(parts[0], weight, compile(wire, ingredients)));
         }
         for (String command : commands) {
-            addCommand(command, ingredients, names, templates, weights);
+            requests.add(command(command, ingredients, requests));
         }
-        if (names.isEmpty() || names.size() > MAX_REQUESTS) {
+        if (requests.isEmpty() || requests.size() > MAX_REQUESTS) {
             throw new IllegalArgumentException(
-                    "mix of " + names.size() + " requests (expected: 1 to " + MAX_REQUESTS + ")");
+                    "mix of " + requests.size() + " requests (expected: 1 to " + MAX_REQUESTS + ")");
         }
-        return new CommandMix(names, templates, weights);
+        return new CommandMix(requests);
     }
 
-    private static void addCommand(
-            String command,
-            Ingredients ingredients,
-            List<String> names,
-            List<RequestTemplate> templates,
-            List<Integer> weights) {
+    private static Request command(String command, Ingredients ingredients, List<Request> earlier) {
         if (ingredients.protocol == Protocol.MEMCACHED) {
             throw new IllegalArgumentException(
                     "command '" + command + "' (expected: a request of --mix with memcached)");
@@ -84,16 +77,16 @@ public final class CommandMix {
                     "command '" + command + "' (expected: a closing quote for each opening one, and a blank after it)");
         }
         boolean weighted = !words.isEmpty() && words.get(0).matches("[0-9]+");
-        weights.add(weighted ? weight(command, words.removeFirst()) : 1);
+        int weight = weighted ? weight(command, words.removeFirst()) : 1;
         if (words.isEmpty()) {
             throw new IllegalArgumentException("command '" + command + "' (expected: [WEIGHT] COMMAND [ARGUMENT…])");
         }
         String name = words.getFirst().toLowerCase(Locale.ROOT);
-        int same = (int) names.stream()
-                .filter(known -> known.equals(name) || known.startsWith(name + "#"))
+        long same = earlier.stream()
+                .filter(known -> known.name.equals(name) || known.name.startsWith(name + "#"))
                 .count();
-        names.add(same == 0 ? name : name + "#" + (same + 1));
-        templates.add(compile(RequestCatalog.resp(words, ingredients.keys, ingredients.ttlSeconds), ingredients));
+        String wire = RequestCatalog.resp(words, ingredients.keys, ingredients.ttlSeconds);
+        return new Request(same == 0 ? name : name + "#" + (same + 1), weight, compile(wire, ingredients));
     }
 
     private static RequestTemplate compile(String wire, Ingredients ingredients) {
@@ -111,11 +104,11 @@ public final class CommandMix {
 
     /** Returns a name for each request, in the order of {@link #template}'s indexes. */
     public List<String> names() {
-        return names;
+        return requests.stream().map(Request::name).toList();
     }
 
     public RequestTemplate template(int index) {
-        return templates.get(index);
+        return requests.get(index).template;
     }
 
     /** Returns the index of the request to send next. */
@@ -133,6 +126,9 @@ public final class CommandMix {
 
     /** Returns an upper bound for the size of a request in bytes. */
     public int maxBytes() {
-        return templates.stream().mapToInt(RequestTemplate::maxBytes).max().orElse(0);
+        return requests.stream()
+                .mapToInt(request -> request.template.maxBytes())
+                .max()
+                .orElse(0);
     }
 }

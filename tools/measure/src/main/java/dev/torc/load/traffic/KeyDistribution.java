@@ -61,7 +61,10 @@ public sealed interface KeyDistribution {
                 Scatter scatter = new Scatter(keys);
                 yield () -> scatter.place(ranks.next());
             }
-            case Sequential() -> new RoundAndRound(keys, keys * thread / threads);
+            case Sequential() -> {
+                long[] next = {keys * thread / threads};
+                yield () -> next[0]++ % keys;
+            }
             case Hotspot(double keysPercent, double requestsPercent) -> {
                 long hot = Math.clamp(Math.round(keys * keysPercent / 100), 1L, keys);
                 Scatter scatter = new Scatter(keys);
@@ -71,24 +74,6 @@ public sealed interface KeyDistribution {
                                 : random.nextLong(hot, keys));
             }
         };
-    }
-
-    /** Returns the indexes in order, over and over. */
-    final class RoundAndRound implements KeyChooser {
-        private final long keys;
-        private long at;
-
-        RoundAndRound(long keys, long first) {
-            this.keys = keys;
-            at = first;
-        }
-
-        @Override
-        public long next() {
-            long index = at;
-            at = index + 1 == keys ? 0 : index + 1;
-            return index;
-        }
     }
 
     private static KeyDistribution only(String text, String[] parts, int most, KeyDistribution distribution) {

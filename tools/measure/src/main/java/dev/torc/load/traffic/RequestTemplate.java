@@ -28,17 +28,8 @@ public final class RequestTemplate {
         VALUE
     }
 
-    private static final class Part {
-        private final Kind kind;
-
-        /** Fixed bytes. Empty for parts of other kinds. */
-        private final byte[] bytes;
-
-        Part(Kind kind, byte[] bytes) {
-            this.kind = kind;
-            this.bytes = bytes;
-        }
-    }
+    /** @param bytes the fixed bytes; empty for parts of other kinds */
+    private record Part(Kind kind, byte[] bytes) {}
 
     private final Part[] parts;
     private final int keyDigits;
@@ -66,7 +57,6 @@ public final class RequestTemplate {
     /** Compiles the text of a request. Each character is one byte (Latin-1). */
     public static RequestTemplate compile(String wire, KeySpace keys, ValueSizes sizes) {
         byte[] value = ValueBytes.of(sizes.max());
-        boolean fixed = sizes.fixed();
         List<Part> parts = new ArrayList<>();
         StringBuilder text = new StringBuilder();
         Matcher hole = HOLE.matcher(wire);
@@ -74,28 +64,17 @@ public final class RequestTemplate {
         while (hole.find()) {
             text.append(wire, at, hole.start());
             at = hole.end();
-            switch (hole.group()) {
-                case KEY -> {
-                    flush(text.append(keys.before()), parts);
-                    parts.add(new Part(Kind.DIGITS, new byte[0]));
-                    text.append(keys.after());
-                }
-                case LENGTH -> {
-                    if (fixed) {
-                        text.append(sizes.max());
-                    } else {
-                        flush(text, parts);
-                        parts.add(new Part(Kind.LENGTH, new byte[0]));
-                    }
-                }
-                default -> {
-                    if (fixed) {
-                        text.append(new String(value, StandardCharsets.ISO_8859_1));
-                    } else {
-                        flush(text, parts);
-                        parts.add(new Part(Kind.VALUE, new byte[0]));
-                    }
-                }
+            if (hole.group().equals(KEY)) {
+                flush(text.append(keys.before()), parts);
+                parts.add(new Part(Kind.DIGITS, new byte[0]));
+                text.append(keys.after());
+            } else if (!sizes.fixed()) {
+                flush(text, parts);
+                parts.add(new Part(hole.group().equals(LENGTH) ? Kind.LENGTH : Kind.VALUE, new byte[0]));
+            } else if (hole.group().equals(LENGTH)) {
+                text.append(sizes.max());
+            } else {
+                text.append(new String(value, StandardCharsets.ISO_8859_1));
             }
         }
         flush(text.append(wire, at, wire.length()), parts);

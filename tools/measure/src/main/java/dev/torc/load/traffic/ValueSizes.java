@@ -15,12 +15,10 @@ public final class ValueSizes {
 
     private record Item(int least, int most, int weight) {}
 
-    private final String text;
     private final List<Item> items;
     private final int totalWeight;
 
-    private ValueSizes(String text, List<Item> items) {
-        this.text = text;
+    private ValueSizes(List<Item> items) {
         this.items = List.copyOf(items);
         totalWeight = items.stream().mapToInt(Item::weight).sum();
     }
@@ -41,7 +39,7 @@ public final class ValueSizes {
             }
             items.add(new Item(least, most, sizeAndWeight.length == 1 ? 1 : weight(text, sizeAndWeight[1])));
         }
-        return new ValueSizes(text, items);
+        return new ValueSizes(items);
     }
 
     /** Whether every value has the same size. */
@@ -62,11 +60,6 @@ public final class ValueSizes {
             }
         }
         throw new AssertionError("weights sum to " + totalWeight);
-    }
-
-    @Override
-    public String toString() {
-        return text;
     }
 
     private static int size(String text, String part) {

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Thrown when a trace breaks its format's rules. The message names the file, the line and the rule. */
 public final class TraceFormatException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     TraceFormatException(String name, long line, String message) {
         super(name + ":" + line + ": " + message);
     }

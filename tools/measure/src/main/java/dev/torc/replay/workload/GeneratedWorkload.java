@@ -7,11 +7,19 @@ import java.util.SplittableRandom;
 /**
  * An endless workload generated from a seed: popular keys that change slowly, and scans. The same seed gives the same
  * requests. {@link KeyTraits} adds sizes and times to live.
+ *
+ * <p>A scan is a crawler or a nightly job that reads many keys once. Eviction policies that keep the latest keys then
+ * lose the popular ones. Each period of requests ends with a scan.
  */
 public final class GeneratedWorkload implements Workload {
+    private static final long PERIOD = 100_000;
+
     private final String name;
     private final KeyChooser popular;
-    private final Scans scans;
+
+    /** The first request of each period that belongs to a scan. */
+    private final long firstScanned;
+
     private long requests;
     private long scanned;
 
@@ -25,7 +33,7 @@ public final class GeneratedWorkload implements Workload {
         name = "generated from seed " + seed;
         popular = new DriftingKeys(
                 distribution.chooser(keys, new SplittableRandom(seed), 0, 1), keys, driftPercent / 100 / 1e6);
-        scans = new Scans(scanPercent);
+        firstScanned = Math.round(PERIOD * (1 - scanPercent / 100));
     }
 
     @Override
@@ -35,7 +43,7 @@ public final class GeneratedWorkload implements Workload {
 
     @Override
     public TraceRequest next() {
-        String key = scans.include(requests++) ? "scan:" + scanned++ : "key:" + popular.next();
+        String key = requests++ % PERIOD >= firstScanned ? "scan:" + scanned++ : "key:" + popular.next();
         return TraceRequest.fetch(key, 0, 0);
     }
 

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Thrown when the server answers with an error. The message is the error's text. The connection stays usable. */
 public final class ErrorReplyException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final String text;
 
     public ErrorReplyException(String text) {

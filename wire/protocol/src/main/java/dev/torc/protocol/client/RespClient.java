@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -86,15 +87,6 @@ public final class RespClient implements AutoCloseable {
         }
     }
 
-    /**
-     * Switches to RESP3 by HELLO. Returns the server's description of itself, a map.
-     *
-     * @throws ErrorReplyException if the server knows only RESP2; the connection then stays in RESP2
-     */
-    public RespValue useResp3() throws IOException {
-        return call("HELLO", "3");
-    }
-
     /** Counts the memory of all further replies there too. */
     public void countRepliesIn(ReplyMemory memory) {
         reader.countIn(memory);
@@ -120,37 +112,27 @@ public final class RespClient implements AutoCloseable {
 
     /** Queues a command, its words in UTF-8. {@link #flush} or {@link #receive} sends it at the latest. */
     public void send(String... words) throws IOException {
-        begin(words.length);
-        for (String word : words) {
-            word(word.getBytes(StandardCharsets.UTF_8));
-        }
-        owed++;
+        send(Arrays.stream(words)
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toArray(byte[][]::new));
     }
 
     /** Queues a command whose words are bytes, like {@link #send(String...)}. */
     public void send(byte[]... words) throws IOException {
-        begin(words.length);
+        checkUsable();
+        out.write(header('*', words.length));
         for (byte[] word : words) {
-            word(word);
+            out.write(header('$', word.length));
+            out.write(word);
+            out.write(LINE_END);
         }
         owed++;
-    }
-
-    private void begin(int words) throws IOException {
-        checkUsable();
-        out.write(header('*', words));
     }
 
     private void checkUsable() throws IOException {
         if (broken) {
             throw new IOException("the connection broke within a reply");
         }
-    }
-
-    private void word(byte[] word) throws IOException {
-        out.write(header('$', word.length));
-        out.write(word);
-        out.write(LINE_END);
     }
 
     private static byte[] header(char type, int number) {

@@ -107,7 +107,7 @@ public final class RespValue {
     }
 
     /** Returns this value, or throws it as an {@link ErrorReplyException} if it is an error. */
-    RespValue orThrow() throws IOException {
+    public RespValue orThrow() throws IOException {
         if (isError()) {
             throw new ErrorReplyException(text());
         }

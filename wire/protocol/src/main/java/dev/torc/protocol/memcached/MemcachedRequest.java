@@ -71,16 +71,13 @@ public final class MemcachedRequest {
             error = ERROR;
             return;
         }
-        if (touches()) {
-            if (!words.readSigned(1, 0)) {
-                error = BAD_EXPTIME;
-                return;
-            }
-            exptime = words.number();
+        if (touches() && !readExptime(1)) {
+            error = BAD_EXPTIME;
+            return;
         }
         int first = touches() ? 2 : 1;
         keysFrom = words.count() > first ? words.from(first) : lineLength;
-        rewindKeys();
+        keyEnd = keysFrom;
         while (nextKey()) {
             if (keyLength > KEY_MAX) {
                 error = BAD_FORMAT;
@@ -90,14 +87,9 @@ public final class MemcachedRequest {
         firstKey();
     }
 
-    private void rewindKeys() {
-        keyEnd = keysFrom;
-    }
-
     /** Goes back to the first key of a request that may have several. */
     public void firstKey() {
-        rewindKeys();
-        nextKey();
+        seekKey(keysFrom);
     }
 
     /** Goes on to the next key of a request that may have several. Returns false if there is none. */
@@ -163,10 +155,7 @@ public final class MemcachedRequest {
                 number = words.number();
             }
             case TOUCH -> {
-                if (!words.readSigned(2, 0)) {
-                    return BAD_EXPTIME;
-                }
-                exptime = words.number();
+                return readExptime(2) ? null : BAD_EXPTIME;
             }
             case DELETE -> {
                 // Old clients send "delete key 0", with a time behind the key. 0 is still allowed.
@@ -175,12 +164,8 @@ public final class MemcachedRequest {
             }
             case FLUSH_ALL -> {
                 exptime = 0;
-                if (count > (noReply ? 2 : 1)) {
-                    if (!words.readSigned(1, 0)) {
-                        return BAD_EXPTIME;
-                    }
-                    exptime = words.number();
-                }
+                boolean hasDelay = count > (noReply ? 2 : 1);
+                return !hasDelay || readExptime(1) ? null : BAD_EXPTIME;
             }
             case VERBOSITY -> {
                 return words.readUnsigned(1, 0) ? null : BAD_FORMAT;
@@ -202,11 +187,7 @@ public final class MemcachedRequest {
             return BAD_FORMAT;
         }
         clientFlags = (int) words.number();
-        if (!words.readSigned(3, 0)) {
-            return BAD_FORMAT;
-        }
-        exptime = words.number();
-        if (!readDataLength(4)) {
+        if (!readExptime(3) || !readDataLength(4)) {
             return BAD_FORMAT;
         }
         if (verb == Verb.CAS) {
@@ -217,6 +198,13 @@ public final class MemcachedRequest {
             number = words.number();
         }
         return null;
+    }
+
+    /** Reads the expiry time. Returns false if it is invalid. */
+    private boolean readExptime(int word) {
+        boolean valid = words.readSigned(word, 0);
+        exptime = valid ? words.number() : exptime;
+        return valid;
     }
 
     /** Reads the length of the data. Returns false if it is invalid: then no data is expected behind the line. */

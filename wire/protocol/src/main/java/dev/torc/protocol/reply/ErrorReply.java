@@ -38,9 +38,9 @@ public final class ErrorReply {
         return text;
     }
 
-    /** Returns the bytes on the wire. Callers must not change them. */
-    byte[] encoded() {
-        return encoded;
+    /** Returns the bytes on the wire, for a client of Redis's or memcached's protocol. Callers must not change them. */
+    public byte[] encoded(boolean memcached) {
+        return memcached ? MemcachedErrors.reply(text) : encoded;
     }
 
     /** Returns the error code as errorstats counts it: the first word if it ends within 31 characters, else ERR. */

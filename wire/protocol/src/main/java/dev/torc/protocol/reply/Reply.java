@@ -378,7 +378,7 @@ public final class Reply {
     // ---- errors
 
     public void error(ErrorReply error) {
-        byte[] encoded = memcached ? MemcachedErrors.reply(error.text()) : error.encoded();
+        byte[] encoded = error.encoded(memcached);
         output.write(encoded, 0, encoded.length);
         errors.errorReplied(error.code());
     }

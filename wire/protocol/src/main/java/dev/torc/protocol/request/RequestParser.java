@@ -4,6 +4,7 @@ import static dev.torc.protocol.request.RequestLimits.UNAUTHENTICATED_ARGUMENTS;
 import static dev.torc.protocol.request.RequestLimits.UNAUTHENTICATED_BULK;
 
 import dev.torc.memory.Memory;
+import dev.torc.protocol.text.Numbers;
 
 /**
  * Finds the commands in a client's input: RESP arrays of bulk strings, and inline commands. Each event loop has one
@@ -265,8 +266,9 @@ public final class RequestParser {
         if (cr == 0) {
             return lineIncomplete(p, p, end, partial, "Protocol error: too big mbulk count string");
         }
-        long count = HeaderNumber.parse(p + 1, cr);
-        if (count == HeaderNumber.INVALID || count > limits.maxArguments()) {
+        int digits = (int) (cr - p - 1);
+        long count = Numbers.parseLong(p + 1, digits);
+        if ((count == Numbers.INVALID && !Numbers.isLong(p + 1, digits)) || count > limits.maxArguments()) {
             return failed("Protocol error: invalid multibulk length");
         }
         if (count > UNAUTHENTICATED_ARGUMENTS && !limits.authenticated()) {
@@ -353,7 +355,7 @@ public final class RequestParser {
             failed("Protocol error: expected '$', got '" + got + "'");
             return -1;
         }
-        long length = HeaderNumber.parse(q + 1, cr);
+        long length = Numbers.parseLong(q + 1, (int) (cr - q - 1));
         if (length < 0 || length > limits.maxBulkLength()) {
             failed("Protocol error: invalid bulk length");
             return -1;

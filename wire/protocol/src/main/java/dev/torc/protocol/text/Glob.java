@@ -2,6 +2,7 @@ package dev.torc.protocol.text;
 
 import dev.torc.memory.Memory;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,17 @@ public final class Glob {
     public static boolean matches(String pattern, String text, boolean ignoreCase) {
         return matches(
                 pattern.getBytes(StandardCharsets.ISO_8859_1), text.getBytes(StandardCharsets.ISO_8859_1), ignoreCase);
+    }
+
+    /** Whether a text with a prefix may match. Only the pattern's part before its first special character counts. */
+    public static boolean mayBeginWith(byte[] pattern, byte[] prefix) {
+        int differs = Arrays.mismatch(pattern, prefix);
+        for (int i = 0; i <= differs && i < pattern.length; i++) {
+            if ("*?[\\".indexOf(pattern[i]) >= 0) {
+                return true;
+            }
+        }
+        return differs < 0 || differs == prefix.length;
     }
 
     /** Whether the pattern is just {@code *}, by which KEYS and SCAN mean every key, the empty one included. */

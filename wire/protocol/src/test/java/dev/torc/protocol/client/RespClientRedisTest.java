@@ -30,7 +30,7 @@ class RespClientRedisTest {
             client.call("HSET", "h", "field", "1");
             assertThat(client.call("HGETALL", "h").type()).isEqualTo(RespType.ARRAY);
 
-            RespValue hello = client.useResp3();
+            RespValue hello = client.call("HELLO", "3");
             assertThat(hello.get("proto")).hasToString("3");
             assertThat(client.call("HGETALL", "h").type()).isEqualTo(RespType.MAP);
             assertThat(client.call("INFO", "server").text()).startsWith("# Server");

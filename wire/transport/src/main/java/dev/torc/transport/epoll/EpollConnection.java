@@ -293,7 +293,8 @@ final class EpollConnection implements Connection {
         close();
     }
 
-    private void close() {
+    /** Closes the connection at once: in its own turn, or because its loop ends. */
+    void close() {
         if ((state & CLOSED) != 0) {
             return;
         }
@@ -327,11 +328,6 @@ final class EpollConnection implements Connection {
         discardInput();
         state |= CLOSED;
         loop.close(fd, outgoing);
-    }
-
-    /** Closes the connection because its loop ends. */
-    void closeAtEnd() {
-        close();
     }
 
     /** Stops reading. The connection finishes the requests it has read and is closed. */

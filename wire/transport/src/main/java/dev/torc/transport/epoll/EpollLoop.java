@@ -2,10 +2,10 @@ package dev.torc.transport.epoll;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.transport.AbstractLoop;
 import dev.torc.transport.AddressText;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.ConnectionHandler;
-import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.TransportConfig;
@@ -15,9 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * checks whether the loop sleeps. So one of them always notices the other. The descriptor is polled edge-triggered, so
  * it is never read.
  */
-final class EpollLoop implements EventLoop, Runnable {
+final class EpollLoop extends AbstractLoop implements Runnable {
     /** Marks a listener's event, in the bits above the descriptor. */
     static final long LISTENER = 1L << 32;
 
@@ -69,7 +67,6 @@ final class EpollLoop implements EventLoop, Runnable {
 
     private final EpollTransport transport;
     private final HandlerFactory handlers;
-    private final int index;
     private final Thread thread;
     private final Libc libc = new Libc();
     /** Used by the threads that wake this loop, under {@link #wakeLock}. */
@@ -83,8 +80,6 @@ final class EpollLoop implements EventLoop, Runnable {
 
     /** Connections, indexed by file descriptor. */
     private @Nullable EpollConnection[] connections = new EpollConnection[64];
-    /** Number of connections assigned to this loop, including those that have not arrived yet. */
-    private final AtomicInteger load = new AtomicInteger();
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Timers timers = new Timers();
@@ -99,7 +94,6 @@ final class EpollLoop implements EventLoop, Runnable {
     private int queueHead;
     private int queueSize;
 
-    private long turnStartNs = System.nanoTime();
     private final Coalescer coalescer;
     private long taskDueNs = turnStartNs;
     /** Time at which to poll the listeners again after file descriptors ran out. */
@@ -111,20 +105,12 @@ final class EpollLoop implements EventLoop, Runnable {
     /** Connection whose turn is running. */
     private @Nullable EpollConnection current;
 
-    /** Held by the thread that attends this loop's connections. Guards {@link #handedOver}. */
-    private final Object attendance = new Object();
-
-    private volatile boolean handedOver;
-    private volatile boolean wantedBack;
-
     private boolean acceptPaused;
     private boolean acceptTroubleLogged;
-    private boolean draining;
-    private @Nullable CountDownLatch drained;
 
     EpollLoop(EpollTransport transport, TransportConfig config, int index, Coalescer coalescer) throws IOException {
+        super(index);
         this.transport = transport;
-        this.index = index;
         handlers = config.handlers();
         this.coalescer = coalescer;
         thread = new Thread(null, this, config.threadName() + "-" + index, TransportConfig.STACK_BYTES);
@@ -140,7 +126,8 @@ final class EpollLoop implements EventLoop, Runnable {
         libc.epollControl(epollFd, Libc.EPOLL_CTL_ADD, wakeFd, Libc.EPOLLIN | Libc.EPOLLET, wakeFd);
     }
 
-    void start(LoopTask housekeeping) {
+    @Override
+    protected void start(LoopTask housekeeping) {
         task = housekeeping;
         thread.start();
     }
@@ -263,7 +250,7 @@ final class EpollLoop implements EventLoop, Runnable {
                 Accepted accepted;
                 for (int i = 0; i < ACCEPTS_PER_TURN && (accepted = listener.accept()) != null; i++) {
                     acceptTroubleLogged = false;
-                    transport.assign(accepted);
+                    transport.leastLoaded().assign(accepted);
                 }
             }
         } catch (AcceptException e) {
@@ -286,11 +273,6 @@ final class EpollLoop implements EventLoop, Runnable {
     /** Begins to poll a listener for connections. Any thread may call it. */
     void accept(EpollListener listener) {
         listener.poll(epollFd, Libc.EPOLL_CTL_ADD, true);
-    }
-
-    /** Returns how many connections are assigned to this loop. Any thread may call it. */
-    int load() {
-        return load.get();
     }
 
     /** Takes over a connection. Any thread may call it. */
@@ -318,24 +300,6 @@ final class EpollLoop implements EventLoop, Runnable {
     }
 
     // ---- a turn that takes long
-
-    @Override
-    public void handOver() {
-        handedOver = true;
-    }
-
-    @Override
-    public void takeBack() {
-        wantedBack = true;
-        synchronized (attendance) {
-            handedOver = false;
-            wantedBack = false;
-        }
-    }
-
-    boolean isHandedOver() {
-        return handedOver;
-    }
 
     /**
      * Lets an attendant answer this loop's connections while a long turn holds the loop up. Called by the attendant's
@@ -444,19 +408,9 @@ final class EpollLoop implements EventLoop, Runnable {
     }
 
     @Override
-    public int index() {
-        return index;
-    }
-
-    @Override
     @SuppressWarnings("ReferenceEquality") // compares identity: there is one object for each thread
     public boolean inLoop() {
         return Thread.currentThread() == thread;
-    }
-
-    @Override
-    public long turnStartNs() {
-        return turnStartNs;
     }
 
     @Override
@@ -495,22 +449,14 @@ final class EpollLoop implements EventLoop, Runnable {
         }
     }
 
-    /**
-     * Lets every connection finish what it has read. {@code done} counts down when the last is closed. Any thread may
-     * call it.
-     */
-    void drain(CountDownLatch done) {
-        execute(() -> {
-            draining = true;
-            drained = done;
-            forEachConnection(EpollConnection::drain);
-            reportDrained();
-        });
+    @Override
+    protected void drainConnections() {
+        forEachConnection(EpollConnection::drain);
     }
 
-    /** Closes every connection, even with output unsent. Any thread may call it. */
-    void cutOff() {
-        execute(() -> forEachConnection(EpollConnection::closeNow));
+    @Override
+    protected void cutOff() {
+        forEachConnection(EpollConnection::closeNow);
     }
 
     private void forEachConnection(Consumer<EpollConnection> action) {
@@ -518,14 +464,6 @@ final class EpollLoop implements EventLoop, Runnable {
             if (connection != null) {
                 action.accept(connection);
             }
-        }
-    }
-
-    private void reportDrained() {
-        CountDownLatch latch = drained;
-        if (latch != null && load.get() == 0) {
-            latch.countDown();
-            drained = null;
         }
     }
 
@@ -541,7 +479,7 @@ final class EpollLoop implements EventLoop, Runnable {
     }
 
     private void end() {
-        forEachConnection(EpollConnection::closeAtEnd);
+        forEachConnection(EpollConnection::close);
         runTasks(Integer.MAX_VALUE);
         ended = true;
         runTasks(Integer.MAX_VALUE); // tasks that arrived before other threads could see that the loop has ended

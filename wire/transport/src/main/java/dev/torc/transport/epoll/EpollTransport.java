@@ -1,34 +1,23 @@
 package dev.torc.transport.epoll;
 
 import dev.torc.memory.NativeBuffer;
+import dev.torc.transport.AbstractTransport;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.Endpoint;
-import dev.torc.transport.EventLoop;
 import dev.torc.transport.Listener;
-import dev.torc.transport.Transport;
 import dev.torc.transport.TransportConfig;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves plain TCP and Unix sockets through Linux's epoll. */
-public final class EpollTransport implements Transport {
-    private final TransportConfig config;
+public final class EpollTransport extends AbstractTransport<EpollLoop, EpollListener> {
     /** Most bytes of a client's input that an {@link Attendant} answers at once. Larger input waits for the loop. */
     private static final int ATTENDED_BYTES = 16 << 10;
 
     private @Nullable Libc attendantsLibc;
     private NativeBuffer attendantsBuffer = NativeBuffer.EMPTY;
-
-    private final List<EpollLoop> loops;
-    private final List<EpollListener> listeners = new CopyOnWriteArrayList<>();
-    private volatile boolean started;
-    private boolean closed;
 
     /**
      * Creates the event loops. {@link #start} starts their threads.
@@ -40,12 +29,10 @@ public final class EpollTransport implements Transport {
     }
 
     EpollTransport(TransportConfig config, Supplier<Coalescer> coalescers) throws IOException {
-        this.config = config;
-        List<EpollLoop> made = new ArrayList<>();
+        super(config);
         for (int i = config.firstLoop(); i < config.firstLoop() + config.loops(); i++) {
-            made.add(new EpollLoop(this, config, i, coalescers.get()));
+            loops.add(new EpollLoop(this, config, i, coalescers.get()));
         }
-        loops = List.copyOf(made);
     }
 
     /**
@@ -76,19 +63,6 @@ public final class EpollTransport implements Transport {
     }
 
     @Override
-    public List<EventLoop> loops() {
-        return List.copyOf(loops);
-    }
-
-    @Override
-    public void start() {
-        started = true;
-        for (EpollLoop loop : loops) {
-            loop.start(config.tasks().apply(loop));
-        }
-    }
-
-    @Override
     public Listener listen(Endpoint endpoint) throws IOException {
         if (endpoint.tls()) {
             throw new IllegalArgumentException("endpoint, " + endpoint + " (expected: one without TLS)");
@@ -103,28 +77,9 @@ public final class EpollTransport implements Transport {
         return listeners;
     }
 
-    void forget(EpollListener listener) {
-        listeners.remove(listener);
-    }
-
-    /** Gives a connection to the loop with the fewest connections. */
-    void assign(Accepted accepted) {
-        EpollLoop least = loops.getFirst();
-        for (EpollLoop loop : loops) {
-            if (loop.load() < least.load()) {
-                least = loop;
-            }
-        }
-        least.assign(accepted);
-    }
-
     @Override
     public boolean attend(Attendant attendant) {
-        boolean any = false;
-        for (EpollLoop loop : loops) {
-            any |= loop.isHandedOver();
-        }
-        if (!any) {
+        if (loops.stream().noneMatch(EpollLoop::isHandedOver)) {
             return false;
         }
         if (attendantsLibc == null) {
@@ -145,7 +100,7 @@ public final class EpollTransport implements Transport {
         try {
             for (EpollListener listener : listeners) {
                 for (Accepted next = listener.accept(); next != null; next = listener.accept()) {
-                    assign(next);
+                    leastLoaded().assign(next);
                 }
             }
         } catch (AcceptException e) {
@@ -154,44 +109,7 @@ public final class EpollTransport implements Transport {
     }
 
     @Override
-    public int connections() {
-        int sum = 0;
-        for (EpollLoop loop : loops) {
-            sum += loop.load();
-        }
-        return sum;
-    }
-
-    @Override
-    public boolean drain(long timeoutMs) throws InterruptedException {
-        refuseOnLoop();
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        listeners.forEach(EpollListener::close);
-        if (!started) {
-            return true; // without running loops, no reply can be due
-        }
-        CountDownLatch drained = new CountDownLatch(loops.size());
-        loops.forEach(loop -> loop.drain(drained));
-        boolean inOrder = drained.await(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
-        if (!inOrder) {
-            loops.forEach(EpollLoop::cutOff);
-        }
-        return inOrder;
-    }
-
-    @Override
-    public synchronized void close() {
-        refuseOnLoop();
-        if (!closed) {
-            closed = true;
-            listeners.forEach(EpollListener::close);
-            loops.forEach(EpollLoop::stop);
-        }
-    }
-
-    private void refuseOnLoop() {
-        if (loops.stream().anyMatch(EpollLoop::inLoop)) {
-            throw new IllegalStateException("a loop cannot wait for its own end");
-        }
+    protected void stopLoops() {
+        loops.forEach(EpollLoop::stop);
     }
 }

@@ -27,7 +27,6 @@ final class Libc {
     static final int ENOMEM = 12;
     static final int ENFILE = 23;
     static final int EMFILE = 24;
-    static final int EPIPE = 32;
     static final int ENOSYS = 38;
     static final int ENOPROTOOPT = 92;
     static final int EPROTONOSUPPORT = 93;

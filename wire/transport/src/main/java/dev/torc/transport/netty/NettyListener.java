@@ -13,8 +13,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.SocketProtocolFamily;
 import java.io.IOException;
@@ -33,9 +31,6 @@ import org.slf4j.LoggerFactory;
 final class NettyListener extends ChannelInboundHandlerAdapter implements Listener {
     private static final Logger LOG = LoggerFactory.getLogger(NettyListener.class);
     private @Nullable UnixSocketFile file;
-
-    /** Most bytes that one turn reads. */
-    private static final int READ_BYTES = 32 << 10;
 
     private static final long ACCEPT_PAUSE_MS = 100;
     private static final long CLOSE_WAIT_MS = 1000;
@@ -144,14 +139,8 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
         }
     }
 
-    static RecvByteBufAllocator newReadSize() {
-        return new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1);
-    }
-
     private void configure(ChannelConfig config) {
-        config.setAllocator(transport.allocator());
-        config.setRecvByteBufAllocator(newReadSize());
-        config.setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        transport.configure(config);
         if (isUnix()) {
             return;
         }

@@ -1,7 +1,7 @@
 package dev.torc.transport.netty;
 
+import dev.torc.transport.AbstractLoop;
 import dev.torc.transport.ConnectionHandler;
-import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.TransportConfig;
@@ -19,10 +19,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,16 +34,14 @@ import org.slf4j.LoggerFactory;
  * without sleeping before it runs them.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed task shows in the pipeline's events
-final class NettyLoop implements EventLoop {
+final class NettyLoop extends AbstractLoop {
     private static final Logger LOG = LoggerFactory.getLogger(NettyLoop.class);
     private static final long AFTER_FAILURE_NS = 100_000_000L;
 
     private final NettyTransport transport;
     private final HandlerFactory handlers;
-    private final int index;
     private final MultiThreadIoEventLoopGroup group;
     private final AttendedExecutor netty;
-    private final AtomicInteger load = new AtomicInteger();
     private final Set<NettyConnection> connections = new LinkedHashSet<>();
     private final Queue<NettyConnection> turns = new ArrayDeque<>();
     private final Runnable runTurns = this::runTurns;
@@ -56,35 +52,26 @@ final class NettyLoop implements EventLoop {
     /** Timer of the next housekeeping. Null if housekeeping runs in the next turn or has never run. */
     private @Nullable ScheduledFuture<?> nextHousekeeping;
 
-    private long turnStartNs = System.nanoTime();
-    private boolean draining;
-    private @Nullable CountDownLatch drained;
-
     /** Accepted channels that are not registered yet. */
     private final Queue<Channel> arrivals = new ConcurrentLinkedQueue<>();
 
     /** The connection whose turn is running. */
     private @Nullable NettyConnection current;
 
-    /** Held by the thread that attends this loop's connections. Guards {@link #handedOver}. */
-    private final Object attendance = new Object();
-
-    private volatile boolean handedOver;
-    private volatile boolean wantedBack;
-
     /** Who answers the clients at the moment, on a thread of its own; null if the loop does. */
     private @Nullable AttendedInput attended;
 
     NettyLoop(NettyTransport transport, HandlerFactory handlers, int index, String threadName) {
+        super(index);
         this.transport = transport;
         this.handlers = handlers;
-        this.index = index;
         ThreadFactory threads = task -> new FastThreadLocalThread(null, task, threadName, TransportConfig.STACK_BYTES);
         group = AttendedExecutor.group(threads, transport.sockets().ioHandler());
         netty = (AttendedExecutor) group.next();
     }
 
-    void start(LoopTask housekeeping) {
+    @Override
+    protected void start(LoopTask housekeeping) {
         task = housekeeping;
         netty.execute(this::runHousekeeping);
     }
@@ -173,24 +160,6 @@ final class NettyLoop implements EventLoop {
         logins.clientWasServed();
     }
 
-    @Override
-    public void handOver() {
-        handedOver = true;
-    }
-
-    @Override
-    public void takeBack() {
-        wantedBack = true;
-        synchronized (attendance) {
-            handedOver = false;
-            wantedBack = false;
-        }
-    }
-
-    boolean isHandedOver() {
-        return handedOver;
-    }
-
     /** Returns who answers this loop's clients in place of their handlers; null if the loop itself runs. */
     @Nullable AttendedInput attended() {
         return attended;
@@ -233,9 +202,7 @@ final class NettyLoop implements EventLoop {
     @Override
     public void connect(InetSocketAddress address, boolean tls, HandlerFactory factory) {
         Channel channel = transport.sockets().client();
-        channel.config().setAllocator(transport.allocator());
-        channel.config().setRecvByteBufAllocator(NettyListener.newReadSize());
-        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        transport.configure(channel.config());
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         channel.config().setAutoRead(false);
         NettyConnection connection =
@@ -254,10 +221,6 @@ final class NettyLoop implements EventLoop {
                         connection.notConnected();
                     }
                 }));
-    }
-
-    int load() {
-        return load.get();
     }
 
     void opened(NettyConnection connection) {
@@ -288,18 +251,8 @@ final class NettyLoop implements EventLoop {
     }
 
     @Override
-    public int index() {
-        return index;
-    }
-
-    @Override
     public boolean inLoop() {
         return netty.inEventLoop();
-    }
-
-    @Override
-    public long turnStartNs() {
-        return turnStartNs;
     }
 
     @Override
@@ -332,28 +285,18 @@ final class NettyLoop implements EventLoop {
         });
     }
 
-    void drain(CountDownLatch done) {
-        execute(() -> {
-            draining = true;
-            drained = done;
-            forEachConnection(NettyConnection::drain);
-            reportDrained();
-        });
+    @Override
+    protected void drainConnections() {
+        forEachConnection(NettyConnection::drain);
     }
 
-    void cutOff() {
-        execute(() -> forEachConnection(NettyConnection::closeNow));
+    @Override
+    protected void cutOff() {
+        forEachConnection(NettyConnection::closeNow);
     }
 
     private void forEachConnection(Consumer<NettyConnection> action) {
         new ArrayList<>(connections).forEach(action);
-    }
-
-    private void reportDrained() {
-        if (drained != null && load.get() == 0) {
-            drained.countDown();
-            drained = null;
-        }
     }
 
     /** Closes every connection and ends the thread. */

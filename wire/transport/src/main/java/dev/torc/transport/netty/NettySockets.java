@@ -32,103 +32,53 @@ import jdk.net.ExtendedSocketOptions;
 /** The kinds of sockets that Netty can use. */
 public enum NettySockets {
     /** Sockets of Netty's native library, on Linux. */
-    EPOLL {
-        @Override
-        IoHandlerFactory ioHandler() {
-            return AlwaysPolling.around(EpollIoHandler.newFactory());
-        }
-
-        @Override
-        ServerChannel tcp(SocketProtocolFamily family) {
-            return new EpollServerSocketChannel(family);
-        }
-
-        @Override
-        Channel client() {
-            return new EpollSocketChannel();
-        }
-
-        @Override
-        ServerChannel unix() {
-            return new EpollServerDomainSocketChannel();
-        }
-
-        @Override
-        IoEvent input() {
-            return (EpollIoEvent) () -> EpollIoOps.EPOLLIN;
-        }
-
-        @Override
-        SocketAddress address(Path unix) {
-            return new DomainSocketAddress(unix.toString());
-        }
-
-        @Override
-        void keepAlive(ChannelConfig config, KeepAlive wanted) {
-            config.setOption(EpollChannelOption.TCP_KEEPIDLE, wanted.idleSeconds());
-            config.setOption(EpollChannelOption.TCP_KEEPINTVL, wanted.intervalSeconds());
-            config.setOption(EpollChannelOption.TCP_KEEPCNT, KeepAlive.PROBES);
-        }
-    },
+    EPOLL,
     /** Sockets of the JDK, on every platform. */
-    NIO {
-        @Override
-        IoHandlerFactory ioHandler() {
-            return NioIoHandler.newFactory();
-        }
-
-        @Override
-        ServerChannel tcp(SocketProtocolFamily family) {
-            return new NioServerSocketChannel(SelectorProvider.provider(), family);
-        }
-
-        @Override
-        Channel client() {
-            return new NioSocketChannel();
-        }
-
-        @Override
-        ServerChannel unix() {
-            return new NioServerDomainSocketChannel();
-        }
-
-        @Override
-        IoEvent input() {
-            return (NioIoEvent) () -> NioIoOps.READ;
-        }
-
-        @Override
-        SocketAddress address(Path unix) {
-            return UnixDomainSocketAddress.of(unix);
-        }
-
-        @Override
-        void keepAlive(ChannelConfig config, KeepAlive wanted) {
-            config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), wanted.idleSeconds());
-            config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), wanted.intervalSeconds());
-            config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), KeepAlive.PROBES);
-        }
-    };
+    NIO;
 
     /** Returns Netty's native sockets if their library loads, else the JDK's. */
     public static NettySockets best() {
         return Epoll.isAvailable() ? EPOLL : NIO;
     }
 
-    abstract IoHandlerFactory ioHandler();
+    IoHandlerFactory ioHandler() {
+        return this == EPOLL ? AlwaysPolling.around(EpollIoHandler.newFactory()) : NioIoHandler.newFactory();
+    }
 
     /** Creates a listening socket that is not bound yet. */
-    abstract ServerChannel tcp(SocketProtocolFamily family);
+    ServerChannel tcp(SocketProtocolFamily family) {
+        return this == EPOLL
+                ? new EpollServerSocketChannel(family)
+                : new NioServerSocketChannel(SelectorProvider.provider(), family);
+    }
 
     /** Creates a socket for an outgoing connection. */
-    abstract Channel client();
+    Channel client() {
+        return this == EPOLL ? new EpollSocketChannel() : new NioSocketChannel();
+    }
 
-    abstract ServerChannel unix();
+    ServerChannel unix() {
+        return this == EPOLL ? new EpollServerDomainSocketChannel() : new NioServerDomainSocketChannel();
+    }
 
     /** Returns the event that makes a channel read its socket. */
-    abstract IoEvent input();
+    IoEvent input() {
+        return this == EPOLL ? (EpollIoEvent) () -> EpollIoOps.EPOLLIN : (NioIoEvent) () -> NioIoOps.READ;
+    }
 
-    abstract SocketAddress address(Path unix);
+    SocketAddress address(Path unix) {
+        return this == EPOLL ? new DomainSocketAddress(unix.toString()) : UnixDomainSocketAddress.of(unix);
+    }
 
-    abstract void keepAlive(ChannelConfig config, KeepAlive wanted);
+    void keepAlive(ChannelConfig config, KeepAlive wanted) {
+        if (this == EPOLL) {
+            config.setOption(EpollChannelOption.TCP_KEEPIDLE, wanted.idleSeconds());
+            config.setOption(EpollChannelOption.TCP_KEEPINTVL, wanted.intervalSeconds());
+            config.setOption(EpollChannelOption.TCP_KEEPCNT, KeepAlive.PROBES);
+        } else {
+            config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), wanted.idleSeconds());
+            config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), wanted.intervalSeconds());
+            config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), KeepAlive.PROBES);
+        }
+    }
 }

@@ -1,31 +1,32 @@
 package dev.torc.transport.netty;
 
+import dev.torc.transport.AbstractTransport;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.Endpoint;
-import dev.torc.transport.EventLoop;
 import dev.torc.transport.Listener;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsTransport;
 import dev.torc.transport.TransportConfig;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.FixedRecvByteBufAllocator;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /** Serves plain TCP, TLS and Unix sockets through Netty. */
-public final class NettyTransport implements TlsTransport {
+public final class NettyTransport extends AbstractTransport<NettyLoop, NettyListener> implements TlsTransport {
     private static final int PAGE_BYTES = 8 << 10;
     /** Size of the chunks in which Netty takes memory from the system, as a power of two of its page size: 1 MB. */
     private static final int CHUNK_ORDER = 7;
+
+    /** Most bytes that one turn reads. */
+    private static final int READ_BYTES = 32 << 10;
 
     /**
      * Java heap that the JDK's TLS takes for a connection: 7.5 KB, during the handshake twice that, and up to 16 KB for
@@ -33,23 +34,18 @@ public final class NettyTransport implements TlsTransport {
      */
     private static final long TLS_HEAP_BYTES = 24L << 10;
 
-    private final TransportConfig config;
     private final NettySockets sockets;
     private final long tlsConnectionsMax;
     private final ByteBufAllocator allocator;
-    private final List<NettyLoop> loops;
     /**
      * Loop that has the listeners and no connections. Opening or closing a listener waits for its loop. A loop that
      * serves clients may do so (CONFIG SET port) while it holds what another such loop waits for.
      */
     private final NettyLoop acceptor;
 
-    private final List<NettyListener> listeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable Renewed<TlsContext> tls;
     private volatile @Nullable SSLContext outgoingTls;
     private @Nullable AttendedInput attended;
-    private volatile boolean started;
-    private boolean closed;
 
     /** Creates a transport with the fastest sockets that the system has. */
     public NettyTransport(TransportConfig config) {
@@ -63,7 +59,7 @@ public final class NettyTransport implements TlsTransport {
 
     /** @param tlsConnectionsMax limit of TLS connections; further ones are refused */
     public NettyTransport(TransportConfig config, NettySockets sockets, long tlsConnectionsMax) {
-        this.config = config;
+        super(config);
         this.sockets = sockets;
         this.tlsConnectionsMax = tlsConnectionsMax;
         allocator = new PooledByteBufAllocator(
@@ -75,11 +71,9 @@ public final class NettyTransport implements TlsTransport {
                 PooledByteBufAllocator.defaultSmallCacheSize(),
                 PooledByteBufAllocator.defaultNormalCacheSize(),
                 false);
-        List<NettyLoop> made = new ArrayList<>();
         for (int i = config.firstLoop(); i < config.firstLoop() + config.loops(); i++) {
-            made.add(new NettyLoop(this, config.handlers(), i, config.threadName() + "-" + i));
+            loops.add(new NettyLoop(this, config.handlers(), i, config.threadName() + "-" + i));
         }
-        loops = List.copyOf(made);
         acceptor = new NettyLoop(this, config.handlers(), -1, config.threadName() + "-accept");
     }
 
@@ -89,16 +83,8 @@ public final class NettyTransport implements TlsTransport {
     }
 
     @Override
-    public List<EventLoop> loops() {
-        return List.copyOf(loops);
-    }
-
-    @Override
     public synchronized void start() {
-        started = true;
-        for (NettyLoop loop : loops) {
-            loop.start(config.tasks().apply(loop));
-        }
+        super.start();
         listeners.forEach(NettyListener::startAccepting);
     }
 
@@ -147,7 +133,7 @@ public final class NettyTransport implements TlsTransport {
 
     @Override
     public void tls(TlsConfig settings) throws IOException {
-        tls = new Renewed<>(settings, TlsContext::of, System::nanoTime);
+        tls = new Renewed<>(Renewed.paths(settings), () -> TlsContext.of(settings), System::nanoTime);
     }
 
     @Override
@@ -181,12 +167,11 @@ public final class NettyTransport implements TlsTransport {
         return sockets;
     }
 
-    ByteBufAllocator allocator() {
-        return allocator;
-    }
-
-    void forget(NettyListener listener) {
-        listeners.remove(listener);
+    /** Sets what all connections have in common, whoever has opened them. */
+    void configure(ChannelConfig channel) {
+        channel.setAllocator(allocator);
+        channel.setRecvByteBufAllocator(new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1));
+        channel.setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
 
     @Override
@@ -205,59 +190,11 @@ public final class NettyTransport implements TlsTransport {
         return true;
     }
 
-    /** Returns the loop with the fewest connections. */
-    NettyLoop leastLoaded() {
-        NettyLoop least = loops.getFirst();
-        for (NettyLoop loop : loops) {
-            if (loop.load() < least.load()) {
-                least = loop;
-            }
-        }
-        return least;
-    }
-
     @Override
-    public int connections() {
-        int sum = 0;
-        for (NettyLoop loop : loops) {
-            sum += loop.load();
-        }
-        return sum;
-    }
-
-    @Override
-    public boolean drain(long timeoutMs) throws InterruptedException {
-        refuseOnLoop();
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        listeners.forEach(NettyListener::close);
-        if (!started) {
-            return true; // without running loops, no reply can be due
-        }
-        CountDownLatch drained = new CountDownLatch(loops.size());
-        loops.forEach(loop -> loop.drain(drained));
-        boolean inOrder = drained.await(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
-        if (!inOrder) {
-            loops.forEach(NettyLoop::cutOff);
-        }
-        return inOrder;
-    }
-
-    @Override
-    public synchronized void close() {
-        refuseOnLoop();
-        if (!closed) {
-            closed = true;
-            listeners.forEach(NettyListener::close);
-            loops.forEach(NettyLoop::stop);
-            loops.forEach(NettyLoop::awaitEnd);
-            acceptor.stop();
-            acceptor.awaitEnd();
-        }
-    }
-
-    private void refuseOnLoop() {
-        if (loops.stream().anyMatch(NettyLoop::inLoop)) {
-            throw new IllegalStateException("a loop cannot wait for its own end");
-        }
+    protected void stopLoops() {
+        loops.forEach(NettyLoop::stop);
+        loops.forEach(NettyLoop::awaitEnd);
+        acceptor.stop();
+        acceptor.awaitEnd();
     }
 }

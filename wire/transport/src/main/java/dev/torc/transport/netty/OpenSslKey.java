@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * finds {@link OpenSslSignature}.
  */
 final class OpenSslKey implements PrivateKey, RSAKey {
-    private static final long serialVersionUID = 1;
     private static final Logger LOG = LoggerFactory.getLogger(OpenSslKey.class);
     private static final Cleaner CLEANER = Cleaner.create();
 

@@ -43,8 +43,6 @@ final class OpenSslSignature extends SignatureSpi {
 
     /** All RSA signatures of TLS 1.2 and 1.3. */
     private static final class Signatures extends Provider {
-        private static final long serialVersionUID = 1;
-
         Signatures() {
             super("TorcOpenSsl", "1", "RSA signatures by the system's OpenSSL");
             offer(PSS, null);

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -22,16 +21,17 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It compares what the paths lead to. A watch on the files would miss Kubernetes, which swaps a link above them.
  */
-final class Renewed<T> {
+public final class Renewed<T> {
     static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Renewed.class);
 
-    interface Reader<T> {
-        T read(TlsConfig settings) throws IOException;
+    /** Makes a context from the present content of the files. */
+    public interface Reader<T> {
+        T read() throws IOException;
     }
 
-    private final TlsConfig settings;
+    private final List<Path> paths;
     private final Reader<T> reader;
     private final LongSupplier clockNanos;
     private final ReentrantLock looking = new ReentrantLock();
@@ -40,18 +40,21 @@ final class Renewed<T> {
     private String versionInUse;
     private String versionRefused = "";
 
-    /** @throws IOException if a file is invalid now */
-    Renewed(TlsConfig settings, Reader<T> reader, LongSupplier clockNanos) throws IOException {
-        this.settings = settings;
+    /**
+     * @param paths the files that the reader uses, or folders of them
+     * @throws IOException if a file is invalid now
+     */
+    public Renewed(List<Path> paths, Reader<T> reader, LongSupplier clockNanos) throws IOException {
+        this.paths = paths;
         this.reader = reader;
         this.clockNanos = clockNanos;
         versionInUse = version();
-        current = reader.read(settings);
+        current = reader.read();
         lookedNanos = clockNanos.getAsLong();
     }
 
     /** Returns the context for a new connection. While the files are invalid, that is the last valid one. */
-    T get() {
+    public T get() {
         if (looking.tryLock()) {
             try {
                 if (clockNanos.getAsLong() - lookedNanos >= PAUSE_NANOS) {
@@ -72,9 +75,9 @@ final class Renewed<T> {
             return;
         }
         try {
-            current = reader.read(settings);
+            current = reader.read();
             versionInUse = found;
-            LOG.info("New TLS connections use the changed files: {}", names());
+            LOG.info("New TLS connections use the changed files: {}", paths);
         } catch (IOException | RuntimeException e) {
             if (!found.equals(versionRefused)) {
                 versionRefused = found;
@@ -83,7 +86,8 @@ final class Renewed<T> {
         }
     }
 
-    private List<Path> paths() {
+    /** Returns the files and the folder that settings name. */
+    static List<Path> paths(TlsConfig settings) {
         return Stream.of(settings.certificate(), settings.key(), settings.caFile(), settings.caFolder())
                 .filter(Objects::nonNull)
                 .filter(path -> !path.toString().isEmpty())
@@ -91,25 +95,18 @@ final class Renewed<T> {
                 .toList();
     }
 
-    private String names() {
-        return paths().stream().map(Path::toString).collect(Collectors.joining(", "));
-    }
-
     private String version() {
-        List<Path> all = new ArrayList<>(paths());
-        if (settings.caFolder() != null) {
-            try (Stream<Path> files = Files.list(settings.caFolder())) {
-                files.sorted().forEach(all::add);
-            } catch (IOException e) {
-                return e.toString();
-            }
-        }
-        return all.stream().map(Renewed::version).collect(Collectors.joining("\n"));
+        return paths.stream().map(path -> version(path, true)).collect(Collectors.joining("\n"));
     }
 
-    private static String version(Path file) {
+    private static String version(Path path, boolean entersFolder) {
         try {
-            BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
+            BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
+            if (found.isDirectory() && entersFolder) {
+                try (Stream<Path> files = Files.list(path)) {
+                    return files.sorted().map(file -> version(file, false)).collect(Collectors.joining("\n"));
+                }
+            }
             if (found.isOther()) {
                 return "a pipe"; // its time changes while it is read, and a second reading would wait for a writer
             }

@@ -37,7 +37,7 @@ public final class TlsClient {
      * settings name one. Files that change are read again.
      */
     public static SSLContext context(TlsConfig settings) throws IOException {
-        return new RenewedContext(new Renewed<>(settings, TlsClient::read, System::nanoTime));
+        return new RenewedContext(new Renewed<>(Renewed.paths(settings), () -> read(settings), System::nanoTime));
     }
 
     /** Returns a context that trusts the authorities of one PEM file, and shows no certificate. */

@@ -26,12 +26,15 @@ final class TlsContext {
     private static final List<String> KNOWN_PROTOCOLS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
     private static final List<String> PROTOCOLS = List.of("TLSv1.2", "TLSv1.3");
 
-    private final SslContext context;
-    private final boolean preferServerCiphers;
+    /** Redis's defaults for sessions that may be resumed: how many are kept, and for how long. */
+    private static final int SESSIONS = 20_480;
 
-    private TlsContext(SslContext context, boolean preferServerCiphers) {
+    private static final int SESSION_SECONDS = 300;
+
+    private final SslContext context;
+
+    private TlsContext(SslContext context) {
         this.context = context;
-        this.preferServerCiphers = preferServerCiphers;
     }
 
     /**
@@ -67,13 +70,13 @@ final class TlsContext {
                                 case OPTIONAL -> ClientAuth.OPTIONAL;
                                 case YES -> ClientAuth.REQUIRE;
                             })
-                    .sessionCacheSize(Math.max(1, settings.sessionCacheSize()))
-                    .sessionTimeout(settings.sessionCacheSize() == 0 ? 1 : settings.sessionTimeoutSeconds());
+                    .sessionCacheSize(SESSIONS)
+                    .sessionTimeout(SESSION_SECONDS);
             List<X509Certificate> authorities = authorities(settings);
             if (settings.clientCertificates() != TlsConfig.ClientCertificates.NO) {
                 builder.trustManager(authorities);
             }
-            return new TlsContext(builder.build(), settings.preferServerCiphers());
+            return new TlsContext(builder.build());
         } catch (NoSuchAlgorithmException | IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -132,7 +135,7 @@ final class TlsContext {
     TlsHandler newHandler(ByteBufAllocator allocator) {
         SSLEngine engine = context.newEngine(allocator);
         SSLParameters parameters = engine.getSSLParameters();
-        parameters.setUseCipherSuitesOrder(preferServerCiphers);
+        parameters.setUseCipherSuitesOrder(false); // the client's order decides, as by default in Redis
         engine.setSSLParameters(parameters);
         return new TlsHandler(engine);
     }

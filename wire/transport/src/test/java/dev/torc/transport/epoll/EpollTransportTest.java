@@ -9,6 +9,7 @@ import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.TransportConfig;
+import dev.torc.transport.TransportKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -43,7 +44,7 @@ class EpollTransportTest {
     @Test
     void aTurnAllocatesNothing() throws Exception {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        try (EpollTransport transport = new EpollTransport(new TransportConfig(1, _ -> new Echo()))) {
+        try (EpollTransport transport = new EpollTransport(TransportKind.config(1, _ -> new Echo()))) {
             transport.start();
             CompletableFuture<Long> loop = new CompletableFuture<>();
             transport
@@ -81,7 +82,7 @@ class EpollTransportTest {
     @Test
     void anIdleConnectionIsSmall() throws IOException {
         EpollLoop loop;
-        try (EpollTransport transport = new EpollTransport(new TransportConfig(1, _ -> null))) {
+        try (EpollTransport transport = new EpollTransport(TransportKind.config(1, _ -> null))) {
             loop = (EpollLoop) transport.loops().getFirst();
         }
         int count = 20_000;
@@ -115,7 +116,7 @@ class EpollTransportTest {
         Libc libc = new Libc();
         List<Integer> options = new ArrayList<>();
         AtomicInteger opened = new AtomicInteger();
-        TransportConfig config = new TransportConfig(1, connection -> {
+        TransportConfig config = TransportKind.config(1, connection -> {
             int fd = connection.fd();
             options.add(libc.option(fd, Libc.IPPROTO_TCP, Libc.TCP_NODELAY));
             options.add(libc.option(fd, Libc.SOL_SOCKET, Libc.SO_KEEPALIVE));
@@ -174,7 +175,7 @@ class EpollTransportTest {
     @ValueSource(booleans = {true, false})
     void sleepsPreciselyOnlyToCoalesce(boolean coalescing) throws Exception {
         TransportConfig config =
-                new TransportConfig(1, 0, "torc-loop", coalescing, _ -> null, _ -> _ -> TransportConfig.IDLE_NS);
+                new TransportConfig(1, 0, "torc-loop", coalescing, _ -> null, _ -> _ -> TransportKind.IDLE_NS);
         try (EpollTransport transport = new EpollTransport(config)) {
             transport.start();
             CompletableFuture<String> slackNs = new CompletableFuture<>();

@@ -21,7 +21,8 @@ class RenewedTest {
     RenewedTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
         secret = new MountedSecret(folder, "server", "ca");
-        renewed = new Renewed<>(secret.settings(), TlsContext::of, () -> nowNanos);
+        renewed =
+                new Renewed<>(Renewed.paths(secret.settings()), () -> TlsContext.of(secret.settings()), () -> nowNanos);
         first = renewed.get();
     }
 

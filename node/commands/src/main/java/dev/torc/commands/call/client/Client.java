@@ -44,12 +44,15 @@ public final class Client {
     private volatile boolean subscribed;
     private boolean readOnly;
     private boolean followsRedirects;
+    private boolean confirmsDeletes;
     private boolean forOneShard;
     private boolean snapshotOnly;
     private volatile boolean replica;
     private boolean closeAfterReply;
     private volatile boolean killed;
     private boolean postponed;
+    private boolean isArrival;
+    private volatile boolean hasEverBlocked;
     private ReplyMode replyMode = ReplyMode.ON;
     private long lastActiveMs;
 
@@ -240,6 +243,15 @@ public final class Client {
         followsRedirects = to;
     }
 
+    /** Whether the replies to its deletes wait for replicas (CLIENT CAPA confirmed-deletes). */
+    public boolean confirmsDeletes() {
+        return confirmsDeletes;
+    }
+
+    public void confirmDeletes() {
+        confirmsDeletes = true;
+    }
+
     public ClientTraffic traffic() {
         return traffic;
     }
@@ -314,6 +326,15 @@ public final class Client {
 
     public void postponed(boolean to) {
         postponed = to;
+    }
+
+    /** Whether it came while this replica was about to lead, so that its commands on keys may have to wait. */
+    public boolean isArrival() {
+        return isArrival;
+    }
+
+    public void isArrival(boolean to) {
+        isArrival = to;
     }
 
     public ReplyMode replyMode() {
@@ -426,6 +447,14 @@ public final class Client {
 
     public void blocked(@Nullable PendingCommand to) {
         blocked = to;
+        if (to != null) {
+            hasEverBlocked = true;
+        }
+    }
+
+    /** Whether any of its commands has waited for a key. Such a client is likely to wait again. */
+    public boolean hasEverBlocked() {
+        return hasEverBlocked;
     }
 
     /**

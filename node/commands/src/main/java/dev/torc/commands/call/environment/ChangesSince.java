@@ -29,7 +29,7 @@ public interface ChangesSince {
 
         @Override
         public Own own(Client client, String position, int keysMax) {
-            return Own.unknown("0-0-0");
+            return Own.unknown("0-0-0", false);
         }
     };
 
@@ -52,6 +52,7 @@ public interface ChangesSince {
      * @param tags hashes of the tags that were invalidated, each with the number of its last invalidation
      * @param emptied whether database 0 was emptied or swapped
      * @param patterns of INVALIDATE MATCH in database 0, in Latin-1, each with its time
+     * @param wentBack whether this server lacks changes that came before the asked position
      */
     record Own(
             String position,
@@ -59,13 +60,14 @@ public interface ChangesSince {
             @Nullable List<byte[]> keys,
             Map<Long, Long> tags,
             boolean emptied,
-            Map<String, Long> patterns) {
-        public static Own unknown(String end) {
-            return new Own(end, 0, null, Map.of(), false, Map.of());
+            Map<String, Long> patterns,
+            boolean wentBack) {
+        public static Own unknown(String end, boolean wentBack) {
+            return new Own(end, 0, null, Map.of(), false, Map.of(), wentBack);
         }
 
         public static Own nothing(String position, long asOfMs) {
-            return new Own(position, asOfMs, List.of(), Map.of(), false, Map.of());
+            return new Own(position, asOfMs, List.of(), Map.of(), false, Map.of(), false);
         }
     }
 

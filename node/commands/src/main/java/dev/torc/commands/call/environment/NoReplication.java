@@ -36,7 +36,7 @@ final class NoReplication implements Replication {
 
     @Override
     public Counts counts() {
-        return new Counts(0, 0, 0, 0, 0, 0);
+        return new Counts(0, 0, 0, 0, 0, 0, 0);
     }
 
     @Override
@@ -62,6 +62,11 @@ final class NoReplication implements Replication {
     @Override
     public String failOver(String host, int port, long timeoutMs, boolean force) {
         return "ERR FAILOVER requires connected replicas.";
+    }
+
+    @Override
+    public boolean expectClients(boolean expects) {
+        return false;
     }
 
     @Override
@@ -121,5 +126,10 @@ final class NoReplication implements Replication {
     @Override
     public ReplyGate gate() {
         return ReplyGate.OPEN;
+    }
+
+    @Override
+    public Successors successors() {
+        return Successors.NONE;
     }
 }

@@ -72,8 +72,16 @@ public interface Replication {
      * Counters since the start.
      *
      * @param divergedWrites changes that only this server had when it became a replica; they were saved to files
+     * @param unreplicatedReplies how often replies that should wait for a replica have left without one
      */
-    record Counts(long fullCopies, long continued, long refused, long divergedWrites, long bytesIn, long bytesOut) {}
+    record Counts(
+            long fullCopies,
+            long continued,
+            long refused,
+            long divergedWrites,
+            long unreplicatedReplies,
+            long bytesIn,
+            long bytesOut) {}
 
     /**
      * What a replica reports about its journal. Each position is -1 during a full copy.
@@ -103,6 +111,11 @@ public interface Replication {
     /** Returns why the server's role forbids a command now, in Redis's words, or null. Cheap. */
     @Nullable String refusal(CommandSpec command, long nowMs);
 
+    /** Returns whether clients get LOADING because the data comes from another server. */
+    default boolean isLoading() {
+        return false;
+    }
+
     /**
      * REPLICAOF: follows a primary.
      *
@@ -127,6 +140,12 @@ public interface Replication {
      * @return the error to reply, or null
      */
     @Nullable String failOver(String host, int port, long timeoutMs, boolean force);
+
+    /**
+     * Says whether the primary sends its clients here, because this replica is about to lead. Returns false if this
+     * server is no replica, or a cluster's.
+     */
+    boolean expectClients(boolean expects);
 
     /** FAILOVER ABORT. Returns false if there is no failover. */
     boolean abortFailover();
@@ -193,6 +212,8 @@ public interface Replication {
 
     /** Returns what replies to writes wait for, besides the disk. */
     ReplyGate gate();
+
+    Successors successors();
 
     /** Returns the replication of a server that has none. */
     static Replication none() {

@@ -22,6 +22,7 @@ public final class CommandSpec {
     private final List<KeySpec> keySpecs;
     private final KeyRange keyRange;
     private final boolean isOnNames;
+    private final WriteKind writeKind;
 
     /** The subcommands that have handlers. Set once, by the table. */
     private NameIndex subcommands = NameIndex.EMPTY;
@@ -43,6 +44,7 @@ public final class CommandSpec {
         this.keyRange = KeyRange.of(keySpecs);
         this.flags = block.flags | (keyRange.movable() ? CommandFlag.MOVABLEKEYS.bit() : 0);
         this.categories = AclCategory.withImplied(block.categories, flags);
+        this.writeKind = WriteKind.of(this);
     }
 
     /**
@@ -114,6 +116,10 @@ public final class CommandSpec {
 
     public boolean isWrite() {
         return has(CommandFlag.WRITE);
+    }
+
+    public WriteKind writeKind() {
+        return writeKind;
     }
 
     public boolean isReadonly() {

@@ -9,22 +9,13 @@ public final class CommandUsage {
 
     private CommandUsage() {}
 
-    /** Returns the syntax with the command's full name. */
-    static String of(CommandSpec spec) {
-        return title(spec) + arguments(spec);
-    }
-
     /** Returns a subcommand's syntax without its container's name. */
     public static String withoutContainer(CommandSpec spec) {
         return spec.name().toUpperCase(Locale.ROOT) + arguments(spec);
     }
 
-    /** Returns the full name as users type it: {@code CONFIG GET}. */
-    static String title(CommandSpec spec) {
-        return spec.fullName().replace('|', ' ').toUpperCase(Locale.ROOT);
-    }
-
-    private static String arguments(CommandSpec spec) {
+    /** Returns the syntax behind the name, with a space before it. */
+    static String arguments(CommandSpec spec) {
         StringBuilder usage = new StringBuilder();
         for (CommandArgument argument : spec.docs().arguments()) {
             usage.append(' ').append(usage(argument));

@@ -1,6 +1,9 @@
 package dev.torc.commands.data.bitmap;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
+import dev.torc.commands.data.string.StringCommands;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
@@ -10,7 +13,6 @@ import dev.torc.store.Record;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** BITFIELD: integers of 1 to 64 bits anywhere in a string. All operations are checked before the first one runs. */
 final class BitField {
@@ -44,20 +46,14 @@ final class BitField {
                 longest = Math.max(longest, offset < 0 ? 0 : offset / 8 + 9);
             }
         }
-        return longest == 0 || longest > BitmapCommands.maxLength(call) ? 0 : BitmapCommands.growthTo(call, longest);
+        return longest == 0 || longest > StringCommands.maxLength(call) ? 0 : BitmapCommands.growthTo(call, longest);
     }
 
     static void run(Call call, boolean readonly) {
         List<Operation> operations = parse(call, readonly);
-        if (operations == null) {
-            return;
-        }
         boolean writes = operations.stream().anyMatch(each -> each.action != Action.GET);
         Key key = call.key(1);
-        long record = call.find(key, writes ? Access.WRITE : Access.READ);
-        if (!BitmapCommands.isString(call, record)) {
-            return;
-        }
+        long record = call.findString(key, writes ? Access.WRITE : Access.READ);
         // With a single operation, writing extends the string.
         if (writes && (operations.size() > 1 || operations.getFirst().overflow == Overflow.FAIL)) {
             record = extend(call, key, record, operations);
@@ -68,7 +64,7 @@ final class BitField {
         }
     }
 
-    private static @Nullable List<Operation> parse(Call call, boolean readonly) {
+    private static List<Operation> parse(Call call, boolean readonly) {
         List<Operation> operations = new ArrayList<>();
         Overflow overflow = Overflow.WRAP;
         for (int i = 2; i < call.count(); ) {
@@ -79,52 +75,31 @@ final class BitField {
                             ? Action.SET
                             : call.is(i, "incrby") && left >= 3 ? Action.INCRBY : null;
             if (action == null && call.is(i, "overflow") && left >= 1) {
-                Overflow named = overflow(call, i + 1);
-                if (named == null) {
-                    call.reply().error(BitmapErrors.BAD_OVERFLOW);
-                    return null;
-                }
-                overflow = named;
+                overflow = Options.oneOf(call, i + 1, Overflow.values(), BitmapErrors.BAD_OVERFLOW);
                 i += 2;
                 continue;
             }
             if (action == null) {
-                call.reply().error(Errors.SYNTAX);
-                return null;
+                throw new CommandException(Errors.SYNTAX);
             }
             boolean signed = startsWith(call, i + 1, 'i');
             int bits = bits(call, i + 1);
             if (bits == 0) {
-                call.reply().error(BitmapErrors.BAD_BITFIELD_TYPE);
-                return null;
+                throw new CommandException(BitmapErrors.BAD_BITFIELD_TYPE);
             }
             long offset = offset(call, i + 2, bits);
             long last = action == Action.GET ? offset : offset + bits - 1; // a write must fit as a whole
-            if (offset < 0 || last >>> 3 >= BitmapCommands.maxLength(call)) {
-                call.reply().error(BitmapErrors.BAD_BIT_OFFSET);
-                return null;
+            if (offset < 0 || last >>> 3 >= StringCommands.maxLength(call)) {
+                throw new CommandException(BitmapErrors.BAD_BIT_OFFSET);
             }
-            long value = 0;
-            if (action != Action.GET) {
-                if (!call.requireInteger(i + 3)) {
-                    return null;
-                }
-                value = call.integer(i + 3);
-            }
+            long value = action == Action.GET ? 0 : call.requireInteger(i + 3);
             operations.add(new Operation(action, signed, bits, offset, value, overflow));
             i += action == Action.GET ? 3 : 4;
         }
         if (readonly && operations.stream().anyMatch(each -> each.action != Action.GET)) {
-            call.reply().error(BitmapErrors.BITFIELD_RO_GET);
-            return null;
+            throw new CommandException(BitmapErrors.BITFIELD_RO_GET);
         }
         return operations;
-    }
-
-    private static @Nullable Overflow overflow(Call call, int i) {
-        return call.is(i, "wrap")
-                ? Overflow.WRAP
-                : call.is(i, "sat") ? Overflow.SAT : call.is(i, "fail") ? Overflow.FAIL : null;
     }
 
     private static boolean startsWith(Call call, int i, char c) {

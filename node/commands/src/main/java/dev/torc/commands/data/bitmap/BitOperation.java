@@ -1,14 +1,14 @@
 package dev.torc.commands.data.bitmap;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** BITOP: combines strings bit by bit. Shorter strings count as if they ended in zeros. */
 final class BitOperation {
@@ -25,17 +25,6 @@ final class BitOperation {
         ANDOR,
         /** Bits that exactly one string has. */
         ONE;
-
-        private final String word = name().toLowerCase(Locale.ROOT);
-
-        static @Nullable Operation of(Call call) {
-            for (Operation operation : values()) {
-                if (call.is(1, operation.word)) {
-                    return operation;
-                }
-            }
-            return null;
-        }
 
         boolean comparesFirst() {
             return this == DIFF || this == DIFF1 || this == ANDOR;
@@ -54,26 +43,17 @@ final class BitOperation {
     }
 
     static void run(Call call) {
-        Operation operation = Operation.of(call);
-        if (operation == null) {
-            call.reply().error(Errors.SYNTAX);
-            return;
-        }
+        Operation operation = Options.oneOf(call, 1, Operation.values(), Errors.SYNTAX);
         if (operation == Operation.NOT && call.count() != 4) {
-            call.reply().error(BitmapErrors.BITOP_NOT_ONE_KEY);
-            return;
+            throw new CommandException(BitmapErrors.BITOP_NOT_ONE_KEY);
         }
         if (operation.comparesFirst() && call.count() == 4) {
-            call.reply().error("ERR BITOP " + operation + " must be called with at least two source keys.");
-            return;
+            throw new CommandException("ERR BITOP " + operation + " must be called with at least two source keys.");
         }
         long[] records = new long[call.count() - 3];
         int longest = 0;
         for (int i = 0; i < records.length; i++) {
-            records[i] = call.find(call.key(i + 3));
-            if (!BitmapCommands.isString(call, records[i])) {
-                return;
-            }
+            records[i] = call.findString(call.key(i + 3), Access.READ);
             longest = Math.max(longest, length(records[i]));
         }
         Key target = call.key(2);

@@ -1,9 +1,10 @@
 package dev.torc.commands.data.bitmap;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.Options;
+import dev.torc.commands.call.CommandException;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 
 /**
@@ -15,39 +16,33 @@ final class BitRanges {
 
     static void count(Call call) {
         if (call.count() == 3 || call.count() > 5) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         boolean hasRange = call.count() > 3;
-        if (hasRange && !Options.areIntegers(call, 2) || call.count() == 5 && !isUnit(call, 4)) {
-            return;
-        }
-        long record = call.find(call.key());
-        if (!BitmapCommands.isString(call, record)) {
-            return;
-        }
-        if (record == 0 || hasRange && call.integer(2) < 0 && call.integer(2) > call.integer(3)) {
+        long start = hasRange ? call.requireInteger(2) : 0;
+        long end = hasRange ? call.requireInteger(3) : -1;
+        int unit = unit(call, 4);
+        long record = call.findString(call.key(), Access.READ);
+        if (record == 0 || start < 0 && start > end) {
             call.reply().integer(0);
             return;
         }
         long layout = Record.layout(record);
-        long first = 0;
-        long last = 8L * Record.valueLength(layout) - 1;
-        if (hasRange) {
-            int unit = call.count() == 5 && call.is(4, "bit") ? 1 : 8;
-            long size = (last + 1) / unit;
-            first = from(call.integer(2), size) * unit;
-            last = to(call.integer(3), size) * unit + unit - 1;
-        }
+        long size = 8L * Record.valueLength(layout) / unit;
+        long first = from(start, size) * unit;
+        long last = to(end, size) * unit + unit - 1;
         call.reply().integer(count(Record.valueAddress(record, layout), first, last));
     }
 
-    private static boolean isUnit(Call call, int i) {
-        if (call.is(i, "bit") || call.is(i, "byte")) {
-            return true;
+    /** Returns the bits of the unit in argument {@code i}. Without that argument it is a byte. */
+    private static int unit(Call call, int i) {
+        if (i >= call.count() || call.is(i, "byte")) {
+            return Byte.SIZE;
         }
-        call.reply().error(Errors.SYNTAX);
-        return false;
+        if (!call.is(i, "bit")) {
+            throw new CommandException(Errors.SYNTAX);
+        }
+        return 1;
     }
 
     private static long from(long index, long size) {
@@ -77,40 +72,25 @@ final class BitRanges {
     }
 
     static void position(Call call) {
-        if (!call.requireInteger(2)) {
-            return;
-        }
-        long wanted = call.integer(2);
+        long wanted = call.requireInteger(2);
         if ((wanted & ~1) != 0) {
-            call.reply().error(BitmapErrors.BAD_BIT_TO_FIND);
-            return;
+            throw new CommandException(BitmapErrors.BAD_BIT_TO_FIND);
         }
         if (call.count() > 6) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
-        if (call.count() > 3 && !call.requireInteger(3)
-                || call.count() == 6 && !isUnit(call, 5)
-                || call.count() > 4 && !call.requireInteger(4)) {
-            return;
-        }
-        long record = call.find(call.key());
-        if (!BitmapCommands.isString(call, record)) {
-            return;
-        }
+        long start = call.count() > 3 ? call.requireInteger(3) : 0;
+        int unit = unit(call, 5);
+        long end = call.count() > 4 ? call.requireInteger(4) : -1;
+        long record = call.findString(call.key(), Access.READ);
         if (record == 0) {
             call.reply().integer(wanted == 0 ? 0 : -1);
             return;
         }
         long layout = Record.layout(record);
-        long first = 0;
-        long last = 8L * Record.valueLength(layout) - 1;
-        if (call.count() > 3) {
-            int unit = call.count() == 6 && call.is(5, "bit") ? 1 : 8;
-            long size = (last + 1) / unit;
-            first = from(call.integer(3), size) * unit;
-            last = call.count() > 4 ? to(call.integer(4), size) * unit + unit - 1 : last;
-        }
+        long size = 8L * Record.valueLength(layout) / unit;
+        long first = from(start, size) * unit;
+        long last = to(end, size) * unit + unit - 1;
         long found = find(Record.valueAddress(record, layout), (int) wanted, first, last);
         // Behind the string's end there are zeros, unless the command names an end.
         boolean isBehind = found < 0 && wanted == 0 && call.count() < 5 && first <= last;

@@ -1,19 +1,17 @@
 package dev.torc.commands.data.bitmap;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.commands.data.string.StringCommands;
 import dev.torc.memory.Memory;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 
 /** Attaches the commands on bitmaps; runs SETBIT and GETBIT. */
 public final class BitmapCommands {
-    /** Returned after an error reply. */
-    static final long INVALID = -1;
-
     private BitmapCommands() {}
 
     public static void register(CommandRegistry.Builder commands) {
@@ -26,33 +24,19 @@ public final class BitmapCommands {
                 .on("bitfield_ro", call -> BitField.run(call, true));
     }
 
-    /** Whether a record is a string or 0 for a missing key; otherwise replies with an error. */
-    static boolean isString(Call call, long record) {
-        if (record != 0 && Record.type(record) != Record.STRING) {
-            call.reply().error(Errors.WRONG_TYPE);
-            return false;
-        }
-        return true;
-    }
-
-    /** Returns the bit offset of argument {@code i}, or {@link #INVALID} after an error if no string can be so long. */
+    /** Returns the bit offset of argument {@code i}. It must lie within the longest string. */
     static long offset(Call call, int i) {
-        long offset = call.isInteger(i) ? call.integer(i) : INVALID;
-        if (offset < 0 || offset >>> 3 >= maxLength(call)) {
-            call.reply().error(BitmapErrors.BAD_BIT_OFFSET);
-            return INVALID;
+        long offset = call.isInteger(i) ? call.integer(i) : -1;
+        if (offset < 0 || offset >>> 3 >= StringCommands.maxLength(call)) {
+            throw new CommandException(BitmapErrors.BAD_BIT_OFFSET);
         }
         return offset;
     }
 
-    static long maxLength(Call call) {
-        return Math.min(call.server().settings().network.maxBulkLength.longValue(), Record.VALUE_MAX);
-    }
-
     /** Returns how many bytes SETBIT may add beyond its arguments. */
     private static long growth(Call call) {
-        long offset = call.isInteger(2) ? call.integer(2) : INVALID;
-        return offset < 0 || offset >>> 3 >= maxLength(call) ? 0 : growthTo(call, (offset >>> 3) + 1);
+        long offset = call.isInteger(2) ? call.integer(2) : -1;
+        return offset < 0 || offset >>> 3 >= StringCommands.maxLength(call) ? 0 : growthTo(call, (offset >>> 3) + 1);
     }
 
     /** Returns how many bytes the string of argument 1 must grow to have a length, with spare room included. */
@@ -63,18 +47,11 @@ public final class BitmapCommands {
 
     private static void set(Call call) {
         long offset = offset(call, 2);
-        if (offset == INVALID) {
-            return;
-        }
         if (!call.isInteger(3) || (call.integer(3) & ~1) != 0) {
-            call.reply().error(BitmapErrors.BAD_BIT);
-            return;
+            throw new CommandException(BitmapErrors.BAD_BIT);
         }
         Key key = call.key();
-        long record = call.find(key, Access.WRITE);
-        if (!isString(call, record)) {
-            return;
-        }
+        long record = call.findString(key, Access.WRITE);
         int before = byteAt(record, offset >>> 3);
         int mask = 0x80 >>> (offset & 7);
         int after = call.integer(3) == 0 ? before & ~mask : before | mask;
@@ -89,13 +66,8 @@ public final class BitmapCommands {
 
     private static void get(Call call) {
         long offset = offset(call, 2);
-        if (offset == INVALID) {
-            return;
-        }
-        long record = call.find(call.key());
-        if (isString(call, record)) {
-            call.reply().integer(byteAt(record, offset >>> 3) >>> (7 - (offset & 7)) & 1);
-        }
+        long record = call.findString(call.key(), Access.READ);
+        call.reply().integer(byteAt(record, offset >>> 3) >>> (7 - (offset & 7)) & 1);
     }
 
     /** Returns a byte of a string, or 0 behind its end. */

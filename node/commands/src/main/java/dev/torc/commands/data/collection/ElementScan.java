@@ -1,6 +1,7 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
@@ -27,14 +28,10 @@ public final class ElementScan {
     /** Runs the command for a key of a type. */
     public static void scan(Call call, int type) {
         if (!Numbers.isCursor(call.address(2), call.lengthToZero(2))) {
-            call.reply().error(Errors.BAD_CURSOR);
-            return;
+            throw new CommandException(Errors.BAD_CURSOR);
         }
         long cursor = Numbers.parseCursor(call.address(2), call.lengthToZero(2));
         Collection of = call.open(call.key(), type, Access.READ);
-        if (of == null) {
-            return;
-        }
         Reply reply = call.reply();
         if (of.isEmpty()) {
             reply.array(2);
@@ -42,10 +39,7 @@ public final class ElementScan {
             reply.array(0);
             return;
         }
-        ScanOptions options = ScanOptions.parse(call, 3, type);
-        if (options != null) {
-            new ElementScan(call, of, type, options).reply(cursor);
-        }
+        new ElementScan(call, of, type, ScanOptions.parse(call, 3, type)).reply(cursor);
     }
 
     /** Replies with a page. A collection that Redis keeps in a compact form comes whole, as it does there. */

@@ -11,25 +11,18 @@ public final class Elements {
     /** HLEN, LLEN, SCARD and ZCARD. */
     public static void count(Call call, int type) {
         Collection of = call.open(call.key(), type, Access.READ);
-        if (of != null) {
-            call.reply().integer(of.count());
-        }
+        call.reply().integer(of.count());
     }
 
     /** HEXISTS and SISMEMBER. */
     public static void contains(Call call, int type) {
         Collection of = call.open(call.key(), type, Access.READ);
-        if (of != null) {
-            call.reply().integer(of.contains(call.address(2), call.length(2)) ? 1 : 0);
-        }
+        call.reply().integer(of.contains(call.address(2), call.length(2)) ? 1 : 0);
     }
 
     /** SREM and ZREM. */
     public static void remove(Call call, int type) {
         Collection from = call.open(call.key(), type, Access.WRITE);
-        if (from == null) {
-            return;
-        }
         int removed = 0;
         for (int i = 2; i < call.count() && !from.isEmpty(); i++) {
             removed += from.remove(call.address(i), call.length(i)) ? 1 : 0;

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Partition.Access;
@@ -34,18 +35,11 @@ public record FirstFilled(int type, Taking taking) {
      */
     public static void popSeveral(Call call, int numkeys, String end, String otherEnd, Several several) {
         long keys = Options.atLeast(call, numkeys, 1, Errors.NUMKEYS_NOT_POSITIVE);
-        if (keys == Options.INVALID) {
-            return;
-        }
         int where = numkeys + 1 + (int) Math.min(keys, call.count());
         if (where >= call.count() || !call.is(where, end) && !call.is(where, otherEnd)) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         long count = Options.countOption(call, where + 1);
-        if (count == Options.INVALID) {
-            return;
-        }
         FirstFilled first = several.of(call.is(where, end), count);
         if (numkeys > 1) {
             first.takeOrWait(call, numkeys + 1, (int) keys, numkeys - 1);
@@ -61,7 +55,7 @@ public record FirstFilled(int type, Taking taking) {
      */
     public void takeOrWait(Call call, int firstKey, int keys, int timeout) {
         long timeoutMs = Options.timeoutMs(call, timeout);
-        if (timeoutMs != Options.INVALID && !find(call, firstKey, keys)) {
+        if (!find(call, firstKey, keys)) {
             call.await(type, firstKey, keys, timeoutMs, (again, _) -> find(again, firstKey, keys));
         }
     }
@@ -70,9 +64,6 @@ public record FirstFilled(int type, Taking taking) {
     private boolean find(Call call, int firstKey, int keys) {
         for (int i = firstKey; i < firstKey + keys; i++) {
             Collection found = call.open(call.key(i), type, Access.WRITE);
-            if (found == null) {
-                return true;
-            }
             if (!found.isEmpty()) {
                 taking.take(call, i, found);
                 return true;

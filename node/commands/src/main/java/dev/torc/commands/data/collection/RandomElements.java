@@ -1,6 +1,7 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.LongReply;
 import dev.torc.protocol.reply.Output;
@@ -23,13 +24,10 @@ public final class RandomElements {
 
     /** Runs the command for a key of a type. */
     public static void run(Call call, int type) {
-        if (call.count() > 2 && !hasGoodArguments(call, type)) {
-            return;
+        if (call.count() > 2) {
+            checkArguments(call, type);
         }
         Collection from = call.open(call.key(), type, Access.READ);
-        if (from == null) {
-            return;
-        }
         if (call.count() == 4) {
             reply(call, from, true, type == Record.HASH ? RandomElements::withValue : RandomElements::withScore);
         } else if (call.count() == 3) {
@@ -55,33 +53,21 @@ public final class RandomElements {
         to.doubleValue(set.score(entry));
     }
 
-    /**
-     * Checks the arguments behind the key: a count, and perhaps an option that adds each entry's value or score.
-     *
-     * @return false after an error reply
-     */
-    private static boolean hasGoodArguments(Call call, int type) {
+    /** Checks the arguments behind the key: a count, and perhaps an option that adds each entry's value or score. */
+    private static void checkArguments(Call call, int type) {
         if (type == Record.SET && call.count() > 3) {
-            call.reply().error(Errors.SYNTAX);
-            return false;
+            throw new CommandException(Errors.SYNTAX);
         }
-        if (!call.requireInteger(2)) {
-            return false;
-        }
-        long count = call.integer(2);
+        long count = call.requireInteger(2);
         if (count == Long.MIN_VALUE) {
-            call.reply().error(Errors.notBetween(-Long.MAX_VALUE, Long.MAX_VALUE));
-            return false;
+            throw new CommandException(Errors.notBetween(-Long.MAX_VALUE, Long.MAX_VALUE));
         }
         if (call.count() > 4 || call.count() == 4 && !call.is(3, type == Record.HASH ? "withvalues" : "withscores")) {
-            call.reply().error(Errors.SYNTAX);
-            return false;
+            throw new CommandException(Errors.SYNTAX);
         }
         if (call.count() == 4 && (count < -Long.MAX_VALUE / 2 || count > Long.MAX_VALUE / 2)) {
-            call.reply().error(Errors.OUT_OF_RANGE);
-            return false;
+            throw new CommandException(Errors.OUT_OF_RANGE);
         }
-        return true;
     }
 
     /**

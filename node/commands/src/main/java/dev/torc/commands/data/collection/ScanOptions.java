@@ -1,6 +1,7 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
@@ -27,11 +28,11 @@ public record ScanOptions(
     private static final ErrorReply NOVALUES_MISPLACED = ErrorReply.of("ERR NOVALUES option can only be used in HSCAN");
 
     /**
-     * Reads the arguments from {@code from} on. Returns null after an error reply.
+     * Reads the arguments from {@code from} on.
      *
      * @param of {@link #KEYS}, or the type of the collection
      */
-    public static @Nullable ScanOptions parse(Call call, int from, int of) {
+    public static ScanOptions parse(Call call, int from, int of) {
         long count = DEFAULT_COUNT;
         int pattern = 0;
         boolean onlyNames = false;
@@ -39,13 +40,9 @@ public record ScanOptions(
         for (int i = from; i < call.count(); i++) {
             boolean more = i + 1 < call.count();
             if (more && call.is(i, "count")) {
-                if (!call.requireInteger(i + 1)) {
-                    return null;
-                }
-                count = call.integer(++i);
+                count = call.requireInteger(++i);
                 if (count < 1) {
-                    call.reply().error(Errors.SYNTAX);
-                    return null;
+                    throw new CommandException(Errors.SYNTAX);
                 }
             } else if (more && call.is(i, "match")) {
                 i++;
@@ -56,8 +53,7 @@ public record ScanOptions(
                     || of == Record.SORTED_SET && call.is(i, "noscores")) {
                 onlyNames = true;
             } else {
-                call.reply().error(call.is(i, "novalues") ? NOVALUES_MISPLACED : Errors.SYNTAX);
-                return null;
+                throw new CommandException(call.is(i, "novalues") ? NOVALUES_MISPLACED : Errors.SYNTAX);
             }
         }
         return new ScanOptions(count, pattern, onlyNames, type);

@@ -7,7 +7,6 @@ import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Stores the result of SINTERSTORE and similar commands. */
 public final class Stores {
@@ -15,11 +14,7 @@ public final class Stores {
 
     /** Builds a result by {@link Call#build}, and stores it under the key in argument {@code i}. */
     public static void build(
-            Call call,
-            int i,
-            Collection[] inputs,
-            long visited,
-            Function<Collection[], @Nullable CollectionBuffer> work) {
+            Call call, int i, Collection[] inputs, long visited, Function<Collection[], CollectionBuffer> work) {
         CollectionBuffer result = call.build(inputs, visited, work);
         if (result != null) {
             store(call, i, result);

@@ -1,13 +1,14 @@
 package dev.torc.commands.data.geo;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.values.Collection;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the arguments that tell where a search looks. Methods that read return false after an error reply. */
+/** Reads the arguments that tell where a search looks. */
 final class AreaArguments {
     private static final String POLYGON = "bypolygon";
 
@@ -45,30 +46,33 @@ final class AreaArguments {
         return !center.isEmpty() && !shape.isEmpty();
     }
 
-    /** Whether there are a center and a shape; otherwise replies with an error. */
-    boolean requireComplete() {
+    /** Checks that there are a center and a shape. */
+    void requireComplete() {
         if (!isComplete()) {
             String missing = center.isEmpty() ? "FROMMEMBER or FROMLONLAT" : "BYRADIUS and BYBOX";
-            call.reply().error("ERR exactly one of " + missing + " can be specified for " + call.textToZero(0));
+            throw new CommandException("ERR exactly one of " + missing + " can be specified for " + call.textToZero(0));
         }
-        return isComplete();
     }
 
-    /** Reads an option of GEOSEARCH. Returns its last argument, or 0 after an error reply. */
+    /** Reads an option of GEOSEARCH. Returns its last argument. */
     int readOption(int i) {
         if (names(i, "frommember", 1, center)) {
-            return readMember(i + 1) ? i + 1 : 0;
+            readMember(i + 1);
+            return i + 1;
         } else if (names(i, "fromlonlat", 2, center)) {
-            return readPoint(i + 1) ? i + 2 : 0;
+            readPoint(i + 1);
+            return i + 2;
         } else if (names(i, "byradius", 2, shape)) {
-            return readRadius(i + 1) ? i + 2 : 0;
+            readRadius(i + 1);
+            return i + 2;
         } else if (names(i, "bybox", 3, shape)) {
-            return readBox(i + 1) ? i + 3 : 0;
+            readBox(i + 1);
+            return i + 3;
         } else if (names(i, POLYGON, 2, center) && names(i, POLYGON, 2, shape)) {
-            return readPolygon(i + 1) ? i + 1 + 2 * corners.size() : 0;
+            readPolygon(i + 1);
+            return i + 1 + 2 * corners.size();
         }
-        call.reply().error(Errors.SYNTAX);
-        return 0;
+        throw new CommandException(Errors.SYNTAX);
     }
 
     /** Whether an option stands at {@code i} with its arguments. It may follow itself, but no other of its kind. */
@@ -76,90 +80,68 @@ final class AreaArguments {
         return i + arguments < call.count() && call.is(i, option) && (before.isEmpty() || before.equals(option));
     }
 
-    private boolean readPolygon(int i) {
+    private void readPolygon(int i) {
         if (!call.isInt(i)) {
-            call.reply().error(GeoErrors.BAD_CORNERS_NUMBER);
-            return false;
+            throw new CommandException(GeoErrors.BAD_CORNERS_NUMBER);
         }
         long end = i + 1 + 2 * call.integer(i);
         if (call.integer(i) < 3 || end > call.count()) {
-            call.reply().error(GeoErrors.TOO_FEW_CORNERS);
-            return false;
+            throw new CommandException(GeoErrors.TOO_FEW_CORNERS);
         }
         corners.clear();
         for (int at = i + 1; at < end; at += 2) {
-            if (!GeoCommands.isPlace(call, at)) {
-                return false;
-            }
+            GeoCommands.requirePlace(call, at);
             corners.add(new Polygon.Corner(number(at), number(at + 1)));
         }
         center = POLYGON;
         shape = POLYGON;
-        return true;
     }
 
-    boolean readPoint(int i) {
-        if (!GeoCommands.isPlace(call, i)) {
-            return false;
-        }
+    void readPoint(int i) {
+        GeoCommands.requirePlace(call, i);
         longitude = number(i);
         latitude = number(i + 1);
         center = "fromlonlat";
-        return true;
     }
 
-    boolean readMember(int i) {
+    void readMember(int i) {
         center = "frommember";
         if (set.isEmpty()) {
-            return true;
+            return;
         }
         long entry = set.find(call.address(i), call.length(i));
         if (entry == 0) {
-            call.reply().error(GeoErrors.NO_SUCH_PLACE);
-            return false;
+            throw new CommandException(GeoErrors.NO_SUCH_PLACE);
         }
         Cell cell = Cell.ofScore(set.score(entry));
         longitude = cell.longitude();
         latitude = cell.latitude();
-        return true;
     }
 
     private double number(int i) {
         return Numbers.parseDouble(call.address(i), call.length(i));
     }
 
-    boolean readRadius(int i) {
+    void readRadius(int i) {
         shape = "byradius";
         width = number(i);
         height = width;
         if (Double.isNaN(width) || width < 0) {
-            call.reply().error(Double.isNaN(width) ? GeoErrors.BAD_RADIUS : GeoErrors.NEGATIVE_RADIUS);
-            return false;
+            throw new CommandException(Double.isNaN(width) ? GeoErrors.BAD_RADIUS : GeoErrors.NEGATIVE_RADIUS);
         }
-        return readUnit(i + 1);
+        unit = Unit.of(call, i + 1);
     }
 
-    private boolean readBox(int i) {
+    private void readBox(int i) {
         shape = "bybox";
         width = number(i) / 2;
         height = number(i + 1) / 2;
         if (Double.isNaN(width) || Double.isNaN(height)) {
-            call.reply().error(Double.isNaN(width) ? GeoErrors.BAD_WIDTH : GeoErrors.BAD_HEIGHT);
-            return false;
+            throw new CommandException(Double.isNaN(width) ? GeoErrors.BAD_WIDTH : GeoErrors.BAD_HEIGHT);
         }
         if (width < 0 || height < 0) {
-            call.reply().error(GeoErrors.NEGATIVE_BOX);
-            return false;
+            throw new CommandException(GeoErrors.NEGATIVE_BOX);
         }
-        return readUnit(i + 2);
-    }
-
-    private boolean readUnit(int i) {
-        Unit named = Unit.of(call, i);
-        if (named == null) {
-            return false;
-        }
-        unit = named;
-        return true;
+        unit = Unit.of(call, i + 2);
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.geo;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
@@ -33,23 +34,17 @@ public final class GeoCommands {
                 .onCollections("georadiusbymember_ro", Search::aroundMember);
     }
 
-    /**
-     * Whether arguments {@code i} and {@code i + 1} are a longitude and a latitude; otherwise replies with an error.
-     */
-    static boolean isPlace(Call call, int i) {
+    /** Checks that arguments {@code i} and {@code i + 1} are a longitude and a latitude. */
+    static void requirePlace(Call call, int i) {
         double longitude = Numbers.parseDouble(call.address(i), call.length(i));
         double latitude = Numbers.parseDouble(call.address(i + 1), call.length(i + 1));
         if (Double.isNaN(longitude) || Double.isNaN(latitude)) {
-            call.reply().error(Errors.NOT_A_FLOAT);
-            return false;
+            throw new CommandException(Errors.NOT_A_FLOAT);
         }
         if (Math.abs(longitude) > Cell.LONGITUDE_MAX || Math.abs(latitude) > Cell.LATITUDE_MAX) {
-            call.reply()
-                    .error("ERR invalid longitude,latitude pair " + Decimals.of(longitude, 6) + ","
-                            + Decimals.of(latitude, 6));
-            return false;
+            throw new CommandException("ERR invalid longitude,latitude pair " + Decimals.of(longitude, 6) + ","
+                    + Decimals.of(latitude, 6));
         }
-        return true;
     }
 
     // ---- GEOADD
@@ -72,18 +67,12 @@ public final class GeoCommands {
         }
         int places = (call.count() - first) / 3;
         if (places == 0 || (call.count() - first) % 3 != 0 || onlyNew && onlyOld) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         for (int i = first; i < call.count(); i += 3) {
-            if (!isPlace(call, i)) {
-                return;
-            }
+            requirePlace(call, i);
         }
         Collection set = call.open(call.key(), Record.SORTED_SET, Access.WRITE);
-        if (set == null) {
-            return;
-        }
         int added = 0;
         int changed = 0;
         for (int i = first; i < call.count(); i += 3) {
@@ -129,9 +118,6 @@ public final class GeoCommands {
     /** Replies with an array that has an element for each member among the arguments; null for a missing member. */
     private static void forMembers(Call call, boolean arrays, Consumer<Cell> reply) {
         Collection set = call.open(call.key(), Record.SORTED_SET, Access.READ);
-        if (set == null) {
-            return;
-        }
         call.reply().array(call.count() - 2);
         for (int i = 2; i < call.count(); i++) {
             long entry = set.find(call.address(i), call.length(i));
@@ -147,14 +133,10 @@ public final class GeoCommands {
 
     private static void distance(Call call) {
         if (call.count() > 5) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         Unit unit = call.count() == 5 ? Unit.of(call, 4) : Unit.M;
-        Collection set = unit == null ? null : call.open(call.key(), Record.SORTED_SET, Access.READ);
-        if (unit == null || set == null) {
-            return;
-        }
+        Collection set = call.open(call.key(), Record.SORTED_SET, Access.READ);
         long from = set.find(call.address(2), call.length(2));
         long to = set.find(call.address(3), call.length(3));
         if (from == 0 || to == 0) {

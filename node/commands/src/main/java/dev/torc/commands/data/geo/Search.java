@@ -1,6 +1,7 @@
 package dev.torc.commands.data.geo;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.protocol.reply.Errors;
@@ -38,57 +39,53 @@ final class Search {
     private long count;
     private boolean any;
 
-    private Search(Call call, Collection set) {
+    /** @param key the argument with the key that is searched */
+    private Search(Call call, int key) {
         this.call = call;
-        this.set = set;
+        this.set = call.open(call.key(key), Record.SORTED_SET, Access.READ);
         this.area = new AreaArguments(call, set);
-    }
-
-    private static @Nullable Search open(Call call, int key) {
-        Collection set = call.open(call.key(key), Record.SORTED_SET, Access.READ);
-        return set == null ? null : new Search(call, set);
     }
 
     // ---- the commands
 
     static void around(Call call) {
-        Search search = open(call, 1);
-        if (search != null && search.readOptions(2, true) && search.area.requireComplete()) {
-            search.run();
-        }
+        Search search = new Search(call, 1);
+        search.readOptions(2, true);
+        search.area.requireComplete();
+        search.run();
     }
 
     static void store(Call call) {
-        Search search = open(call, 2);
-        if (search != null) {
-            search.store = 1;
-            if (search.readOptions(3, true) && search.area.requireComplete()) {
-                search.run();
-            }
-        }
+        Search search = new Search(call, 2);
+        search.store = 1;
+        search.readOptions(3, true);
+        search.area.requireComplete();
+        search.run();
     }
 
     static void aroundPoint(Call call) {
-        Search search = open(call, 1);
-        if (search != null && search.area.readPoint(2) && search.area.readRadius(4) && search.readOptions(6, false)) {
-            search.run();
-        }
+        Search search = new Search(call, 1);
+        search.area.readPoint(2);
+        search.area.readRadius(4);
+        search.readOptions(6, false);
+        search.run();
     }
 
     static void aroundMember(Call call) {
-        Search search = open(call, 1);
+        Search search = new Search(call, 1);
         // For a missing key only the options are checked, which decide the kind of reply.
-        if (search != null
-                && (search.set.isEmpty() || search.area.readMember(2) && search.area.readRadius(3))
-                && search.readOptions(5, false)) {
-            search.run();
+        if (!search.set.isEmpty()) {
+            search.area.readMember(2);
+            search.area.readRadius(3);
         }
+        search.readOptions(5, false);
+        search.run();
     }
 
     // ---- arguments
 
     /** @param isFree whether the options include the area, as those of GEOSEARCH do */
-    private boolean readOptions(int first, boolean isFree) {
+    private void readOptions(int first, boolean isFree) {
         boolean mayStore = call.spec().isWrite() && !isFree;
         for (int i = first; i < call.count(); i++) {
             int left = call.count() - i - 1;
@@ -105,9 +102,8 @@ final class Search {
             } else if (call.is(i, "desc")) {
                 order = NEAREST_FIRST.reversed();
             } else if (call.is(i, "count") && left >= 1) {
-                if (!readCount(++i)) {
-                    return false;
-                }
+                call.requireInteger(++i);
+                count = Options.atLeast(call, i, 1, GeoErrors.GEO_COUNT_NOT_POSITIVE);
             } else if (mayStore && left >= 1 && (call.is(i, "store") || call.is(i, "storedist"))) {
                 storesDistance = call.is(i, "storedist");
                 store = ++i;
@@ -115,37 +111,21 @@ final class Search {
                 storesDistance = true;
             } else if (isFree) {
                 i = area.readOption(i);
-                if (i == 0) {
-                    return false;
-                }
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return false;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
-        return areCompatible(isFree);
+        requireCompatible(isFree);
     }
 
-    private boolean readCount(int i) {
-        if (!call.requireInteger(i)) {
-            return false;
-        }
-        count = Options.atLeast(call, i, 1, GeoErrors.GEO_COUNT_NOT_POSITIVE);
-        return count != Options.INVALID;
-    }
-
-    private boolean areCompatible(boolean isFree) {
+    private void requireCompatible(boolean isFree) {
         if (store > 0 && (withDistance || withHash || withPosition)) {
-            call.reply()
-                    .error("ERR " + (isFree ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
-                            + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
-            return false;
+            throw new CommandException("ERR " + (isFree ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
+                    + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         }
         if (any && count == 0 && (!isFree || area.isComplete())) {
-            call.reply().error(GeoErrors.ANY_WITHOUT_COUNT);
-            return false;
+            throw new CommandException(GeoErrors.ANY_WITHOUT_COUNT);
         }
-        return true;
     }
 
     // ---- the search
@@ -153,9 +133,8 @@ final class Search {
     private void run() {
         List<Place> found = set.isEmpty() ? new ArrayList<>() : find();
         if (found.size() > FOUND_MAX) {
-            call.reply()
-                    .error("ERR too many places found (expected: at most " + FOUND_MAX + "). Give a COUNT with ANY");
-            return;
+            throw new CommandException(
+                    "ERR too many places found (expected: at most " + FOUND_MAX + "). Give a COUNT with ANY");
         }
         if (order == null && count > 0 && !any) {
             order = NEAREST_FIRST;

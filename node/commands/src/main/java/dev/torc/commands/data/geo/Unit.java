@@ -1,8 +1,7 @@
 package dev.torc.commands.data.geo;
 
 import dev.torc.commands.call.Call;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
+import dev.torc.commands.call.Options;
 
 enum Unit {
     M(1),
@@ -16,15 +15,9 @@ enum Unit {
         this.meters = meters;
     }
 
-    /** Returns the unit in argument {@code i}, or null after an error reply. */
-    static @Nullable Unit of(Call call, int i) {
-        for (Unit unit : values()) {
-            if (call.is(i, unit.name().toLowerCase(Locale.ROOT))) {
-                return unit;
-            }
-        }
-        call.reply().error(GeoErrors.UNKNOWN_UNIT);
-        return null;
+    /** Returns the unit in argument {@code i}. */
+    static Unit of(Call call, int i) {
+        return Options.oneOf(call, i, values(), GeoErrors.UNKNOWN_UNIT);
     }
 
     /**

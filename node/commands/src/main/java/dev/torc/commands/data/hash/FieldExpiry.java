@@ -1,7 +1,9 @@
 package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.feature.events.ChangedFields;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
@@ -19,14 +21,9 @@ final class FieldExpiry {
     /** HEXPIRE, HPEXPIRE, HEXPIREAT and HPEXPIREAT. Fields whose time has passed are deleted. */
     static void expire(Call call, boolean seconds, boolean relative) {
         Collection opened = HashCommands.write(call);
-        if (opened == null) {
-            return;
-        }
         long expireAtMs = FieldOptions.timeMs(call, 2, seconds, relative);
         FieldOptions options = new FieldOptions();
-        if (expireAtMs == FieldOptions.INVALID || !options.parseConditions(call, CONDITIONS)) {
-            return;
-        }
+        options.parseConditions(call, CONDITIONS);
         Collection hash = opened;
         boolean deletes = expireAtMs <= call.nowMs();
         if (deletes) {
@@ -74,9 +71,7 @@ final class FieldExpiry {
 
     static void persist(Call call) {
         Collection hash = HashCommands.write(call);
-        if (hash == null || !hasFields(call)) {
-            return;
-        }
+        requireFields(call);
         boolean changed = false;
         ChangedFields fields = ChangedFields.of(call);
         call.reply().array(call.count() - 4L);
@@ -99,9 +94,7 @@ final class FieldExpiry {
     /** HTTL, HPTTL, HEXPIRETIME and HPEXPIRETIME. Seconds are rounded up. */
     static void timeToLive(Call call, boolean seconds, boolean absolute) {
         Collection hash = HashCommands.read(call);
-        if (hash == null || !hasFields(call)) {
-            return;
-        }
+        requireFields(call);
         call.reply().array(call.count() - 4L);
         for (int i = 4; i < call.count(); i++) {
             long entry = hash.find(call.address(i), call.length(i));
@@ -115,17 +108,13 @@ final class FieldExpiry {
         }
     }
 
-    /** Whether the arguments are the word FIELDS, a number, and so many fields; otherwise replies with an error. */
-    static boolean hasFields(Call call) {
+    /** Checks that the arguments are the word FIELDS, a number, and so many fields. */
+    static void requireFields(Call call) {
         if (!call.is(2, "fields")) {
-            call.reply().error(HashErrors.FIELDS_MISPLACED);
-        } else if (!call.isInteger(3) || call.integer(3) < 1) {
-            call.reply().error(HashErrors.FIELDS_NUMBER_NOT_POSITIVE);
-        } else if (call.integer(3) != call.count() - 4) {
-            call.reply().error(HashErrors.FIELDS_NUMBER_DIFFERS);
-        } else {
-            return true;
+            throw new CommandException(HashErrors.FIELDS_MISPLACED);
         }
-        return false;
+        if (Options.atLeast(call, 3, 1, HashErrors.FIELDS_NUMBER_NOT_POSITIVE) != call.count() - 4) {
+            throw new CommandException(HashErrors.FIELDS_NUMBER_DIFFERS);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Record;
@@ -12,9 +13,6 @@ import java.util.Locale;
  * in any order.
  */
 final class FieldOptions {
-    /** Returned instead of a time after an error reply. */
-    static final long INVALID = Long.MIN_VALUE;
-
     /** Redis keeps times in 46 bits. */
     private static final long TIME_MAX = (1L << 46) - 1;
 
@@ -45,103 +43,83 @@ final class FieldOptions {
      * @param other the option beside those with a time
      * @param conditions that exclude each other
      * @param width arguments for each field
-     * @return false after an error reply
      */
-    boolean parse(Call call, String other, List<String> conditions, int width) {
+    void parse(Call call, String other, List<String> conditions, int width) {
         int i = 2;
         while (i < call.count()) {
             int time = indexOf(call, i, TIMES);
             int found = indexOf(call, i, conditions);
             if (call.is(i, "fields")) {
-                if (!parseFields(call, i, width, HashErrors.TOO_FEW_ARGUMENTS, HashErrors.BAD_FIELDS_NUMBER)) {
-                    return false;
-                }
+                parseFields(call, i, width, HashErrors.TOO_FEW_ARGUMENTS, HashErrors.BAD_FIELDS_NUMBER);
                 i = first + count * width;
             } else if (time >= 0 || call.is(i, other)) {
                 if (hasTime || time >= 0 && i + 1 == call.count()) {
-                    call.reply().error(HashErrors.severalTimes(other.toUpperCase(Locale.ROOT)));
-                    return false;
+                    throw new CommandException(HashErrors.severalTimes(other.toUpperCase(Locale.ROOT)));
                 }
                 hasTime = true;
                 keeps = time < 0;
                 expireAtMs = time < 0 ? Record.NEVER : timeMs(call, i + 1, time % 2 == 0, time < 2);
-                if (expireAtMs == INVALID) {
-                    return false;
-                }
                 i += time < 0 ? 1 : 2;
             } else if (!conditions.isEmpty() && (call.is(i, "nx") || call.is(i, "xx"))) {
                 if (!keyCondition.isEmpty() && !call.is(i, keyCondition)) {
-                    call.reply().error(Errors.SYNTAX);
-                    return false;
+                    throw new CommandException(Errors.SYNTAX);
                 }
                 keyCondition = call.is(i++, "nx") ? "nx" : "xx";
             } else if (found >= 0) {
                 if (!condition.isEmpty()) {
-                    call.reply().error(HashErrors.FNX_AND_FXX);
-                    return false;
+                    throw new CommandException(HashErrors.FNX_AND_FXX);
                 }
                 condition = conditions.get(found);
                 i++;
             } else {
-                call.reply().error(HashErrors.unknownArgument(call.textToZero(i)));
-                return false;
+                throw new CommandException(HashErrors.unknownArgument(call.textToZero(i)));
             }
         }
-        return hasFields(call);
+        requireFields();
     }
 
-    /** Reads the arguments of HEXPIRE and the like behind the time. Returns false after an error reply. */
-    boolean parseConditions(Call call, List<String> conditions) {
+    /** Reads the arguments of HEXPIRE and the like behind the time. */
+    void parseConditions(Call call, List<String> conditions) {
         int i = 3;
         while (i < call.count()) {
             int found = indexOf(call, i, conditions);
             if (call.is(i, "fields")) {
                 if (count > 0) {
-                    call.reply().error(HashErrors.SEVERAL_FIELDS);
-                    return false;
+                    throw new CommandException(HashErrors.SEVERAL_FIELDS);
                 }
-                if (!parseFields(call, i, 1, HashErrors.FIELDS_WITHOUT_FIELD, HashErrors.FIELDS_NUMBER_NOT_ABOVE_0)) {
-                    return false;
-                }
+                parseFields(call, i, 1, HashErrors.FIELDS_WITHOUT_FIELD, HashErrors.FIELDS_NUMBER_NOT_ABOVE_0);
                 i = first + count;
             } else if (found >= 0) {
                 if (!condition.isEmpty() && !condition.equals(conditions.get(found))) {
-                    call.reply().error(HashErrors.SEVERAL_CONDITIONS);
-                    return false;
+                    throw new CommandException(HashErrors.SEVERAL_CONDITIONS);
                 }
                 condition = conditions.get(found);
                 i++;
             } else {
-                call.reply().error(HashErrors.unknownArgument(call.textToZero(i)));
-                return false;
+                throw new CommandException(HashErrors.unknownArgument(call.textToZero(i)));
             }
         }
-        return hasFields(call);
+        requireFields();
     }
 
-    private boolean hasFields(Call call) {
+    private void requireFields() {
         if (count == 0) {
-            call.reply().error(HashErrors.NO_FIELDS);
+            throw new CommandException(HashErrors.NO_FIELDS);
         }
-        return count > 0;
     }
 
-    private boolean parseFields(Call call, int at, int width, ErrorReply incomplete, ErrorReply badNumber) {
+    private void parseFields(Call call, int at, int width, ErrorReply incomplete, ErrorReply badNumber) {
         if (at + 2 >= call.count()) {
-            call.reply().error(incomplete);
-            return false;
+            throw new CommandException(incomplete);
         }
         if (!call.isInt(at + 1) || call.integer(at + 1) < 1) {
-            call.reply().error(badNumber);
-            return false;
+            throw new CommandException(badNumber);
         }
         first = at + 2;
         count = (int) call.integer(at + 1);
         if ((long) count * width > call.count() - first) {
-            call.reply().error(HashErrors.TOO_FEW_ARGUMENTS);
-            return false;
+            throw new CommandException(HashErrors.TOO_FEW_ARGUMENTS);
         }
-        return true;
     }
 
     private static int indexOf(Call call, int i, List<String> words) {
@@ -154,24 +132,19 @@ final class FieldOptions {
     }
 
     /**
-     * Returns a time among the arguments as Unix milliseconds, or {@link #INVALID} after an error reply.
+     * Returns a time among the arguments as Unix milliseconds.
      *
      * @param seconds whether it is in seconds, not milliseconds
      * @param relative whether it counts from now on
      */
     static long timeMs(Call call, int at, boolean seconds, boolean relative) {
-        if (!call.requireInteger(at)) {
-            return INVALID;
-        }
-        long value = call.integer(at);
+        long value = call.requireInteger(at);
         if (value < 0) {
-            call.reply().error(HashErrors.NEGATIVE_TIME);
-            return INVALID;
+            throw new CommandException(HashErrors.NEGATIVE_TIME);
         }
         long most = TIME_MAX - (relative ? call.nowMs() : 0);
         if (value > (seconds ? most / 1000 : most)) {
-            call.reply().error(Errors.badExpireTime(call.spec().fullName()));
-            return INVALID;
+            throw new CommandException(Errors.badExpireTime(call.spec().fullName()));
         }
         return (seconds ? value * 1000 : value) + (relative ? call.nowMs() : 0);
     }

@@ -16,9 +16,7 @@ final class FieldsWithExpiry {
     static void get(Call call) {
         FieldOptions options = new FieldOptions();
         Collection opened = HashCommands.write(call);
-        if (opened == null || !options.parse(call, "persist", List.of(), 1)) {
-            return;
-        }
+        options.parse(call, "persist", List.of(), 1);
         Collection hash = opened;
         boolean hasTime = options.expireAtMs != Record.NEVER;
         boolean deletes = hasTime && options.expireAtMs <= call.nowMs();
@@ -55,9 +53,7 @@ final class FieldsWithExpiry {
 
     static void getAndDelete(Call call) {
         Collection hash = HashCommands.write(call);
-        if (hash == null || !FieldExpiry.hasFields(call)) {
-            return;
-        }
+        FieldExpiry.requireFields(call);
         ChangedFields fields = ChangedFields.of(call);
         call.reply().array(call.count() - 4L);
         for (int i = 4; i < call.count(); i++) {
@@ -74,10 +70,8 @@ final class FieldsWithExpiry {
     /** Sets all fields or, if the condition does not hold for one of them, none. */
     static void set(Call call) {
         FieldOptions options = new FieldOptions();
-        Collection opened = options.parse(call, "keepttl", List.of("fnx", "fxx"), 2) ? HashCommands.write(call) : null;
-        if (opened == null) {
-            return;
-        }
+        options.parse(call, "keepttl", List.of("fnx", "fxx"), 2);
+        Collection opened = HashCommands.write(call);
         Collection hash = opened;
         if (!options.keyCondition.isEmpty() && hash.isEmpty() != options.keyCondition.equals("nx")) {
             call.reply().integer(0);

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.data.collection.ElementScan;
@@ -11,7 +12,6 @@ import dev.torc.commands.feature.events.ChangedFields;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
-import org.jspecify.annotations.Nullable;
 
 /** Attaches the commands on hashes, and runs the short ones. */
 public final class HashCommands {
@@ -48,24 +48,20 @@ public final class HashCommands {
                 .onCollections("hscan", call -> ElementScan.scan(call, Record.HASH));
     }
 
-    static @Nullable Collection read(Call call) {
+    static Collection read(Call call) {
         return call.open(call.key(), Record.HASH, Access.READ);
     }
 
-    static @Nullable Collection write(Call call) {
+    static Collection write(Call call) {
         return call.open(call.key(), Record.HASH, Access.WRITE);
     }
 
     /** Runs HSET, which replies with the number of new fields, or HMSET, which replies OK. */
     private static void set(Call call, boolean saysOk) {
         if (call.count() % 2 != 0) {
-            call.reply().error(Rejection.wrongArity(call.spec()));
-            return;
+            throw new CommandException(Rejection.wrongArity(call.spec()));
         }
         Collection hash = write(call);
-        if (hash == null) {
-            return;
-        }
         int added = 0;
         for (int i = 2; i < call.count(); i += 2) {
             added += hash.put(call.address(i), call.length(i), call.address(i + 1), call.length(i + 1)) ? 1 : 0;
@@ -79,9 +75,6 @@ public final class HashCommands {
 
     private static void setNx(Call call) {
         Collection hash = write(call);
-        if (hash == null) {
-            return;
-        }
         boolean isNew = !hash.contains(call.address(2), call.length(2));
         if (isNew) {
             hash.put(call.address(2), call.length(2), call.address(3), call.length(3));
@@ -91,9 +84,6 @@ public final class HashCommands {
 
     private static void delete(Call call) {
         Collection hash = write(call);
-        if (hash == null) {
-            return;
-        }
         ChangedFields fields = ChangedFields.of(call);
         int removed = 0;
         for (int i = 2; i < call.count() && !hash.isEmpty(); i++) {
@@ -110,16 +100,11 @@ public final class HashCommands {
 
     private static void get(Call call) {
         Collection hash = read(call);
-        if (hash != null) {
-            replyValue(call, hash, 2);
-        }
+        replyValue(call, hash, 2);
     }
 
     private static void getSeveral(Call call) {
         Collection hash = read(call);
-        if (hash == null) {
-            return;
-        }
         call.reply().array(call.count() - 2);
         for (int i = 2; i < call.count(); i++) {
             replyValue(call, hash, i);
@@ -138,17 +123,12 @@ public final class HashCommands {
 
     private static void valueLength(Call call) {
         Collection hash = read(call);
-        if (hash != null) {
-            long entry = hash.find(call.address(2), call.length(2));
-            call.reply().integer(entry == 0 ? 0 : hash.valueLength(entry));
-        }
+        long entry = hash.find(call.address(2), call.length(2));
+        call.reply().integer(entry == 0 ? 0 : hash.valueLength(entry));
     }
 
     private static void all(Call call, boolean fields, boolean values) {
         Collection hash = read(call);
-        if (hash == null) {
-            return;
-        }
         if (fields && values) {
             call.reply().map(hash.count());
         } else {

@@ -1,10 +1,10 @@
 package dev.torc.commands.data.hyperloglog;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.memory.Memory;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -21,31 +21,31 @@ public final class HyperLogLogCommands {
                 .on("pfselftest", SelfTest::run);
     }
 
-    /** Whether a record is a valid HyperLogLog or 0 for a missing key; otherwise replies with an error. */
-    static boolean isHyperLogLog(Call call, long record) {
-        return record == 0 || beginsAsOne(call, record) && isWhole(call, record);
+    /**
+     * Finds the HyperLogLog of the key in argument {@code i}, to read all its registers. Returns 0 for a missing key.
+     */
+    private static long findWhole(Call call, int i) {
+        long record = find(call, call.key(i), Access.READ);
+        if (record != 0) {
+            requireWhole(record);
+        }
+        return record;
     }
 
-    /** Whether a record has the header of a HyperLogLog; otherwise replies with an error. */
-    static boolean beginsAsOne(Call call, long record) {
-        if (Record.type(record) != Record.STRING) {
-            call.reply().error(Errors.WRONG_TYPE);
-            return false;
+    /** Finds a string that has the header of a HyperLogLog. Returns 0 for a missing key. */
+    static long find(Call call, Key key, Access access) {
+        long record = call.findString(key, access);
+        if (record != 0 && !Header.isValid(string(record), length(record))) {
+            throw new CommandException(HyperLogLogErrors.NOT_A_HYPERLOGLOG);
         }
-        if (!Header.isValid(string(record), length(record))) {
-            call.reply().error(HyperLogLogErrors.NOT_A_HYPERLOGLOG);
-            return false;
-        }
-        return true;
+        return record;
     }
 
-    /** Whether a HyperLogLog has all registers; otherwise replies with an error. */
-    static boolean isWhole(Call call, long record) {
+    /** Checks that a HyperLogLog has all registers. */
+    static void requireWhole(long record) {
         if (Header.form(string(record)) == Header.SPARSE && !Sparse.isValid(string(record), length(record))) {
-            call.reply().error(HyperLogLogErrors.DAMAGED_HYPERLOGLOG);
-            return false;
+            throw new CommandException(HyperLogLogErrors.DAMAGED_HYPERLOGLOG);
         }
-        return true;
     }
 
     static long string(long record) {
@@ -60,10 +60,7 @@ public final class HyperLogLogCommands {
 
     private static void add(Call call) {
         Key key = call.key(1);
-        long record = call.find(key, Access.WRITE);
-        if (record != 0 && !beginsAsOne(call, record)) {
-            return;
-        }
+        long record = find(call, key, Access.WRITE);
         if (record != 0 && Header.form(string(record)) == Header.DENSE) {
             call.reply().integer(addInPlace(call, key, record) ? 1 : 0);
         } else {
@@ -79,8 +76,7 @@ public final class HyperLogLogCommands {
             changed |= draft.raise(Element.register(hash), Element.rank(hash));
         }
         if (draft.isDamaged()) {
-            call.reply().error(HyperLogLogErrors.DAMAGED_HYPERLOGLOG);
-            return;
+            throw new CommandException(HyperLogLogErrors.DAMAGED_HYPERLOGLOG);
         }
         if (changed) {
             draft.makeStale();
@@ -125,10 +121,7 @@ public final class HyperLogLogCommands {
             return;
         }
         Key key = call.key(1);
-        long record = call.find(key);
-        if (!isHyperLogLog(call, record)) {
-            return;
-        }
+        long record = findWhole(call, 1);
         long estimate = record == 0 ? 0 : Header.estimate(string(record));
         if (estimate < 0) {
             estimate = Cardinality.estimate(Registers.histogram(string(record), length(record)));
@@ -144,10 +137,7 @@ public final class HyperLogLogCommands {
         long registers = call.scratch();
         Registers.clear(registers);
         for (int i = 1; i < call.count(); i++) {
-            long record = call.find(call.key(i));
-            if (!isHyperLogLog(call, record)) {
-                return;
-            }
+            long record = findWhole(call, i);
             if (record != 0) {
                 Registers.raise(registers, string(record), length(record));
             }
@@ -162,10 +152,7 @@ public final class HyperLogLogCommands {
         Registers.clear(registers);
         boolean isDense = false;
         for (int i = 1; i < call.count(); i++) {
-            long record = call.find(call.key(i));
-            if (!isHyperLogLog(call, record)) {
-                return;
-            }
+            long record = findWhole(call, i);
             if (record != 0) {
                 isDense |= Header.form(string(record)) == Header.DENSE;
                 Registers.raise(registers, string(record), length(record));

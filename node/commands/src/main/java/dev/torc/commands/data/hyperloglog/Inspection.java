@@ -1,6 +1,7 @@
 package dev.torc.commands.data.hyperloglog;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 
@@ -10,20 +11,15 @@ final class Inspection {
 
     static void debug(Call call) {
         Key key = call.key(2);
-        long record = call.find(key, Access.WRITE);
+        long record = HyperLogLogCommands.find(call, key, Access.WRITE);
         if (record == 0) {
-            call.reply().error(HyperLogLogErrors.KEY_MISSING);
-            return;
-        }
-        if (!HyperLogLogCommands.beginsAsOne(call, record)) {
-            return;
+            throw new CommandException(HyperLogLogErrors.KEY_MISSING);
         }
         long string = HyperLogLogCommands.string(record);
         boolean isSparse = Header.form(string) == Header.SPARSE;
         if (call.is(1, "getreg")) {
-            if (HyperLogLogCommands.isWhole(call, record)) {
-                replyRegisters(call, makeDense(call, key, record));
-            }
+            HyperLogLogCommands.requireWhole(record);
+            replyRegisters(call, makeDense(call, key, record));
         } else if (call.is(1, "decode")) {
             if (isSparse) {
                 call.reply().bulk(runs(string, HyperLogLogCommands.length(record)));
@@ -33,10 +29,9 @@ final class Inspection {
         } else if (call.is(1, "encoding")) {
             call.reply().simple(isSparse ? "sparse" : "dense");
         } else if (call.is(1, "todense")) {
-            if (HyperLogLogCommands.isWhole(call, record)) {
-                makeDense(call, key, record);
-                call.reply().integer(isSparse ? 1 : 0);
-            }
+            HyperLogLogCommands.requireWhole(record);
+            makeDense(call, key, record);
+            call.reply().integer(isSparse ? 1 : 0);
         } else {
             call.reply().error("ERR Unknown PFDEBUG subcommand '" + call.textToZero(1) + "'");
         }

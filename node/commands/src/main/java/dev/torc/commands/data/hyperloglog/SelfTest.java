@@ -1,6 +1,7 @@
 package dev.torc.commands.data.hyperloglog;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.memory.Memory;
 
 /** PFSELFTEST: checks that both forms keep their registers, and that estimates are as precise as the theory says. */
@@ -21,8 +22,7 @@ final class SelfTest {
             int register = Element.register(hash);
             int rank = Element.rank(hash);
             if (sparse.raise(register, rank) != rank > expected[register]) {
-                call.reply().error("TESTFAILED Register " + register + " after " + n + " elements");
-                return;
+                throw new CommandException("TESTFAILED Register " + register + " after " + n + " elements");
             }
             expected[register] = (byte) Math.max(expected[register], rank);
             if (Integer.bitCount(n) == 1 || n == ELEMENTS) {
@@ -33,8 +33,7 @@ final class SelfTest {
                 long estimate = Cardinality.estimate(sparse.histogram());
                 boolean same = java.util.Arrays.stream(histogram).allMatch(left -> left == 0);
                 if (!same || Math.abs(estimate - n) > Math.max(1, n * ERROR_MAX)) {
-                    call.reply().error("TESTFAILED Estimate " + estimate + " of " + n + " elements");
-                    return;
+                    throw new CommandException("TESTFAILED Estimate " + estimate + " of " + n + " elements");
                 }
             }
         }

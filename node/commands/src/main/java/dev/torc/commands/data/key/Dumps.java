@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
@@ -89,8 +90,7 @@ final class Dumps {
         long idleSeconds = NONE;
         long frequency = NONE;
 
-        /** Reads the options. Returns false after an error reply. */
-        boolean read(Call call) {
+        Options(Call call) {
             for (int i = 4; i < call.count(); i++) {
                 boolean hasOperand = i + 1 < call.count();
                 if (call.is(i, "replace")) {
@@ -98,53 +98,34 @@ final class Dumps {
                 } else if (call.is(i, "absttl")) {
                     absoluteTtl = true;
                 } else if (call.is(i, "idletime") && hasOperand && frequency == NONE) {
-                    if (!call.requireInteger(++i)) {
-                        return false;
-                    }
-                    idleSeconds = call.integer(i);
+                    idleSeconds = call.requireInteger(++i);
                     if (idleSeconds < 0) {
-                        call.reply().error(KeyErrors.BAD_IDLETIME);
-                        return false;
+                        throw new CommandException(KeyErrors.BAD_IDLETIME);
                     }
                 } else if (call.is(i, "freq") && hasOperand && idleSeconds == NONE) {
-                    if (!call.requireInteger(++i)) {
-                        return false;
-                    }
-                    frequency = call.integer(i);
+                    frequency = call.requireInteger(++i);
                     if (frequency < 0 || frequency > 255) {
-                        call.reply().error(KeyErrors.BAD_FREQ);
-                        return false;
+                        throw new CommandException(KeyErrors.BAD_FREQ);
                     }
                 } else {
-                    call.reply().error(Errors.SYNTAX);
-                    return false;
+                    throw new CommandException(Errors.SYNTAX);
                 }
             }
-            return true;
         }
     }
 
     static void restore(Call call) {
-        Options options = new Options();
-        if (!options.read(call)) {
-            return;
-        }
+        Options options = new Options(call);
         Key key = call.key();
         if (!options.replace && call.findKey(key, Access.WRITE) != 0) {
-            call.reply().error(KeyErrors.BUSY_KEY);
-            return;
+            throw new CommandException(KeyErrors.BUSY_KEY);
         }
-        if (!call.requireInteger(2)) {
-            return;
-        }
-        long ttl = call.integer(2);
+        long ttl = call.requireInteger(2);
         if (ttl < 0) {
-            call.reply().error(KeyErrors.BAD_TTL);
-            return;
+            throw new CommandException(KeyErrors.BAD_TTL);
         }
         if (!call.isRepeated() && !DumpPayload.isIntact(call.address(3), call.length(3))) {
-            call.reply().error(KeyErrors.BAD_DUMP);
-            return;
+            throw new CommandException(KeyErrors.BAD_DUMP);
         }
         long expireAtMs = ttl == 0 ? Record.NEVER : options.absoluteTtl ? ttl : ttl + call.nowMs();
         try {
@@ -160,27 +141,24 @@ final class Dumps {
                 }
                 String tooNew = OlderServers.of(call.server()).limit().refusalOfStreamExtras();
                 if (tooNew != null && reader.type() == Record.STREAM && Rows.hasExtras(value.collection())) {
-                    call.reply().error(tooNew);
-                    return;
+                    throw new CommandException(tooNew);
                 }
                 store(call, key, value, 0, 0, reader.extension(), options, expireAtMs);
             }
             call.reply().ok();
         } catch (RdbFormatException e) {
-            refuse(call, e);
+            throw refusal(e);
         }
     }
 
-    private static void refuse(Call call, RdbFormatException why) {
-        if (why.isUnsupported()) {
-            call.reply().error("ERR Bad data format, " + why.getMessage());
-        } else {
-            call.reply().error(KeyErrors.BAD_DATA_FORMAT);
-        }
+    private static CommandException refusal(RdbFormatException why) {
+        return why.isUnsupported()
+                ? new CommandException("ERR Bad data format, " + why.getMessage())
+                : new CommandException(KeyErrors.BAD_DATA_FORMAT);
     }
 
-    /** Builds a payload's collection. Returns null after an error reply. */
-    private static @Nullable CollectionBuffer collection(Call call, RdbReader reader) {
+    /** Builds a payload's collection. */
+    private static CollectionBuffer collection(Call call, RdbReader reader) {
         CollectionBuffer buffer = call.newCollection();
         try (CollectionReader collections = new CollectionReader(call.keyspace().pages(), buffer)) {
             if (collections.read(reader).isEmpty()) {
@@ -188,8 +166,7 @@ final class Dumps {
             }
             return buffer;
         } catch (RdbFormatException e) {
-            refuse(call, e);
-            return null;
+            throw refusal(e);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.MemoryNeed;
 import dev.torc.commands.data.string.StringCommands;
 import dev.torc.commands.feature.formats.OlderServers;
@@ -17,7 +18,6 @@ import dev.torc.store.MisfitException;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
-import org.jspecify.annotations.Nullable;
 
 /** ENTRY GET and ENTRY APPLY: entries in Torc's own form, with all that belongs to them. */
 final class Entries {
@@ -82,8 +82,7 @@ final class Entries {
     static void apply(Call call) {
         boolean onlyIfMissing = call.count() == EFFECTS + 2 && call.is(EFFECTS + 1, "nx");
         if (call.count() > EFFECTS + 1 && !onlyIfMissing) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         if (onlyIfMissing && call.findKey(call.key(KEY), Access.PEEK) != 0) {
             call.reply().nullValue();
@@ -101,8 +100,8 @@ final class Entries {
         }
     }
 
-    /** Checks all effects. Returns a buffer with the collection of the last SET, or null after an error reply. */
-    private static @Nullable CollectionBuffer check(Call call) {
+    /** Checks all effects. Returns a buffer with the collection of the last SET. */
+    private static CollectionBuffer check(Call call) {
         CollectionBuffer buffer = call.newCollection();
         Effects effects = effects(call);
         int type = -1;
@@ -124,8 +123,7 @@ final class Entries {
                 check.check(effect);
                 String tooNew = OlderServers.of(call.server()).limit().refusalOfStreamExtras();
                 if (tooNew != null && Downgrade.hasStreamExtras(effect)) {
-                    call.reply().error(tooNew);
-                    return null;
+                    throw new CommandException(tooNew);
                 }
                 if (endOfRange(effect) > StringCommands.maxLength(call)) {
                     throw new IllegalArgumentException(
@@ -134,8 +132,7 @@ final class Entries {
             } while (effects.hasNext());
             return buffer;
         } catch (IllegalArgumentException e) {
-            call.reply().error("ERR bad effects, " + e.getMessage());
-            return null;
+            throw new CommandException("ERR bad effects, " + e.getMessage());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Declaration;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
@@ -19,24 +20,17 @@ final class Expiry {
     /** EXPIRE, PEXPIRE, EXPIREAT and PEXPIREAT. */
     static void expire(Call call, boolean seconds, boolean relative) {
         int options = options(call);
-        if (options < 0) {
-            return;
-        }
-        if (!call.requireInteger(2)) {
-            return;
-        }
-        long value = call.integer(2);
+        long value = call.requireInteger(2);
         long base = relative ? call.nowMs() : 0;
         boolean tooLarge = seconds && (value > Long.MAX_VALUE / 1000 || value < Long.MIN_VALUE / 1000);
         if (tooLarge || (seconds ? value * 1000 : value) > Long.MAX_VALUE - base) {
-            call.reply().error(Errors.badExpireTime(call.spec().fullName()));
-            return;
+            throw new CommandException(Errors.badExpireTime(call.spec().fullName()));
         }
         long expireAtMs = (seconds ? value * 1000 : value) + base;
         call.reply().integer(expireAt(call, expireAtMs, options) ? 1 : 0);
     }
 
-    /** Returns the options behind the time as bits, or -1 after an error reply. */
+    /** Returns the options behind the time as bits. */
     private static int options(Call call) {
         int options = 0;
         for (int i = 3; i < call.count(); i++) {
@@ -49,17 +43,14 @@ final class Expiry {
             } else if (call.is(i, "lt")) {
                 options |= LT;
             } else {
-                call.reply().error(KeyErrors.unsupportedOption(call.textToZero(i)));
-                return -1;
+                throw new CommandException(KeyErrors.unsupportedOption(call.textToZero(i)));
             }
         }
         if ((options & NX) != 0 && (options & (XX | GT | LT)) != 0) {
-            call.reply().error(KeyErrors.EXPIRE_NX_AND_OTHERS);
-            return -1;
+            throw new CommandException(KeyErrors.EXPIRE_NX_AND_OTHERS);
         }
         if ((options & (GT | LT)) == (GT | LT)) {
-            call.reply().error(KeyErrors.EXPIRE_GT_AND_LT);
-            return -1;
+            throw new CommandException(KeyErrors.EXPIRE_GT_AND_LT);
         }
         return options;
     }

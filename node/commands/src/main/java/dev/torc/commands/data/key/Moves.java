@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.CollectionView;
@@ -25,8 +26,7 @@ final class Moves {
         Key to = call.key(2, new Key());
         long record = call.find(from, Access.WRITE);
         if (record == 0) {
-            call.reply().error(Errors.NO_SUCH_KEY);
-            return;
+            throw new CommandException(Errors.NO_SUCH_KEY);
         }
         boolean same = from.length() == to.length() && Memory.equal(from.address(), to.address(), from.length());
         if (!same) {
@@ -49,17 +49,12 @@ final class Moves {
      */
     static void move(Call call) {
         if (isClusterWithOneDatabase(call)) {
-            call.reply().error(Errors.notInCluster("MOVE"));
-            return;
+            throw new CommandException(Errors.notInCluster("MOVE"));
         }
         Key key = call.key(1, new Key());
         int target = database(call, 2);
-        if (target < 0) {
-            return;
-        }
         if (target == call.db()) {
-            call.reply().error(KeyErrors.SAME_OBJECT);
-            return;
+            throw new CommandException(KeyErrors.SAME_OBJECT);
         }
         long record = call.find(key, Access.WRITE);
         if (record == 0 || call.partition(key).find(target, key, call.nowMs(), Access.WRITE) != 0) {
@@ -74,25 +69,20 @@ final class Moves {
         return call.server().cluster() != null && call.server().databases() == 1;
     }
 
-    /** Returns the database in argument {@code i}, or -1 after an error reply. */
+    /** Returns the database in argument {@code i}. */
     private static int database(Call call, int i) {
-        if (!call.requireInt(i)) {
-            return -1;
-        }
-        long db = call.integer(i);
+        int db = call.requireInt(i);
         // Where there is only database 0, the caller says so.
         int databases = isClusterWithOneDatabase(call)
                 ? call.keyspace().databases()
                 : call.server().databases();
         if (db < 0 || db >= databases) {
-            call.reply().error(Errors.DB_OUT_OF_RANGE);
-            return -1;
+            throw new CommandException(Errors.DB_OUT_OF_RANGE);
         }
-        if (call.server().areApart(call.db(), (int) db)) {
-            call.reply().error(Errors.CROSS_SLOT);
-            return -1;
+        if (call.server().areApart(call.db(), db)) {
+            throw new CommandException(Errors.CROSS_SLOT);
         }
-        return (int) db;
+        return db;
     }
 
     static void copy(Call call) {
@@ -103,24 +93,18 @@ final class Moves {
                 replace = true;
             } else if (call.is(i, "db") && i + 1 < call.count()) {
                 target = database(call, ++i);
-                if (target < 0) {
-                    return;
-                }
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         if (target != 0 && isClusterWithOneDatabase(call)) {
-            call.reply().error(Errors.notInCluster("Copying to another database"));
-            return;
+            throw new CommandException(Errors.notInCluster("Copying to another database"));
         }
         Key from = call.key(1, new Key());
         Key to = call.key(2, new Key());
         boolean same = from.length() == to.length() && Memory.equal(from.address(), to.address(), from.length());
         if (same && target == call.db()) {
-            call.reply().error(KeyErrors.SAME_OBJECT);
-            return;
+            throw new CommandException(KeyErrors.SAME_OBJECT);
         }
         long record = call.find(from, Access.READ);
         if (record == 0 || call.partition(to).find(target, to, call.nowMs(), Access.WRITE) != 0 && !replace) {

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Key;
@@ -75,8 +76,7 @@ public final class ObjectCommand {
         }
         EvictionPolicy policy = call.keyspace().memory().evictionPolicy();
         if (policy.countsFrequency() && policy != EvictionPolicy.ALLKEYS_TINYLFU) {
-            call.reply().error(KeyErrors.IDLETIME_NEEDS_LRU);
-            return;
+            throw new CommandException(KeyErrors.IDLETIME_NEEDS_LRU);
         }
         Key key = call.key();
         Partition partition = call.partition(key);
@@ -90,8 +90,7 @@ public final class ObjectCommand {
             return;
         }
         if (!call.keyspace().memory().evictionPolicy().countsFrequency()) {
-            call.reply().error(KeyErrors.FREQ_NEEDS_LFU);
-            return;
+            throw new CommandException(KeyErrors.FREQ_NEEDS_LFU);
         }
         Key key = call.key();
         Partition partition = call.partition(key);

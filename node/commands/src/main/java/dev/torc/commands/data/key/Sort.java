@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.spec.SortOptions;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.memory.Memory;
@@ -65,16 +66,11 @@ final class Sort {
 
     static void sort(Call call) {
         Sort sort = new Sort(call);
-        try {
-            if (sort.readOptions()) {
-                sort.run();
-            }
-        } finally {
-            sort.freeDigits();
-        }
+        sort.readOptions();
+        sort.run();
     }
 
-    private boolean readOptions() {
+    private void readOptions() {
         boolean mayStore = call.spec().isWrite();
         for (int i = SortOptions.FIRST; i < call.count(); i = SortOptions.next(call, i)) {
             int left = call.count() - i - 1;
@@ -85,32 +81,25 @@ final class Sort {
             } else if (call.is(i, "alpha")) {
                 alpha = true;
             } else if (call.is(i, "limit") && left >= 2) {
-                if (!call.requireInteger(i + 1) || !call.requireInteger(i + 2)) {
-                    return false;
-                }
-                skipped = call.integer(i + 1);
-                limit = call.integer(i + 2);
+                skipped = call.requireInteger(i + 1);
+                limit = call.requireInteger(i + 2);
             } else if (mayStore && call.is(i, "store") && left >= 1) {
                 store = call.keys().position(1);
             } else if (call.is(i, "by") && left >= 1) {
                 by = i + 1;
                 sorts = star(by) >= 0;
                 if (sorts && isInCluster()) {
-                    call.reply().error(KeyErrors.SORT_BY_IN_CLUSTER);
-                    return false;
+                    throw new CommandException(KeyErrors.SORT_BY_IN_CLUSTER);
                 }
             } else if (call.is(i, "get") && left >= 1) {
                 gets.add(i + 1);
                 if (isInCluster()) {
-                    call.reply().error(KeyErrors.SORT_GET_IN_CLUSTER);
-                    return false;
+                    throw new CommandException(KeyErrors.SORT_GET_IN_CLUSTER);
                 }
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return false;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
-        return true;
     }
 
     /** Whether patterns may lead to keys of other nodes: in a cluster, unless the database is whole. */
@@ -127,13 +116,12 @@ final class Sort {
         long record = call.find(call.key(1), Access.READ);
         int type = record == 0 ? Record.LIST : Record.plainType(record);
         if (type != Record.LIST && type != Record.SET && type != Record.SORTED_SET) {
-            call.reply().error(Errors.WRONG_TYPE);
-            return;
+            throw new CommandException(Errors.WRONG_TYPE);
         }
         Collection from = call.open(call.key(1), type, record);
         if (from.count() > ELEMENTS_MAX) {
-            call.reply().error("ERR " + from.count() + " elements to sort (expected: at most " + ELEMENTS_MAX + ")");
-            return;
+            throw new CommandException(
+                    "ERR " + from.count() + " elements to sort (expected: at most " + ELEMENTS_MAX + ")");
         }
         if (!sorts && (store > 0 || call.inScript()) && from.kind() == Kind.SET) {
             // A set has no order of its own, and what is stored or a script sees should not depend on the server.
@@ -157,21 +145,17 @@ final class Sort {
     private void runLocked(Collection from) {
         if (store == 0) {
             reply(from);
-            return;
-        }
-        CollectionBuffer list = list(from);
-        if (list != null) {
-            Stores.store(call, store, list);
+        } else {
+            Stores.store(call, store, list(from));
         }
     }
 
-    /** Returns the elements that LIMIT selects, in their order; null after an error reply. */
-    private @Nullable List<Element> sorted(Collection from) {
+    /** Returns the elements that LIMIT selects, in their order. */
+    private List<Element> sorted(Collection from) {
         Element[] elements = elements(from);
         if (sorts) {
             if (!weigh(elements)) {
-                call.reply().error(KeyErrors.SORT_NOT_A_NUMBER);
-                return null;
+                throw new CommandException(KeyErrors.SORT_NOT_A_NUMBER);
             }
             Arrays.sort(elements, this::compare);
         }
@@ -202,14 +186,15 @@ final class Sort {
         return elements;
     }
 
+    /** Called by whoever has sorted, which may be after the handler has returned. */
     private void freeDigits() {
         if (digits != null) {
             digits.close();
+            digits = null;
         }
     }
 
     private long numbersFor(int elements) {
-        freeDigits();
         digits = NativeBuffer.confined((long) elements * Numbers.MAX_LONG_LENGTH);
         return digits.address();
     }
@@ -315,10 +300,14 @@ final class Sort {
     // ---- the result
 
     private void reply(Collection from) {
-        List<Element> elements = sorted(from);
-        if (elements == null) {
-            return;
+        try {
+            reply(sorted(from));
+        } finally {
+            freeDigits();
         }
+    }
+
+    private void reply(List<Element> elements) {
         call.reply().array((long) elements.size() * Math.max(1, gets.size()));
         for (Element element : elements) {
             if (gets.isEmpty()) {
@@ -334,12 +323,16 @@ final class Sort {
         }
     }
 
-    /** Returns the list for STORE, or null after an error reply. */
-    private @Nullable CollectionBuffer list(Collection from) {
-        List<Element> elements = sorted(from);
-        if (elements == null) {
-            return null;
+    /** Returns the list for STORE. */
+    private CollectionBuffer list(Collection from) {
+        try {
+            return list(sorted(from));
+        } finally {
+            freeDigits();
         }
+    }
+
+    private CollectionBuffer list(List<Element> elements) {
         CollectionBuffer result = call.newCollection();
         Collection list = result.begin(Record.LIST);
         for (Element element : elements) {

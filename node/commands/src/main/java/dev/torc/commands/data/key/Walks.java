@@ -1,6 +1,7 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.data.collection.ScanOptions;
 import dev.torc.memory.Memory;
@@ -34,13 +35,10 @@ final class Walks {
 
     static void scan(Call call) {
         if (!Numbers.isCursor(call.address(1), call.lengthToZero(1))) {
-            call.reply().error(Errors.BAD_CURSOR);
-            return;
+            throw new CommandException(Errors.BAD_CURSOR);
         }
         ScanOptions options = ScanOptions.parse(call, 2, ScanOptions.KEYS);
-        if (options != null) {
-            collect(call, Numbers.parseCursor(call.address(1), call.lengthToZero(1)), options);
-        }
+        collect(call, Numbers.parseCursor(call.address(1), call.lengthToZero(1)), options);
     }
 
     private static void collect(Call call, long from, ScanOptions options) {
@@ -64,11 +62,13 @@ final class Walks {
 
     /**
      * Whether a key may be shown. In a cluster a node may have keys of slots that are moving; only the slot's owner
-     * shows them.
+     * shows them. Nobody shows the keys that INVALIDATE MATCH has yet to delete.
      */
-    private static boolean isShown(Call call, long key, int length) {
+    private static boolean isShown(Call call, long record, long key, int length) {
         Cluster cluster = call.server().cluster();
-        return cluster == null || cluster.view().has(call.keyspace().whole().home(call.db(), Slots.of(key, length)));
+        Keyspace keyspace = call.keyspace();
+        return (cluster == null || cluster.view().has(keyspace.whole().home(call.db(), Slots.of(key, length))))
+                && !keyspace.isOutdated(call.db(), record, call.nowMs());
     }
 
     /** The keys that one SCAN collects. */
@@ -104,7 +104,7 @@ final class Walks {
             long layout = Record.layout(record);
             long key = Record.keyAddress(record, layout);
             int length = Record.keyLength(layout);
-            return (pattern == 0 || matches(call, pattern, key, length)) && isShown(call, key, length);
+            return (pattern == 0 || matches(call, pattern, key, length)) && isShown(call, record, key, length);
         }
     }
 
@@ -122,7 +122,7 @@ final class Walks {
             long layout = Record.layout(record);
             long address = Record.keyAddress(record, layout);
             int length = Record.keyLength(layout);
-            if ((all || matches(call, 1, address, length)) && isShown(call, address, length)) {
+            if ((all || matches(call, 1, address, length)) && isShown(call, record, address, length)) {
                 reply.bulk(address, length);
                 found[0]++;
             }
@@ -131,23 +131,42 @@ final class Walks {
     }
 
     static void randomKey(Call call) {
-        boolean[] shown = new boolean[1];
-        KeyspaceWalks.Visitor show = record -> {
+        KeyspaceWalks walks = call.keyspace().walks();
+        FirstShown first = new FirstShown(call);
+        boolean any = true;
+        for (int draw = 0; any && !first.hasEnough() && draw < DRAWS_MAX; draw++) {
+            any = walks.randomRecord(call.db(), call.nowMs(), call.server().random(), first);
+        }
+        if (any && !first.hasEnough()) { // nearly all keys are hidden
+            walks.forEach(call.db(), call.nowMs(), first);
+        }
+        if (!first.hasEnough()) {
+            call.reply().nullValue();
+        }
+    }
+
+    /** Replies with the first visited key that may be shown. */
+    private static final class FirstShown implements KeyspaceWalks.Visitor {
+        private final Call call;
+        private boolean hasReplied;
+
+        FirstShown(Call call) {
+            this.call = call;
+        }
+
+        @Override
+        public void visit(long record) {
             long layout = Record.layout(record);
             long key = Record.keyAddress(record, layout);
-            if (isShown(call, key, Record.keyLength(layout))) {
+            if (!hasReplied && isShown(call, record, key, Record.keyLength(layout))) {
                 call.reply().bulk(key, Record.keyLength(layout));
-                shown[0] = true;
+                hasReplied = true;
             }
-        };
-        boolean any = true;
-        for (int draw = 0; any && !shown[0] && draw < DRAWS_MAX; draw++) {
-            any = call.keyspace()
-                    .walks()
-                    .randomRecord(call.db(), call.nowMs(), call.server().random(), show);
         }
-        if (!shown[0]) {
-            call.reply().nullValue();
+
+        @Override
+        public boolean hasEnough() {
+            return hasReplied;
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.list;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.spec.Rejection;
@@ -12,7 +13,6 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
-import org.jspecify.annotations.Nullable;
 
 /** Attaches the commands on lists, and runs the short ones. */
 public final class ListCommands {
@@ -43,11 +43,11 @@ public final class ListCommands {
                 .onCollections("lpos", Positions::find);
     }
 
-    static @Nullable Collection read(Call call) {
+    static Collection read(Call call) {
         return call.open(call.key(), Record.LIST, Access.READ);
     }
 
-    static @Nullable Collection write(Call call) {
+    static Collection write(Call call) {
         return call.open(call.key(), Record.LIST, Access.WRITE);
     }
 
@@ -67,9 +67,6 @@ public final class ListCommands {
 
     private static void push(Call call, boolean left, boolean onlyIfThere) {
         Collection list = write(call);
-        if (list == null) {
-            return;
-        }
         if (!onlyIfThere || !list.isEmpty()) {
             for (int i = 2; i < call.count(); i++) {
                 list.insert(left ? 0 : list.count(), call.address(i), call.length(i));
@@ -80,18 +77,11 @@ public final class ListCommands {
 
     private static void pop(Call call, boolean left) {
         if (call.count() > 3) {
-            call.reply().error(Rejection.wrongArity(call.spec()));
-            return;
+            throw new CommandException(Rejection.wrongArity(call.spec()));
         }
         boolean hasCount = call.count() == 3;
         long count = hasCount ? Options.positive(call, 2) : 1;
-        if (count == Options.INVALID) {
-            return;
-        }
         Collection list = write(call);
-        if (list == null) {
-            return;
-        }
         if (list.isEmpty()) {
             if (hasCount) {
                 call.reply().nullArray();
@@ -127,45 +117,34 @@ public final class ListCommands {
     }
 
     /**
-     * Returns the position in argument 2, which counts from the end if negative; -1 if the list has no such position,
-     * -2 after an error reply.
+     * Returns the position in argument 2, which counts from the end if negative; -1 if the list has no such position.
      */
     private static int position(Call call, Collection list) {
-        if (!call.requireInteger(2)) {
-            return -2;
-        }
-        long index = call.integer(2);
+        long index = call.requireInteger(2);
         long position = index < 0 ? index + list.count() : index;
         return position < 0 || position >= list.count() ? -1 : (int) position;
     }
 
     private static void get(Call call) {
         Collection list = read(call);
-        if (list == null) {
-            return;
-        }
         int position = list.isEmpty() ? -1 : position(call, list);
         if (position >= 0) {
             reply(call, list, position);
-        } else if (position == -1) {
+        } else {
             call.reply().nullValue();
         }
     }
 
     private static void set(Call call) {
         Collection list = write(call);
-        if (list == null) {
-            return;
-        }
         if (list.isEmpty()) {
-            call.reply().error(Errors.NO_SUCH_KEY);
-            return;
+            throw new CommandException(Errors.NO_SUCH_KEY);
         }
         int position = position(call, list);
         if (position >= 0) {
             list.replace(position, call.address(3), call.length(3));
             call.reply().ok();
-        } else if (position == -1) {
+        } else {
             call.reply().error(ListErrors.INDEX_OUT_OF_RANGE);
         }
     }
@@ -173,13 +152,9 @@ public final class ListCommands {
     private static void insert(Call call) {
         boolean before = call.is(2, "before");
         if (!before && !call.is(2, "after")) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         Collection list = write(call);
-        if (list == null) {
-            return;
-        }
         for (int i = 0; i < list.count(); i++) {
             if (equals(call, 3, list, i)) {
                 list.insert(before ? i : i + 1, call.address(4), call.length(4));
@@ -191,16 +166,12 @@ public final class ListCommands {
     }
 
     private static void range(Call call) {
-        if (!Options.areIntegers(call, 2)) {
-            return;
-        }
+        long start = call.requireInteger(2);
+        long stop = call.requireInteger(3);
         Collection list = read(call);
-        if (list == null) {
-            return;
-        }
         int size = list.count();
-        int from = first(call.integer(2), size);
-        int to = last(call.integer(3), size);
+        int from = first(start, size);
+        int to = last(stop, size);
         call.reply().array(Math.max(0, to - from + 1));
         EntriesReply.write(call, call.key(), list, from, to + 1, false, ListCommands::reply);
     }
@@ -219,16 +190,12 @@ public final class ListCommands {
     }
 
     private static void trim(Call call) {
-        if (!Options.areIntegers(call, 2)) {
-            return;
-        }
+        long start = call.requireInteger(2);
+        long stop = call.requireInteger(3);
         Collection list = write(call);
-        if (list == null) {
-            return;
-        }
         int size = list.count();
-        int from = first(call.integer(2), size);
-        int to = last(call.integer(3), size);
+        int from = first(start, size);
+        int to = last(stop, size);
         if (from > to) {
             list.cut(0, size);
         } else {
@@ -239,18 +206,11 @@ public final class ListCommands {
     }
 
     private static void remove(Call call) {
-        if (!call.requireInteger(2)) {
-            return;
-        }
-        if (call.integer(2) == Long.MIN_VALUE) {
-            call.reply().error(ListErrors.NO_OPPOSITE);
-            return;
+        long count = call.requireInteger(2);
+        if (count == Long.MIN_VALUE) {
+            throw new CommandException(ListErrors.NO_OPPOSITE);
         }
         Collection list = write(call);
-        if (list == null) {
-            return;
-        }
-        long count = call.integer(2);
         long wanted = count == 0 ? Long.MAX_VALUE : Math.abs(count);
         int removed = 0;
         if (count >= 0) {

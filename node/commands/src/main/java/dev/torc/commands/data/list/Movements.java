@@ -1,6 +1,7 @@
 package dev.torc.commands.data.list;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
@@ -15,7 +16,7 @@ final class Movements {
     private Movements() {}
 
     static void move(Call call) {
-        if (isEnd(call, 3) && isEnd(call, 4) && !move(call, call.is(3, "left"), call.is(4, "left"))) {
+        if (!move(call, isLeft(call, 3), isLeft(call, 4))) {
             call.reply().nullValue();
         }
     }
@@ -27,15 +28,13 @@ final class Movements {
     }
 
     static void moveOrWait(Call call) {
-        if (isEnd(call, 3) && isEnd(call, 4)) {
-            moveOrWait(call, call.is(3, "left"), call.is(4, "left"));
-        }
+        moveOrWait(call, isLeft(call, 3), isLeft(call, 4));
     }
 
     /** Runs a command whose last argument is the timeout. */
     static void moveOrWait(Call call, boolean fromLeft, boolean toLeft) {
         long timeoutMs = Options.timeoutMs(call, call.count() - 1);
-        if (timeoutMs == Options.INVALID || move(call, fromLeft, toLeft)) {
+        if (move(call, fromLeft, toLeft)) {
             return;
         }
         if (!call.mayWait()) {
@@ -45,31 +44,24 @@ final class Movements {
         call.await(Record.LIST, 1, 1, timeoutMs, (again, _) -> move(again, fromLeft, toLeft));
     }
 
-    /** Whether argument {@code i} is LEFT or RIGHT; otherwise replies with an error. */
-    private static boolean isEnd(Call call, int i) {
-        if (call.is(i, "left") || call.is(i, "right")) {
-            return true;
+    /** Whether argument {@code i} is LEFT. Otherwise it must be RIGHT. */
+    private static boolean isLeft(Call call, int i) {
+        if (!call.is(i, "left") && !call.is(i, "right")) {
+            throw new CommandException(Errors.SYNTAX);
         }
-        call.reply().error(Errors.SYNTAX);
-        return false;
+        return call.is(i, "left");
     }
 
     /** Moves an element and replies with it. Returns false if there is none. */
     private static boolean move(Call call, boolean fromLeft, boolean toLeft) {
         Key key = call.key(1);
         Collection from = call.open(key, Record.LIST, Access.WRITE);
-        if (from == null) {
-            return true;
-        }
         if (from.isEmpty()) {
             return false;
         }
         boolean same =
                 call.length(1) == call.length(2) && Memory.equal(call.address(1), call.address(2), call.length(1));
         Collection to = same ? from : call.open(call.key(2), Record.LIST, Access.WRITE);
-        if (to == null) {
-            return true;
-        }
         int position = fromLeft ? 0 : from.count() - 1;
         ListCommands.reply(call, from, position);
         if (!same) {

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.list;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.values.Collection;
@@ -15,33 +16,20 @@ final class Positions {
         for (int i = 3; i < call.count(); i += 2) {
             boolean more = i + 1 < call.count();
             if (more && call.is(i, "rank")) {
-                if (!call.requireInteger(i + 1)) {
-                    return;
-                }
-                rank = call.integer(i + 1);
+                rank = call.requireInteger(i + 1);
                 if (rank == 0 || rank == Long.MIN_VALUE) {
-                    call.reply().error(rank == 0 ? ListErrors.RANK_ZERO : ListErrors.NO_OPPOSITE);
-                    return;
+                    throw new CommandException(rank == 0 ? ListErrors.RANK_ZERO : ListErrors.NO_OPPOSITE);
                 }
             } else if (more && call.is(i, "count")) {
                 count = Options.atLeast(call, i + 1, 0, ListErrors.COUNT_NEGATIVE);
-                if (count == Options.INVALID) {
-                    return;
-                }
             } else if (more && call.is(i, "maxlen")) {
                 most = Options.atLeast(call, i + 1, 0, ListErrors.MAXLEN_NEGATIVE);
-                if (most == Options.INVALID) {
-                    return;
-                }
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         Collection list = ListCommands.read(call);
-        if (list != null) {
-            find(call, list, rank, count, most);
-        }
+        find(call, list, rank, count, most);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.set;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.Difference;
 import dev.torc.commands.data.collection.SetOrder;
@@ -11,7 +12,6 @@ import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /** Intersections, unions and differences of sets. A missing key is an empty set. */
 final class Algebra {
@@ -25,13 +25,11 @@ final class Algebra {
 
     static void reply(Call call, Operation operation) {
         Collection[] sets = open(call, 1, call.count() - 1);
-        if (sets != null) {
-            call.finish(sets, visited(operation, sets), copies -> {
-                Collection set = result(call, operation, copies).collection();
-                call.reply().set(set.count());
-                SetOrder.forEach(set, entry -> SetCommands.reply(call.reply(), set, entry));
-            });
-        }
+        call.finish(sets, visited(operation, sets), copies -> {
+            Collection set = result(call, operation, copies).collection();
+            call.reply().set(set.count());
+            SetOrder.forEach(set, entry -> SetCommands.reply(call.reply(), set, entry));
+        });
     }
 
     /** Returns how many members the operation visits. */
@@ -45,52 +43,36 @@ final class Algebra {
 
     static void store(Call call, Operation operation) {
         Collection[] sets = open(call, 2, call.count() - 2);
-        if (sets != null) {
-            Stores.build(call, 1, sets, visited(operation, sets), inputs -> result(call, operation, inputs));
-        }
+        Stores.build(call, 1, sets, visited(operation, sets), inputs -> result(call, operation, inputs));
     }
 
     /** SINTERCARD. */
     static void count(Call call) {
         long keys = Options.atLeast(call, 1, 1, Errors.NUMKEYS_NOT_POSITIVE);
-        if (keys == Options.INVALID) {
-            return;
-        }
         if (keys > call.count() - 2) {
-            call.reply().error(Errors.TOO_MANY_NUMKEYS);
-            return;
+            throw new CommandException(Errors.TOO_MANY_NUMKEYS);
         }
         long limit = 0;
         for (int i = (int) keys + 2; i < call.count(); i += 2) {
             if (!call.is(i, "limit") || i + 1 == call.count()) {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
             limit = Options.atLeast(call, i + 1, 0, Errors.LIMIT_NEGATIVE);
-            if (limit == Options.INVALID) {
-                return;
-            }
         }
         Collection[] sets = open(call, 2, (int) keys);
-        if (sets != null) {
-            long most = limit == 0 ? Long.MAX_VALUE : limit;
-            call.finish(sets, Math.min(most, least(sets).count()), copies -> {
-                int[] found = new int[1];
-                intersect(copies, (set, entry) -> ++found[0] < most);
-                call.reply().integer(found[0]);
-            });
-        }
+        long most = limit == 0 ? Long.MAX_VALUE : limit;
+        call.finish(sets, Math.min(most, least(sets).count()), copies -> {
+            int[] found = new int[1];
+            intersect(copies, (set, entry) -> ++found[0] < most);
+            call.reply().integer(found[0]);
+        });
     }
 
-    /** Opens the sets among the arguments; returns null after an error reply. */
-    private static Collection @Nullable [] open(Call call, int first, int keys) {
+    /** Opens the sets among the arguments. */
+    private static Collection[] open(Call call, int first, int keys) {
         Collection[] sets = new Collection[keys];
         for (int i = 0; i < keys; i++) {
-            Collection set = call.open(call.key(first + i), Record.SET, Access.READ);
-            if (set == null) {
-                return null;
-            }
-            sets[i] = set;
+            sets[i] = call.open(call.key(first + i), Record.SET, Access.READ);
         }
         return sets;
     }

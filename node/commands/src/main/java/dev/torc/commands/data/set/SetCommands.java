@@ -1,6 +1,7 @@
 package dev.torc.commands.data.set;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.ElementScan;
@@ -14,7 +15,6 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
-import org.jspecify.annotations.Nullable;
 
 /** Attaches the commands on sets, and runs the short ones. */
 public final class SetCommands {
@@ -40,19 +40,16 @@ public final class SetCommands {
                 .onCollections("sintercard", Algebra::count);
     }
 
-    private static @Nullable Collection read(Call call) {
+    private static Collection read(Call call) {
         return call.open(call.key(), Record.SET, Access.READ);
     }
 
-    private static @Nullable Collection write(Call call) {
+    private static Collection write(Call call) {
         return call.open(call.key(), Record.SET, Access.WRITE);
     }
 
     private static void add(Call call) {
         Collection set = write(call);
-        if (set == null) {
-            return;
-        }
         int added = 0;
         for (int i = 2; i < call.count(); i++) {
             added += set.add(call.address(i), call.length(i)) ? 1 : 0;
@@ -70,8 +67,7 @@ public final class SetCommands {
             return;
         }
         if (Record.type(source) != Record.SET || target != 0 && Record.type(target) != Record.SET) {
-            call.reply().error(Errors.WRONG_TYPE);
-            return;
+            throw new CommandException(Errors.WRONG_TYPE);
         }
         Collection from = call.open(call.key(1), Record.SET, source);
         if (same) {
@@ -87,9 +83,6 @@ public final class SetCommands {
 
     private static void areMembers(Call call) {
         Collection set = read(call);
-        if (set == null) {
-            return;
-        }
         call.reply().array(call.count() - 2);
         for (int i = 2; i < call.count(); i++) {
             call.reply().integer(set.contains(call.address(i), call.length(i)) ? 1 : 0);
@@ -98,10 +91,8 @@ public final class SetCommands {
 
     private static void members(Call call) {
         Collection set = read(call);
-        if (set != null) {
-            call.reply().set(set.count());
-            replyAll(call, set);
-        }
+        call.reply().set(set.count());
+        replyAll(call, set);
     }
 
     private static void replyAll(Call call, Collection set) {
@@ -118,18 +109,11 @@ public final class SetCommands {
 
     private static void pop(Call call) {
         if (call.count() > 3) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         boolean hasCount = call.count() == 3;
         long count = hasCount ? Options.positive(call, 2) : 1;
-        if (count == Options.INVALID) {
-            return;
-        }
         Collection set = write(call);
-        if (set == null) {
-            return;
-        }
         int n = (int) Math.min(count, set.count());
         if (hasCount) {
             call.reply().set(n);

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.sortedset;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.Difference;
 import dev.torc.commands.data.collection.Stores;
@@ -14,10 +15,8 @@ import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /** ZUNION, ZINTER, ZDIFF, their STORE forms and ZINTERCARD. Members of plain sets count with the score 1. */
 final class Combination {
@@ -64,9 +63,8 @@ final class Combination {
 
     static void reply(Call call, Operation operation) {
         Combination combination = new Combination(call, operation, 1, false);
-        if (combination.read()) {
-            combination.finish(combination::reply);
-        }
+        combination.read();
+        combination.finish(combination::reply);
     }
 
     /** Returns the inputs' collections in the order of the arguments. */
@@ -104,64 +102,45 @@ final class Combination {
 
     static void store(Call call, Operation operation) {
         Combination combination = new Combination(call, operation, 2, false);
-        if (combination.read()) {
-            Stores.build(call, 1, combination.sets(), combination.visited(), combination::result);
-        }
+        combination.read();
+        Stores.build(call, 1, combination.sets(), combination.visited(), combination::result);
     }
 
     static void count(Call call) {
         Combination combination = new Combination(call, Operation.INTERSECTION, 1, true);
-        if (combination.read()) {
-            combination.finish(result -> call.reply().integer(result.count()));
-        }
+        combination.read();
+        combination.finish(result -> call.reply().integer(result.count()));
     }
 
     // ---- arguments
 
-    private boolean read() {
-        if (!call.requireInteger(numkeys)) {
-            return false;
-        }
-        long keys = call.integer(numkeys);
+    private void read() {
+        long keys = call.requireInteger(numkeys);
         if (keys < 1) {
-            call.reply().error(SortedSetErrors.noInputKey(call.spec().fullName()));
-            return false;
+            throw new CommandException(SortedSetErrors.noInputKey(call.spec().fullName()));
         }
         if (keys > call.count() - numkeys - 1) {
-            call.reply().error(Errors.SYNTAX);
-            return false;
+            throw new CommandException(Errors.SYNTAX);
         }
         inputs = new Input[(int) keys];
         for (int i = 0; i < keys; i++) {
-            Collection set = open(numkeys + 1 + i);
-            if (set == null) {
-                return false;
-            }
-            inputs[i] = new Input(set, 1);
+            inputs[i] = new Input(open(numkeys + 1 + i), 1);
         }
         for (int i = numkeys + 1 + (int) keys; i < call.count(); ) {
-            int behind = readOption(i);
-            if (behind == 0) {
-                return false;
-            }
-            i = behind;
+            i = readOption(i);
         }
-        return true;
     }
 
-    private @Nullable Collection open(int i) {
+    private Collection open(int i) {
         long record = call.find(call.key(i), Access.READ);
         int type = record == 0 ? Record.SORTED_SET : Record.type(record);
         if (type != Record.SORTED_SET && type != Record.SET) {
-            call.reply().error(Errors.WRONG_TYPE);
-            return null;
+            throw new CommandException(Errors.WRONG_TYPE);
         }
         return call.open(call.key(i), type, record);
     }
 
-    /**
-     * Reads the option that starts at argument {@code i}. Returns where the next one starts, or 0 after an error reply.
-     */
+    /** Reads the option that starts at argument {@code i}. Returns where the next one starts. */
     private int readOption(int i) {
         int left = call.count() - i;
         boolean weighs = operation != Operation.DIFFERENCE && !onlyCounts;
@@ -169,29 +148,23 @@ final class Combination {
             for (int k = 0; k < inputs.length; k++) {
                 double weight = Numbers.parseDouble(call.address(i + 1 + k), call.length(i + 1 + k));
                 if (Double.isNaN(weight)) {
-                    call.reply().error(SortedSetErrors.WEIGHT_NOT_A_FLOAT);
-                    return 0;
+                    throw new CommandException(SortedSetErrors.WEIGHT_NOT_A_FLOAT);
                 }
                 inputs[k] = new Input(inputs[k].set, weight);
             }
             return i + 1 + inputs.length;
         }
         if (weighs && left >= 2 && call.is(i, "aggregate")) {
-            for (Aggregate each : Aggregate.values()) {
-                if (call.is(i + 1, each.name().toLowerCase(Locale.ROOT))) {
-                    aggregate = each;
-                    return i + 2;
-                }
-            }
+            aggregate = Options.oneOf(call, i + 1, Aggregate.values(), Errors.SYNTAX);
+            return i + 2;
         } else if (numkeys == 1 && !onlyCounts && call.is(i, "withscores")) {
             withScores = true;
             return i + 1;
         } else if (onlyCounts && left >= 2 && call.is(i, "limit")) {
             limit = Options.atLeast(call, i + 1, 0, Errors.LIMIT_NEGATIVE);
-            return limit == Options.INVALID ? 0 : i + 2;
+            return i + 2;
         }
-        call.reply().error(Errors.SYNTAX);
-        return 0;
+        throw new CommandException(Errors.SYNTAX);
     }
 
     // ---- the result

@@ -10,19 +10,14 @@ final class Parts {
 
     static void count(Call call, By by) {
         Range range = Range.parse(call, by, 2, 3);
-        Collection set = range == null ? null : SortedSetCommands.read(call);
-        if (range != null && set != null) {
-            call.reply().integer(range.in(set).size());
-        }
+        call.reply().integer(range.in(SortedSetCommands.read(call)).size());
     }
 
     static void remove(Call call, By by) {
         Range range = Range.parse(call, by, 2, 3);
-        Collection set = range == null ? null : SortedSetCommands.write(call);
-        if (range != null && set != null) {
-            int size = range.in(set).size();
-            set.cut(range.first(), size);
-            call.reply().integer(size);
-        }
+        Collection set = SortedSetCommands.write(call);
+        int size = range.in(set).size();
+        set.cut(range.first(), size);
+        call.reply().integer(size);
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.sortedset;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.commands.data.collection.FirstFilled;
@@ -18,18 +19,11 @@ final class Pops {
 
     static void pop(Call call, boolean greatest) {
         if (call.count() > 3) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         boolean hasCount = call.count() == 3;
         long count = hasCount ? Options.positive(call, 2) : 1;
-        if (count == Options.INVALID) {
-            return;
-        }
         Collection set = SortedSetCommands.write(call);
-        if (set == null) {
-            return;
-        }
         int n = (int) Math.min(count, set.count());
         boolean nested = hasCount && call.reply().isResp3();
         call.reply().array(nested ? n : 2L * n);

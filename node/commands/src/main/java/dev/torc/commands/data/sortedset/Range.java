@@ -1,13 +1,12 @@
 package dev.torc.commands.data.sortedset;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.data.sortedset.RangeCommand.By;
 import dev.torc.memory.Memory;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A range of a sorted set, given by two arguments: ranks, scores or names. {@link #in} finds its positions in a set.
@@ -40,19 +39,18 @@ final class Range {
         this.max = max;
     }
 
-    /** Reads the two arguments. Returns null after an error reply. */
-    static @Nullable Range parse(Call call, By by, int min, int max) {
+    /** Reads the two arguments. */
+    static Range parse(Call call, By by, int min, int max) {
         Range range = new Range(call, by, min, max);
-        return range.read() ? range : null;
+        range.read();
+        return range;
     }
 
-    private boolean read() {
+    private void read() {
         switch (by) {
             case RANK -> {
-                if (!call.isInteger(Math.min(min, max)) || !call.isInteger(Math.max(min, max))) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
-                    return false;
-                }
+                call.requireInteger(min);
+                call.requireInteger(max);
             }
             case SCORE -> {
                 excludesLeast = startsWith(min, '(');
@@ -60,20 +58,17 @@ final class Range {
                 least = number(min, excludesLeast);
                 most = number(max, excludesMost);
                 if (Double.isNaN(least) || Double.isNaN(most)) {
-                    call.reply().error(SortedSetErrors.NOT_A_SCORE_RANGE);
-                    return false;
+                    throw new CommandException(SortedSetErrors.NOT_A_SCORE_RANGE);
                 }
             }
             case LEX -> {
                 excludesLeast = startsWith(min, '(');
                 excludesMost = startsWith(max, '(');
                 if (!isName(min) || !isName(max)) {
-                    call.reply().error(SortedSetErrors.NOT_A_LEX_RANGE);
-                    return false;
+                    throw new CommandException(SortedSetErrors.NOT_A_LEX_RANGE);
                 }
             }
         }
-        return true;
     }
 
     private boolean startsWith(int i, char c) {

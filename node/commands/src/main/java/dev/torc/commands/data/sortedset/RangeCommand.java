@@ -1,7 +1,7 @@
 package dev.torc.commands.data.sortedset;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.Options;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.protocol.reply.Errors;
@@ -47,17 +47,15 @@ final class RangeCommand {
         new RangeCommand(call, 2, null, false).run();
     }
 
-    private boolean readOptions() {
+    /** Reads the options. Returns what the ends of the range are. */
+    private By readOptions() {
         boolean isFree = by == null;
         for (int i = key + 3; i < call.count(); i++) {
             if (!stores && call.is(i, "withscores")) {
                 withScores = true;
             } else if (call.is(i, "limit") && i + 2 < call.count()) {
-                if (!Options.areIntegers(call, i + 1)) {
-                    return false;
-                }
-                skipped = call.integer(i + 1);
-                limit = call.integer(i + 2);
+                skipped = call.requireInteger(i + 1);
+                limit = call.requireInteger(i + 2);
                 i += 2;
             } else if (isFree && !reverse && call.is(i, "rev")) {
                 reverse = true;
@@ -66,43 +64,32 @@ final class RangeCommand {
             } else if (isFree && by == null && call.is(i, "byscore")) {
                 by = By.SCORE;
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return false;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         by = by == null ? By.RANK : by;
         if (limit != -1 && by == By.RANK) {
-            call.reply().error(SortedSetErrors.LIMIT_BY_RANK);
-            return false;
+            throw new CommandException(SortedSetErrors.LIMIT_BY_RANK);
         }
         if (by == By.RANK) {
             skipped = 0; // LIMIT with -1 has no limit
         }
         if (withScores && by == By.LEX) {
-            call.reply().error(SortedSetErrors.WITHSCORES_BY_LEX);
-            return false;
+            throw new CommandException(SortedSetErrors.WITHSCORES_BY_LEX);
         }
-        return true;
+        return by;
     }
 
     private void run() {
-        if (!readOptions() || by == null) {
-            return;
-        }
+        By ends = readOptions();
         // Backwards by score or name the greater end comes first.
-        boolean swapped = reverse && by != By.RANK;
-        Range range = Range.parse(call, by, key + (swapped ? 2 : 1), key + (swapped ? 1 : 2));
-        if (range == null) {
-            return;
-        }
+        boolean swapped = reverse && ends != By.RANK;
+        Range range = Range.parse(call, ends, key + (swapped ? 2 : 1), key + (swapped ? 1 : 2));
         Collection set = call.open(call.key(key), Record.SORTED_SET, Access.READ);
-        if (set == null) {
-            return;
-        }
         range.in(set, reverse);
         int from = range.first();
         int size = range.size();
-        if (by == By.RANK && reverse) {
+        if (ends == By.RANK && reverse) {
             from = set.count() - from - size;
         }
         int skip = skipped < 0 ? size : (int) Math.min(skipped, size);

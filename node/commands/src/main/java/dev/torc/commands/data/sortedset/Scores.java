@@ -1,6 +1,7 @@
 package dev.torc.commands.data.sortedset;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.values.Collection;
@@ -41,7 +42,8 @@ final class Scores {
             call.reply().error(SortedSetErrors.ZADD_GT_LT_NX);
         } else if (has(options, INCR) && pairs > 2) {
             call.reply().error(SortedSetErrors.ZADD_INCR_ONE_PAIR);
-        } else if (areScores(call, first)) {
+        } else {
+            requireScores(call, first);
             if (has(options, INCR)) {
                 increment(call, first, options);
             } else {
@@ -69,14 +71,12 @@ final class Scores {
     }
 
     /** Checks all scores before the first is set, so that either all are set or none. */
-    private static boolean areScores(Call call, int first) {
+    private static void requireScores(Call call, int first) {
         for (int i = first; i < call.count(); i += 2) {
             if (Double.isNaN(Numbers.parseDouble(call.address(i), call.length(i)))) {
-                call.reply().error(Errors.NOT_A_FLOAT);
-                return false;
+                throw new CommandException(Errors.NOT_A_FLOAT);
             }
         }
-        return true;
     }
 
     private static boolean allows(int options, double before, double after) {
@@ -85,9 +85,6 @@ final class Scores {
 
     private static void add(Call call, int first, int options) {
         Collection set = SortedSetCommands.write(call);
-        if (set == null) {
-            return;
-        }
         int added = 0;
         int changed = 0;
         for (int i = first; i < call.count(); i += 2) {
@@ -109,9 +106,6 @@ final class Scores {
     /** @param first the argument with the increment; the member follows */
     private static void increment(Call call, int first, int options) {
         Collection set = SortedSetCommands.write(call);
-        if (set == null) {
-            return;
-        }
         long entry = set.find(call.address(first + 1), call.length(first + 1));
         double by = Numbers.parseDouble(call.address(first), call.length(first));
         double before = entry == 0 ? 0 : set.score(entry);

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.sortedset;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.data.collection.ElementScan;
@@ -13,7 +14,6 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
-import org.jspecify.annotations.Nullable;
 
 /** Attaches the commands on sorted sets, and runs the short ones. */
 public final class SortedSetCommands {
@@ -57,11 +57,11 @@ public final class SortedSetCommands {
                 .onCollections("zintercard", Combination::count);
     }
 
-    static @Nullable Collection read(Call call) {
+    static Collection read(Call call) {
         return call.open(call.key(), Record.SORTED_SET, Access.READ);
     }
 
-    static @Nullable Collection write(Call call) {
+    static Collection write(Call call) {
         return call.open(call.key(), Record.SORTED_SET, Access.WRITE);
     }
 
@@ -75,16 +75,11 @@ public final class SortedSetCommands {
 
     private static void score(Call call) {
         Collection set = read(call);
-        if (set != null) {
-            replyScore(call, set, 2);
-        }
+        replyScore(call, set, 2);
     }
 
     private static void scores(Call call) {
         Collection set = read(call);
-        if (set == null) {
-            return;
-        }
         call.reply().array(call.count() - 2);
         for (int i = 2; i < call.count(); i++) {
             replyScore(call, set, i);
@@ -103,17 +98,13 @@ public final class SortedSetCommands {
     private static void rank(Call call, boolean fromEnd) {
         boolean withScore = call.count() == 4;
         if (call.count() > 4) {
-            call.reply().error(Rejection.wrongArity(call.spec()));
-            return;
+            throw new CommandException(Rejection.wrongArity(call.spec()));
         }
         if (withScore && !call.is(3, "withscore")) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         Collection set = read(call);
-        if (set != null) {
-            replyRank(call.reply(), set, set.find(call.address(2), call.length(2)), fromEnd, withScore);
-        }
+        replyRank(call.reply(), set, set.find(call.address(2), call.length(2)), fromEnd, withScore);
     }
 
     private static void replyRank(Reply reply, Collection set, long entry, boolean fromEnd, boolean withScore) {

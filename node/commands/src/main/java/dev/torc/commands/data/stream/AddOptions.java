@@ -1,7 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
-import dev.torc.protocol.reply.ErrorReply;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +25,8 @@ final class AddOptions {
      * Reads the options from argument 2 on.
      *
      * @param adds true for XADD, where an id follows the options
-     * @return false after an error reply
      */
-    boolean read(Call call, boolean adds) {
+    void read(Call call, boolean adds) {
         int i = 2;
         while (i < call.count() && !(adds && call.is(i, "*"))) {
             int next = trimming.option(call, i);
@@ -37,16 +36,11 @@ final class AddOptions {
                     break;
                 }
             } else if (next == i) {
-                call.reply().error(Errors.SYNTAX);
-                return false;
-            }
-            if (next == 0) {
-                return false;
+                throw new CommandException(Errors.SYNTAX);
             }
             i = next;
         }
         behind = i;
-        return true;
     }
 
     /** Reads an option that only XADD has, and returns what {@link Trimming#option} does. */
@@ -60,23 +54,18 @@ final class AddOptions {
             return i;
         }
         namesMessage = operands == 2;
-        ErrorReply error = problemOfProducer(call, i + 1);
-        if (error != null) {
-            call.reply().error(error);
-            return 0;
+        if (producer != 0) {
+            throw new CommandException(StreamErrors.IDMP_TWICE);
+        }
+        if (call.length(i + 1) == 0) {
+            throw new CommandException(
+                    namesMessage ? StreamErrors.IDMP_WITHOUT_PRODUCER : StreamErrors.IDMPAUTO_WITHOUT_PRODUCER);
+        }
+        if (namesMessage && call.length(i + 2) == 0) {
+            throw new CommandException(StreamErrors.IDMP_WITHOUT_MESSAGE);
         }
         producer = i + 1;
         return producer + operands;
-    }
-
-    private @Nullable ErrorReply problemOfProducer(Call call, int name) {
-        if (producer != 0) {
-            return StreamErrors.IDMP_TWICE;
-        }
-        if (call.length(name) == 0) {
-            return namesMessage ? StreamErrors.IDMP_WITHOUT_PRODUCER : StreamErrors.IDMPAUTO_WITHOUT_PRODUCER;
-        }
-        return namesMessage && call.length(name + 1) == 0 ? StreamErrors.IDMP_WITHOUT_MESSAGE : null;
     }
 
     /** Returns the message of IDMP or IDMPAUTO, or null. The command must have pairs of fields behind its id. */

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.memory.Memory;
 import dev.torc.values.stream.Stream;
@@ -13,38 +14,28 @@ final class Adding {
 
     static void add(Call call) {
         AddOptions options = new AddOptions();
-        if (!options.read(call, true)) {
-            return;
-        }
+        options.read(call, true);
         int id = options.behind;
         boolean choosesAll = id < call.count() && call.is(id, "*");
         boolean choosesSeq = id < call.count() && choosesSeq(call, id);
         StreamId given = null;
         if (!choosesAll) {
             given = choosesSeq ? milliseconds(call, id) : id < call.count() ? Ids.one(call, id) : StreamId.MIN;
-            if (given == null) {
-                return;
-            }
             if (options.producer != 0 && id < call.count()) {
-                call.reply().error(StreamErrors.IDMP_WITH_ID);
-                return;
+                throw new CommandException(StreamErrors.IDMP_WITH_ID);
             }
         }
-        if (!options.trimming.check(call, true)) {
-            return;
-        }
+        options.trimming.check(true);
         int fields = call.count() - id - 1;
         if (fields < 2 || fields % 2 == 1) {
-            call.reply().error(Rejection.wrongArity(call.spec()));
-            return;
+            throw new CommandException(Rejection.wrongArity(call.spec()));
         }
         if (StreamId.MIN.equals(given) && !choosesSeq) {
-            call.reply().error(StreamErrors.STREAM_ID_ZERO);
-            return;
+            throw new CommandException(StreamErrors.STREAM_ID_ZERO);
         }
         Stream stream = StreamCommands.write(call);
-        if (stream == null || options.producer != 0 && !StreamCommands.allowsExtras(call)) {
-            return;
+        if (options.producer != 0) {
+            StreamCommands.checkExtras(call);
         }
         if (!stream.exists() && options.onlyIfThere) {
             call.reply().nullValue();
@@ -59,13 +50,11 @@ final class Adding {
         }
         StreamId last = stream.lastId();
         if (last.equals(StreamId.MAX)) {
-            call.reply().error(StreamErrors.STREAM_EXHAUSTED);
-            return;
+            throw new CommandException(StreamErrors.STREAM_EXHAUSTED);
         }
         StreamId next = given == null ? next(last, call.nowMs()) : choosesSeq ? next(last, given) : given;
         if (next.compareTo(last) <= 0) {
-            call.reply().error(StreamErrors.STREAM_ID_TOO_SMALL);
-            return;
+            throw new CommandException(StreamErrors.STREAM_ID_TOO_SMALL);
         }
         append(call, stream, options, next, message);
     }
@@ -96,11 +85,10 @@ final class Adding {
                 && Memory.getByte(call.address(id) + length - 1) == '*';
     }
 
-    private static @Nullable StreamId milliseconds(Call call, int id) {
+    private static StreamId milliseconds(Call call, int id) {
         int length = call.length(id) - 2;
         if (!Ids.isNumber(call.address(id), length)) {
-            call.reply().error(StreamErrors.BAD_STREAM_ID);
-            return null;
+            throw new CommandException(StreamErrors.BAD_STREAM_ID);
         }
         return new StreamId(Ids.number(call.address(id), length), 0);
     }

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
@@ -11,7 +12,6 @@ import java.util.List;
 
 /** XAUTOCLAIM: works like XCLAIM, but the server searches for the entries from an id on. */
 final class AutomaticClaims {
-    private static final int GROUP = 2;
     private static final int CONSUMER = 3;
     private static final int MIN_IDLE = 4;
     private static final int START = 5;
@@ -27,13 +27,9 @@ final class AutomaticClaims {
 
     static void claim(Call call) {
         if (!call.isInteger(MIN_IDLE)) {
-            call.reply().error("ERR Invalid min-idle-time argument for XAUTOCLAIM");
-            return;
+            throw new CommandException("ERR Invalid min-idle-time argument for XAUTOCLAIM");
         }
         StreamId start = Ids.start(call, START);
-        if (start == null) {
-            return;
-        }
         long count = COUNT;
         boolean onlyIds = false;
         for (int i = START + 1; i < call.count(); i++) {
@@ -41,24 +37,16 @@ final class AutomaticClaims {
                 i++;
                 count = call.isInteger(i) ? call.integer(i) : 0;
                 if (count < 1 || count > COUNT_MAX) {
-                    call.reply().error(StreamErrors.XAUTOCLAIM_COUNT);
-                    return;
+                    throw new CommandException(StreamErrors.XAUTOCLAIM_COUNT);
                 }
             } else if (call.is(i, "justid")) {
                 onlyIds = true;
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         Stream stream = StreamCommands.write(call);
-        if (stream == null) {
-            return;
-        }
-        if (!stream.exists() || !stream.group().open(call.address(GROUP), call.length(GROUP))) {
-            PendingEntries.noKeyOrGroup(call);
-            return;
-        }
+        PendingEntries.openGroup(call, stream);
         run(call, stream, start, count, onlyIds);
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
@@ -29,23 +30,15 @@ final class Claims {
 
     static void claim(Call call) {
         Stream stream = StreamCommands.write(call);
-        if (stream == null) {
-            return;
-        }
-        if (!stream.exists() || !stream.group().open(call.address(GROUP), call.length(GROUP))) {
-            PendingEntries.noKeyOrGroup(call);
-            return;
-        }
+        PendingEntries.openGroup(call, stream);
         Claims claims = new Claims();
-        if (claims.read(call)) {
-            claims.run(call, stream);
-        }
+        claims.read(call);
+        claims.run(call, stream);
     }
 
-    private boolean read(Call call) {
+    private void read(Call call) {
         if (!call.isInteger(MIN_IDLE)) {
-            call.reply().error("ERR Invalid min-idle-time argument for XCLAIM");
-            return false;
+            throw new CommandException("ERR Invalid min-idle-time argument for XCLAIM");
         }
         minIdleMs = Math.max(0, call.integer(MIN_IDLE));
         int i = MIN_IDLE + 1;
@@ -56,19 +49,14 @@ final class Claims {
             id = i < call.count() ? Ids.find(call, i) : null;
         }
         while (i < call.count()) {
-            int next = option(call, i);
-            if (next == 0) {
-                return false;
-            }
-            i = next;
+            i = option(call, i);
         }
         if (deliveredMs < 0 || deliveredMs > call.nowMs()) {
             deliveredMs = call.nowMs();
         }
-        return true;
     }
 
-    /** Reads an option. Returns the argument after it, or 0 after an error reply. */
+    /** Reads an option. Returns the argument after it. */
     private int option(Call call, int i) {
         boolean hasOperand = i + 1 < call.count();
         if (call.is(i, "force")) {
@@ -80,20 +68,17 @@ final class Claims {
             return i + 1;
         }
         if (call.is(i, "lastid") && hasOperand) {
-            StreamId id = Ids.one(call, i + 1);
-            lastId = id == null ? lastId : id;
-            return id == null ? 0 : i + 2;
+            lastId = Ids.one(call, i + 1);
+            return i + 2;
         }
         boolean idle = call.is(i, "idle");
         boolean time = call.is(i, "time");
         if (!hasOperand || !idle && !time && !call.is(i, "retrycount")) {
-            call.reply().error("ERR Unrecognized XCLAIM option '" + call.textToZero(i) + "'");
-            return 0;
+            throw new CommandException("ERR Unrecognized XCLAIM option '" + call.textToZero(i) + "'");
         }
         if (!call.isInteger(i + 1)) {
             String name = idle ? "IDLE" : time ? "TIME" : "RETRYCOUNT";
-            call.reply().error("ERR Invalid " + name + " option argument for XCLAIM");
-            return 0;
+            throw new CommandException("ERR Invalid " + name + " option argument for XCLAIM");
         }
         long value = call.integer(i + 1);
         if (idle) {

@@ -1,13 +1,13 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** XDEL, XDELEX and XACKDEL. The last two reply with a number for each id. */
 final class Deletions {
@@ -19,8 +19,8 @@ final class Deletions {
 
     /** @param first the argument with the first id */
     private record Options(References references, int first, int count) {
-        /** Returns the options from an argument on, or null after an error reply. */
-        static @Nullable Options read(Call call, int from) {
+        /** Returns the options from an argument on. */
+        static Options read(Call call, int from) {
             References references = null;
             int first = 0;
             int count = 0;
@@ -28,14 +28,11 @@ final class Deletions {
                 if (references == null && References.of(call, i) != null) {
                     references = References.of(call, i++);
                 } else if (!call.is(i, "ids") || i + 1 == call.count()) {
-                    call.reply().error(Errors.SYNTAX);
-                    return null;
+                    throw new CommandException(Errors.SYNTAX);
                 } else if (!call.isInteger(i + 1) || call.integer(i + 1) < 1) {
-                    call.reply().error(StreamErrors.NUMBER_OF_IDS_NOT_POSITIVE);
-                    return null;
+                    throw new CommandException(StreamErrors.NUMBER_OF_IDS_NOT_POSITIVE);
                 } else if (call.integer(i + 1) > call.count() - i - 2) {
-                    call.reply().error(StreamErrors.NUMBER_OF_IDS_DIFFERS);
-                    return null;
+                    throw new CommandException(StreamErrors.NUMBER_OF_IDS_DIFFERS);
                 } else {
                     first = i + 2;
                     count = (int) call.integer(i + 1);
@@ -43,8 +40,7 @@ final class Deletions {
                 }
             }
             if (first == 0) {
-                call.reply().error(StreamErrors.IDS_MISSING);
-                return null;
+                throw new CommandException(StreamErrors.IDS_MISSING);
             }
             return new Options(references == null ? References.KEEP : references, first, count);
         }
@@ -55,17 +51,11 @@ final class Deletions {
     /** XDEL. */
     static void delete(Call call) {
         Stream stream = StreamCommands.write(call);
-        if (stream == null) {
-            return;
-        }
         if (!stream.exists()) {
             call.reply().integer(0);
             return;
         }
         List<StreamId> ids = Ids.all(call, 2, call.count());
-        if (ids == null) {
-            return;
-        }
         int deleted = stream.remove(ids);
         stream.rows().countAs(deleted);
         if (deleted > 0) {
@@ -77,10 +67,7 @@ final class Deletions {
     /** @param acknowledges true for XACKDEL, which deletes only entries that are pending in its group */
     static void deleteEach(Call call, boolean acknowledges) {
         Stream stream = StreamCommands.write(call);
-        Options options = stream == null ? null : Options.read(call, acknowledges ? GROUP + 1 : GROUP);
-        if (stream == null || options == null) {
-            return;
-        }
+        Options options = Options.read(call, acknowledges ? GROUP + 1 : GROUP);
         Group group = stream.group();
         if (!stream.exists() || acknowledges && !group.open(call.address(GROUP), call.length(GROUP))) {
             call.reply().array(options.count);
@@ -90,9 +77,6 @@ final class Deletions {
             return;
         }
         List<StreamId> ids = Ids.all(call, options.first, options.first + options.count);
-        if (ids == null) {
-            return;
-        }
         int length = stream.length();
         call.reply().array(ids.size());
         for (StreamId id : ids) {

@@ -1,27 +1,16 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /** XINFO GROUPS and XINFO CONSUMERS, and the groups in XINFO STREAM FULL. */
 final class GroupInfo {
     private GroupInfo() {}
-
-    private static @Nullable Stream open(Call call) {
-        Stream stream = StreamCommands.read(call);
-        if (stream != null && !stream.exists()) {
-            call.reply().error(Errors.NO_SUCH_KEY);
-            return null;
-        }
-        return stream;
-    }
 
     private static void name(Reply reply, Group group, int position) {
         reply.bulk("name");
@@ -53,10 +42,7 @@ final class GroupInfo {
     }
 
     static void groups(Call call) {
-        Stream stream = open(call);
-        if (stream == null) {
-            return;
-        }
+        Stream stream = StreamCommands.existing(StreamCommands.read(call));
         Reply reply = call.reply();
         int first = Group.first(stream);
         int end = Group.end(stream);
@@ -76,14 +62,10 @@ final class GroupInfo {
     }
 
     static void consumers(Call call) {
-        Stream stream = open(call);
-        if (stream == null) {
-            return;
-        }
+        Stream stream = StreamCommands.existing(StreamCommands.read(call));
         Group group = stream.group();
         if (!group.open(call.address(3), call.length(3))) {
-            Groups.noGroup(call, 2, 3);
-            return;
+            throw Groups.noGroup(call);
         }
         Reply reply = call.reply();
         int first = group.firstConsumer();

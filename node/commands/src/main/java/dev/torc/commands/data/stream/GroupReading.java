@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.KeyWaiter;
 import dev.torc.memory.Memory;
 import dev.torc.store.Partition.Access;
@@ -11,6 +12,7 @@ import dev.torc.values.stream.StreamId;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +44,6 @@ final class GroupReading implements KeyWaiter {
 
     static void read(Call call) {
         ReadOptions options = ReadOptions.read(call, true);
-        if (options == null) {
-            return;
-        }
         GroupReading reading = new GroupReading(options);
         if (reading.run(call)) {
             return;
@@ -58,12 +57,12 @@ final class GroupReading implements KeyWaiter {
         }
     }
 
-    /** Replies with an error, or with the entries of all streams that have any. Returns false if none has. */
+    /** Replies with the entries of all streams that have any. Returns false if none has. */
     private boolean run(Call call) {
         Collection[] rows = new Collection[options.keys];
         Stream stream = openAll(call, rows);
-        if (stream == null || options.claims() && !StreamCommands.allowsExtras(call)) {
-            return true;
+        if (options.claims()) {
+            StreamCommands.checkExtras(call);
         }
         int found = 0;
         long firstDueMs = Long.MAX_VALUE;
@@ -102,9 +101,9 @@ final class GroupReading implements KeyWaiter {
     /**
      * Opens all streams and reads their ids. A key that the command names twice is opened once, as both would write.
      *
-     * @return the last stream, with its group open; null after an error reply
+     * @return the last stream, with its group open
      */
-    private @Nullable Stream openAll(Call call, Collection[] rows) {
+    private Stream openAll(Call call, Collection[] rows) {
         Map<Long, Integer> byHash = options.keys == 1 ? null : new HashMap<>();
         Stream stream = null;
         for (int i = 0; i < options.keys; i++) {
@@ -113,21 +112,14 @@ final class GroupReading implements KeyWaiter {
             stream = stream != null && earlier != null && isSame(call, earlier, key)
                     ? stream.open(rows[earlier - options.firstKey])
                     : call.openStream(call.key(key), Access.READ);
-            if (stream == null) {
-                return null;
-            }
             if (!openGroup(call, stream)) {
-                call.reply()
-                        .error("NOGROUP No such key '" + call.textToZero(key) + "' or consumer group '"
-                                + call.textToZero(options.group) + "' in XREADGROUP with GROUP option");
-                return null;
+                throw new CommandException("NOGROUP No such key '" + call.textToZero(key) + "' or consumer group '"
+                        + call.textToZero(options.group) + "' in XREADGROUP with GROUP option");
             }
-            if (!readId(call, i)) {
-                return null;
-            }
+            readId(call, i);
             rows[i] = stream.rows();
         }
-        return stream;
+        return Objects.requireNonNull(stream);
     }
 
     private static boolean isSame(Call call, int one, int other) {
@@ -135,17 +127,14 @@ final class GroupReading implements KeyWaiter {
                 && Memory.equal(call.address(one), call.address(other), call.length(one));
     }
 
-    private boolean readId(Call call, int i) {
+    private void readId(Call call, int i) {
         int argument = options.firstId() + i;
         if (call.is(argument, "$") || call.is(argument, "+")) {
-            call.reply().error(StreamErrors.meaninglessForGroup(call.text(argument)));
-            return false;
+            throw new CommandException(StreamErrors.meaninglessForGroup(call.text(argument)));
         }
-        if (call.is(argument, ">")) {
-            return true;
+        if (!call.is(argument, ">")) {
+            after[i] = Ids.one(call, argument);
         }
-        after[i] = Ids.one(call, argument);
-        return after[i] != null;
     }
 
     private boolean openGroup(Call call, Stream stream) {
@@ -163,9 +152,6 @@ final class GroupReading implements KeyWaiter {
     @Override
     public boolean ready(Call call, int key) {
         Stream stream = call.openStream(call.key(key), Access.PEEK);
-        if (stream == null) {
-            return true;
-        }
         // A group without a queue has replaced the one that CLAIM waited for, so the command must look at it anew.
         if (openGroup(call, stream) && (!options.claims() || stream.group().hasQueue())) {
             long readyAtMs = readyAtMs(stream);

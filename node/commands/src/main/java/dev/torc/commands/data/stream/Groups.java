@@ -1,12 +1,12 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** The subcommands of XGROUP. Their arguments are the key, the group, and the consumer or an id. */
 final class Groups {
@@ -27,79 +27,58 @@ final class Groups {
             return Math.min(entriesRead, stream.entriesAdded());
         }
 
-        boolean read(Call call, boolean creates) {
+        Options(Call call, boolean creates) {
             for (int i = ID + 1; i < call.count(); i++) {
                 if (creates && call.is(i, "mkstream")) {
                     makesStream = true;
                 } else if (call.is(i, "entriesread") && i + 1 < call.count()) {
-                    i++;
-                    if (!call.requireInteger(i)) {
-                        return false;
-                    }
-                    entriesRead = call.integer(i);
+                    entriesRead = call.requireInteger(++i);
                     if (entriesRead < Group.UNKNOWN) {
-                        call.reply().error(StreamErrors.BAD_ENTRIES_READ);
-                        return false;
+                        throw new CommandException(StreamErrors.BAD_ENTRIES_READ);
                     }
                 } else {
-                    call.reply()
-                            .error(Errors.wrongSubcommandArity(
-                                    call.text(1), call.text(0).toUpperCase(Locale.ROOT)));
-                    return false;
+                    throw new CommandException(Errors.wrongSubcommandArity(
+                            call.text(1), call.text(0).toUpperCase(Locale.ROOT)));
                 }
             }
-            return true;
         }
     }
 
-    /** Opens the stream. Returns null after an error reply if there is none. */
-    private static @Nullable Stream open(Call call) {
+    /** Opens the stream. It must exist. */
+    private static Stream open(Call call) {
         Stream stream = StreamCommands.write(call);
-        if (stream != null && !stream.exists()) {
-            call.reply().error(StreamErrors.XGROUP_WITHOUT_KEY);
-            return null;
+        if (!stream.exists()) {
+            throw new CommandException(StreamErrors.XGROUP_WITHOUT_KEY);
         }
         return stream;
     }
 
-    /** Opens the stream and its group. Returns null after an error reply if there is none. */
-    private static @Nullable Stream openGroup(Call call) {
+    /** Opens the stream and its group. Both must exist. */
+    private static Stream openGroup(Call call) {
         Stream stream = open(call);
-        if (stream == null) {
-            return null;
-        }
         if (!stream.group().open(call.address(GROUP), call.length(GROUP))) {
-            noGroup(call, KEY, GROUP);
-            return null;
+            throw noGroup(call);
         }
         return stream;
     }
 
-    static void noGroup(Call call, int key, int group) {
-        call.reply()
-                .error("NOGROUP No such consumer group '" + call.textToZero(group) + "' for key name '"
-                        + call.textToZero(key) + "'");
+    static CommandException noGroup(Call call) {
+        return new CommandException("NOGROUP No such consumer group '" + call.textToZero(GROUP) + "' for key name '"
+                + call.textToZero(KEY) + "'");
     }
 
-    private static @Nullable StreamId lastDelivered(Call call, Stream stream) {
+    private static StreamId lastDelivered(Call call, Stream stream) {
         return call.is(ID, "$") ? stream.lastId() : Ids.one(call, ID);
     }
 
     static void create(Call call) {
-        Options options = new Options();
-        if (!options.read(call, true)) {
-            return;
-        }
+        Options options = new Options(call, true);
         Stream stream = options.makesStream ? StreamCommands.write(call) : open(call);
-        StreamId last = stream == null ? null : lastDelivered(call, stream);
-        if (stream == null || last == null) {
-            return;
-        }
+        StreamId last = lastDelivered(call, stream);
         StreamCommands.create(call, stream);
         Group group = stream.group();
         if (group.open(call.address(GROUP), call.length(GROUP))) {
-            call.reply().error(StreamErrors.GROUP_EXISTS);
-            return;
+            throw new CommandException(StreamErrors.GROUP_EXISTS);
         }
         group.create(call.address(GROUP), call.length(GROUP), last, options.entriesRead(stream));
         stream.rows().countAs(1);
@@ -108,22 +87,9 @@ final class Groups {
     }
 
     static void setId(Call call) {
-        Options options = new Options();
-        if (!options.read(call, false)) {
-            return;
-        }
-        Stream stream = open(call);
-        if (stream == null) {
-            return;
-        }
-        if (!stream.group().open(call.address(GROUP), call.length(GROUP))) {
-            noGroup(call, KEY, GROUP);
-            return;
-        }
+        Options options = new Options(call, false);
+        Stream stream = openGroup(call);
         StreamId last = call.is(ID, "-") ? StreamId.MIN : call.is(ID, "+") ? StreamId.MAX : lastDelivered(call, stream);
-        if (last == null) {
-            return;
-        }
         stream.group().set(call.address(GROUP), call.length(GROUP), last, options.entriesRead(stream));
         stream.rows().countAs(1);
         StreamEvents.tell(call, "xgroup-setid", call.key());
@@ -132,9 +98,6 @@ final class Groups {
 
     static void destroy(Call call) {
         Stream stream = open(call);
-        if (stream == null) {
-            return;
-        }
         boolean exists = stream.group().open(call.address(GROUP), call.length(GROUP));
         if (exists) {
             stream.group().destroy(call.address(GROUP), call.length(GROUP));
@@ -146,9 +109,6 @@ final class Groups {
 
     static void createConsumer(Call call) {
         Stream stream = openGroup(call);
-        if (stream == null) {
-            return;
-        }
         Group group = stream.group();
         boolean isNew = group.consumer(call.address(CONSUMER), call.length(CONSUMER)) == Group.NOBODY;
         if (isNew) {
@@ -159,9 +119,6 @@ final class Groups {
 
     static void removeConsumer(Call call) {
         Stream stream = openGroup(call);
-        if (stream == null) {
-            return;
-        }
         Group group = stream.group();
         long consumer = group.consumer(call.address(CONSUMER), call.length(CONSUMER));
         int pending = 0;

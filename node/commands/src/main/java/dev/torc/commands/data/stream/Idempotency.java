@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.ProducerSettings;
@@ -40,14 +41,7 @@ final class Idempotency {
 
     /** XCFGSET. */
     static void configure(Call call) {
-        Stream stream = StreamCommands.write(call);
-        if (stream == null) {
-            return;
-        }
-        if (!stream.exists()) {
-            call.reply().error(Errors.NO_SUCH_KEY);
-            return;
-        }
+        Stream stream = StreamCommands.existing(StreamCommands.write(call));
         int durationS = 0;
         int maxSize = 0;
         for (int i = 2; i < call.count(); i += 2) {
@@ -56,63 +50,52 @@ final class Idempotency {
             } else if (call.is(i, "idmp-maxsize") && i + 1 < call.count()) {
                 maxSize = operand(call, i + 1, maxSize, "IDMP-MAXSIZE", Window.SIZE_MAX, "entries");
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
-            }
-            if (durationS < 0 || maxSize < 0) {
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         if (durationS == 0 && maxSize == 0) {
-            call.reply().error(StreamErrors.XCFGSET_WITHOUT_OPTION);
-        } else if (StreamCommands.allowsExtras(call)) {
-            Window before = window(call, stream);
-            Window after = new Window(
-                    durationS == 0 ? before.durationS() : durationS, maxSize == 0 ? before.maxSize() : maxSize);
-            if (!after.equals(before) || !stream.producers().areUsed()) {
-                stream.producers().configure(after);
-            }
-            stream.rows().countAs(after.equals(before) ? 0 : 1);
-            call.reply().ok();
+            throw new CommandException(StreamErrors.XCFGSET_WITHOUT_OPTION);
         }
+        StreamCommands.checkExtras(call);
+        Window before = window(call, stream);
+        Window after =
+                new Window(durationS == 0 ? before.durationS() : durationS, maxSize == 0 ? before.maxSize() : maxSize);
+        if (!after.equals(before) || !stream.producers().areUsed()) {
+            stream.producers().configure(after);
+        }
+        stream.rows().countAs(after.equals(before) ? 0 : 1);
+        call.reply().ok();
     }
 
     /**
-     * Returns the number that follows an option of XCFGSET, or -1 after an error reply.
+     * Returns the number that follows an option of XCFGSET.
      *
      * @param before 0 if the command has not had this option yet
      */
     private static int operand(Call call, int i, int before, String option, int max, String unit) {
         if (before != 0) {
-            call.reply().error("ERR " + option + " specified multiple times");
-        } else if (call.requireInteger(i)) {
-            if (call.integer(i) >= 1 && call.integer(i) <= max) {
-                return (int) call.integer(i);
-            }
-            call.reply().error("ERR " + option + " must be between 1 and " + max + " " + unit);
+            throw new CommandException("ERR " + option + " specified multiple times");
         }
-        return -1;
+        long number = call.requireInteger(i);
+        if (number < 1 || number > max) {
+            throw new CommandException("ERR " + option + " must be between 1 and " + max + " " + unit);
+        }
+        return (int) number;
     }
 
     /** XIDMPRECORD: remembers that a producer's message became an entry that the stream has already. */
     static void record(Call call) {
         StreamId id = Ids.one(call, ENTRY);
-        if (id == null) {
-            return;
-        }
         if (call.length(PRODUCER) == 0 || call.length(MESSAGE) == 0) {
-            call.reply().error(call.length(PRODUCER) == 0 ? StreamErrors.EMPTY_PRODUCER : StreamErrors.EMPTY_MESSAGE);
-            return;
+            throw new CommandException(
+                    call.length(PRODUCER) == 0 ? StreamErrors.EMPTY_PRODUCER : StreamErrors.EMPTY_MESSAGE);
         }
-        Stream stream = StreamCommands.write(call);
-        if (stream == null) {
-            return;
+        Stream stream = StreamCommands.existing(StreamCommands.write(call));
+        if (!stream.contains(id)) {
+            throw new CommandException(StreamErrors.NO_SUCH_ENTRY);
         }
-        if (!stream.exists() || !stream.contains(id)) {
-            call.reply().error(stream.exists() ? StreamErrors.NO_SUCH_ENTRY : Errors.NO_SUCH_KEY);
-        } else if (StreamCommands.allowsExtras(call)) {
-            record(call, stream, id);
-        }
+        StreamCommands.checkExtras(call);
+        record(call, stream, id);
     }
 
     private static void record(Call call, Stream stream, StreamId id) {

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.memory.Memory;
 import dev.torc.values.stream.StreamId;
 import java.util.ArrayList;
@@ -13,59 +14,49 @@ final class Ids {
 
     private Ids() {}
 
-    /** Returns argument {@code i} as an id, or null after an error reply. */
-    static @Nullable StreamId one(Call call, int i) {
+    /** Returns argument {@code i} as an id. */
+    static StreamId one(Call call, int i) {
         StreamId id = find(call, i);
         if (id == null) {
-            call.reply().error(StreamErrors.BAD_STREAM_ID);
+            throw new CommandException(StreamErrors.BAD_STREAM_ID);
         }
         return id;
     }
 
-    /** Returns argument {@code i} as an id, or null if it is not one. Never replies. */
+    /** Returns argument {@code i} as an id, or null if it is not one. */
     static @Nullable StreamId find(Call call, int i) {
         return parse(call.address(i), call.length(i), 0);
     }
 
-    /** Returns some arguments as ids, or null after an error reply. */
-    static @Nullable List<StreamId> all(Call call, int from, int end) {
+    /** Returns some arguments as ids. */
+    static List<StreamId> all(Call call, int from, int end) {
         List<StreamId> ids = new ArrayList<>(end - from);
         for (int i = from; i < end; i++) {
-            StreamId id = one(call, i);
-            if (id == null) {
-                return null;
-            }
-            ids.add(id);
+            ids.add(one(call, i));
         }
         return ids;
     }
 
-    /**
-     * Returns the first id of a range: an id, "-", "+", or "(" and the id before it. Returns null after an error reply.
-     */
-    static @Nullable StreamId start(Call call, int i) {
+    /** Returns the first id of a range: an id, "-", "+", or "(" and the id before it. */
+    static StreamId start(Call call, int i) {
         StreamId id = border(call, i, 0);
-        if (id == null || !isOpen(call, i)) {
+        if (!isOpen(call, i)) {
             return id;
         }
         if (id.equals(StreamId.MAX)) {
-            call.reply().error(StreamErrors.BAD_STREAM_START);
-            return null;
+            throw new CommandException(StreamErrors.BAD_STREAM_START);
         }
         return id.next();
     }
 
-    /**
-     * Returns the last id of a range: an id, "-", "+", or "(" and the id after it. Returns null after an error reply.
-     */
-    static @Nullable StreamId end(Call call, int i) {
+    /** Returns the last id of a range: an id, "-", "+", or "(" and the id after it. */
+    static StreamId end(Call call, int i) {
         StreamId id = border(call, i, -1);
-        if (id == null || !isOpen(call, i)) {
+        if (!isOpen(call, i)) {
             return id;
         }
         if (id.equals(StreamId.MIN)) {
-            call.reply().error(StreamErrors.BAD_STREAM_END);
-            return null;
+            throw new CommandException(StreamErrors.BAD_STREAM_END);
         }
         return id.previous();
     }
@@ -74,7 +65,7 @@ final class Ids {
         return call.length(i) > 1 && Memory.getByte(call.address(i)) == '(';
     }
 
-    private static @Nullable StreamId border(Call call, int i, long missingSeq) {
+    private static StreamId border(Call call, int i, long missingSeq) {
         if (call.is(i, "-")) {
             return StreamId.MIN;
         }
@@ -84,7 +75,7 @@ final class Ids {
         int open = isOpen(call, i) ? 1 : 0;
         StreamId id = parse(call.address(i) + open, call.length(i) - open, missingSeq);
         if (id == null) {
-            call.reply().error(StreamErrors.BAD_STREAM_ID);
+            throw new CommandException(StreamErrors.BAD_STREAM_ID);
         }
         return id;
     }

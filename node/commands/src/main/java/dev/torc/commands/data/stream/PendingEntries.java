@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.values.stream.Group;
@@ -9,7 +10,6 @@ import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** XACK and XPENDING. */
 final class PendingEntries {
@@ -19,17 +19,11 @@ final class PendingEntries {
 
     static void acknowledge(Call call) {
         Stream stream = StreamCommands.write(call);
-        if (stream == null) {
-            return;
-        }
         if (!stream.exists() || !stream.group().open(call.address(GROUP), call.length(GROUP))) {
             call.reply().integer(0);
             return;
         }
         List<StreamId> ids = Ids.all(call, GROUP + 1, call.count());
-        if (ids == null) {
-            return;
-        }
         int acknowledged = 0;
         for (StreamId id : ids) {
             Pending pending = stream.group().pending(id);
@@ -43,30 +37,22 @@ final class PendingEntries {
     }
 
     static void show(Call call) {
-        Query query = null;
-        if (call.count() > GROUP + 1) {
-            query = Query.read(call);
-            if (query == null) {
-                return;
-            }
-        }
+        Query query = call.count() > GROUP + 1 ? Query.read(call) : null;
         Stream stream = StreamCommands.read(call);
-        if (stream == null) {
-            return;
-        }
-        if (!stream.exists() || !stream.group().open(call.address(GROUP), call.length(GROUP))) {
-            noKeyOrGroup(call);
-        } else if (query == null) {
+        openGroup(call, stream);
+        if (query == null) {
             summary(call.reply(), stream.group());
         } else {
             list(call, stream.group(), query);
         }
     }
 
-    static void noKeyOrGroup(Call call) {
-        call.reply()
-                .error("NOGROUP No such key '" + call.textToZero(1) + "' or consumer group '" + call.textToZero(GROUP)
-                        + "'");
+    /** Opens the group whose name follows the command's key. The stream and the group must exist. */
+    static void openGroup(Call call, Stream stream) {
+        if (!stream.exists() || !stream.group().open(call.address(GROUP), call.length(GROUP))) {
+            throw new CommandException("NOGROUP No such key '" + call.textToZero(1) + "' or consumer group '"
+                    + call.textToZero(GROUP) + "'");
+        }
     }
 
     private static void summary(Reply reply, Group group) {
@@ -156,35 +142,25 @@ final class PendingEntries {
      * @param consumer argument with the name of their consumer, or 0 for all consumers
      */
     private record Query(StreamId start, StreamId end, long count, long minIdleMs, int consumer) {
-        /** Returns the command's query, or null after an error reply. */
-        static @Nullable Query read(Call call) {
+        /** Returns the command's query. */
+        static Query read(Call call) {
             int first = GROUP + 1;
             if (call.count() < first + 3 || call.count() > first + 6) {
-                call.reply().error(Errors.SYNTAX);
-                return null;
+                throw new CommandException(Errors.SYNTAX);
             }
             long minIdleMs = 0;
             if (call.is(first, "idle")) {
-                if (!call.requireInteger(first + 1)) {
-                    return null;
-                }
-                minIdleMs = call.integer(first + 1);
+                minIdleMs = call.requireInteger(first + 1);
                 first += 2;
                 if (call.count() < first + 3) {
-                    call.reply().error(Errors.SYNTAX);
-                    return null;
+                    throw new CommandException(Errors.SYNTAX);
                 }
             }
-            if (!call.requireInteger(first + 2)) {
-                return null;
-            }
+            long count = call.requireInteger(first + 2);
             StreamId start = Ids.start(call, first);
-            StreamId end = start == null ? null : Ids.end(call, first + 1);
-            if (start == null || end == null) {
-                return null;
-            }
+            StreamId end = Ids.end(call, first + 1);
             int consumer = first + 3 < call.count() ? first + 3 : 0;
-            return new Query(start, end, call.integer(first + 2), minIdleMs, consumer);
+            return new Query(start, end, count, minIdleMs, consumer);
         }
     }
 }

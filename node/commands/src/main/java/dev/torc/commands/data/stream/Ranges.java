@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
@@ -12,25 +13,15 @@ final class Ranges {
     /** @param backwards for XREVRANGE: the range's end is the first argument, and the last entry comes first */
     static void range(Call call, boolean backwards) {
         StreamId start = Ids.start(call, backwards ? 3 : 2);
-        StreamId end = start == null ? null : Ids.end(call, backwards ? 2 : 3);
-        if (start == null || end == null) {
-            return;
-        }
+        StreamId end = Ids.end(call, backwards ? 2 : 3);
         long count = Long.MAX_VALUE;
         for (int i = 4; i < call.count(); i += 2) {
             if (!call.is(i, "count") || i + 1 == call.count()) {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
-            if (!call.requireInteger(i + 1)) {
-                return;
-            }
-            count = Math.max(0, call.integer(i + 1));
+            count = Math.max(0, call.requireInteger(i + 1));
         }
         Stream stream = StreamCommands.read(call);
-        if (stream == null) {
-            return;
-        }
         if (!stream.exists()) {
             call.reply().array(0);
         } else if (count == 0) {

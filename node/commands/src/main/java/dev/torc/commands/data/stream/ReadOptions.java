@@ -1,9 +1,9 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
-import dev.torc.protocol.reply.ErrorReply;
+import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.protocol.reply.Errors;
-import org.jspecify.annotations.Nullable;
 
 /** The options and keys of XREAD and XREADGROUP, and the outer form of their replies. */
 final class ReadOptions {
@@ -31,80 +31,59 @@ final class ReadOptions {
 
     private ReadOptions() {}
 
-    /** Returns the command's options, or null after an error reply. */
-    static @Nullable ReadOptions read(Call call, boolean forGroup) {
+    /** Returns the command's options. */
+    static ReadOptions read(Call call, boolean forGroup) {
         ReadOptions options = new ReadOptions();
-        ErrorReply error = options.parse(call, forGroup);
-        if (error != null) {
-            call.reply().error(error);
-            return null;
-        }
+        options.parse(call, forGroup);
         if ((call.count() - options.firstKey) % 2 != 0) {
-            call.reply().error(forGroup ? StreamErrors.UNBALANCED_XREADGROUP : StreamErrors.UNBALANCED_XREAD);
-            return null;
+            throw new CommandException(forGroup ? StreamErrors.UNBALANCED_XREADGROUP : StreamErrors.UNBALANCED_XREAD);
         }
         options.keys = (call.count() - options.firstKey) / 2;
         if (forGroup && options.group == 0) {
-            call.reply().error(StreamErrors.GROUP_MISSING);
-            return null;
+            throw new CommandException(StreamErrors.GROUP_MISSING);
         }
         return options;
     }
 
-    private @Nullable ErrorReply parse(Call call, boolean forGroup) {
+    private void parse(Call call, boolean forGroup) {
         int i = 1;
         while (i < call.count()) {
             int operands = call.count() - i - 1;
             if (call.is(i, "block") && operands > 0) {
-                if (!call.isInteger(i + 1)) {
-                    return Errors.TIMEOUT_NOT_AN_INTEGER;
-                }
-                timeoutMs = call.integer(i + 1);
-                if (timeoutMs < 0) {
-                    return Errors.TIMEOUT_NEGATIVE;
-                }
-                if (timeoutMs > Long.MAX_VALUE - call.nowMs()) {
-                    return Errors.TIMEOUT_OUT_OF_RANGE;
-                }
+                timeoutMs = Options.integerTimeoutMs(call, i + 1);
                 i += 2;
             } else if (call.is(i, "claim") && operands > 0) {
                 if (!forGroup) {
-                    return StreamErrors.CLAIM_OF_XREAD;
+                    throw new CommandException(StreamErrors.CLAIM_OF_XREAD);
                 }
                 if (!call.isInteger(i + 1)) {
-                    return StreamErrors.MIN_IDLE_NOT_AN_INTEGER;
+                    throw new CommandException(StreamErrors.MIN_IDLE_NOT_AN_INTEGER);
                 }
-                minIdleMs = call.integer(i + 1);
-                if (minIdleMs < 0) {
-                    return StreamErrors.MIN_IDLE_NEGATIVE;
-                }
+                minIdleMs = Options.atLeast(call, i + 1, 0, StreamErrors.MIN_IDLE_NEGATIVE);
                 i += 2;
             } else if (call.is(i, "count") && operands > 0) {
-                if (!call.isInteger(i + 1)) {
-                    return Errors.NOT_AN_INTEGER;
-                }
-                count = call.integer(i + 1) <= 0 ? Long.MAX_VALUE : call.integer(i + 1);
+                count = call.requireInteger(i + 1) <= 0 ? Long.MAX_VALUE : call.integer(i + 1);
                 i += 2;
             } else if (call.is(i, "streams") && operands > 0) {
                 firstKey = i + 1;
-                return null;
+                return;
             } else if (call.is(i, "group") && operands > 1) {
                 if (!forGroup) {
-                    return StreamErrors.GROUP_OF_XREAD;
+                    throw new CommandException(StreamErrors.GROUP_OF_XREAD);
                 }
                 group = i + 1;
                 i += 3;
             } else if (call.is(i, "noack")) {
                 if (!forGroup) {
-                    return StreamErrors.NOACK_OF_XREAD;
+                    throw new CommandException(StreamErrors.NOACK_OF_XREAD);
                 }
                 noAck = true;
                 i++;
             } else {
-                return Errors.SYNTAX;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
-        return Errors.SYNTAX;
+        throw new CommandException(Errors.SYNTAX);
     }
 
     /** Returns the argument with the id for the first key. */

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.KeyWaiter;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -21,11 +22,9 @@ final class Reading implements KeyWaiter {
 
     static void read(Call call) {
         ReadOptions options = ReadOptions.read(call, false);
-        if (options == null) {
-            return;
-        }
         Reading reading = new Reading(options);
-        if (reading.readIds(call) && !reading.reply(call)) {
+        reading.readIds(call);
+        if (!reading.reply(call)) {
             if (options.timeoutMs == ReadOptions.NO_WAIT) {
                 call.reply().nullArray();
             } else {
@@ -34,28 +33,19 @@ final class Reading implements KeyWaiter {
         }
     }
 
-    private boolean readIds(Call call) {
+    private void readIds(Call call) {
         for (int i = 0; i < options.keys; i++) {
             Stream stream = call.openStream(call.key(options.firstKey + i), Access.READ);
-            if (stream == null) {
-                return false;
-            }
             int argument = options.firstId() + i;
             if (call.is(argument, "$") || call.is(argument, "+")) {
                 after[i] = call.is(argument, "$") ? stream.lastId() : StreamId.MIN;
                 continue;
             }
             if (call.is(argument, ">")) {
-                call.reply().error(StreamErrors.NEW_OF_XREAD);
-                return false;
+                throw new CommandException(StreamErrors.NEW_OF_XREAD);
             }
-            StreamId id = Ids.one(call, argument);
-            if (id == null) {
-                return false;
-            }
-            after[i] = id;
+            after[i] = Ids.one(call, argument);
         }
-        return true;
     }
 
     /** Replies with the entries of all streams that have any. Returns false if none has. */
@@ -65,7 +55,7 @@ final class Reading implements KeyWaiter {
         for (int i = 0; i < options.keys; i++) {
             int key = options.firstKey + i;
             Stream stream = call.openStream(call.key(key), Access.READ);
-            if (stream != null && stream.topId().compareTo(after[i]) > 0) {
+            if (stream.topId().compareTo(after[i]) > 0) {
                 ReadOptions.header(call, key);
                 int from = call.is(options.firstId() + i, "+") ? stream.end() - 1 : stream.from(after[i].next());
                 int n = (int) Math.min(stream.end() - from, options.count);
@@ -83,13 +73,13 @@ final class Reading implements KeyWaiter {
     @Override
     public boolean ready(Call call, int key) {
         Stream changed = call.openStream(call.key(key), Access.PEEK);
-        if (changed != null && changed.topId().compareTo(awaited(key)) <= 0) {
+        if (changed.topId().compareTo(awaited(key)) <= 0) {
             return false;
         }
-        for (int i = 0; changed != null && i < options.keys; i++) {
-            changed = call.openStream(call.key(options.firstKey + i), Access.READ);
+        for (int i = 0; i < options.keys; i++) {
+            call.openStream(call.key(options.firstKey + i), Access.READ); // fails before the reply begins
         }
-        return changed == null || reply(call);
+        return reply(call);
     }
 
     @Override

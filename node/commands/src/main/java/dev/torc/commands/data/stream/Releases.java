@@ -1,6 +1,8 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
@@ -37,42 +39,24 @@ final class Releases {
 
     static void release(Call call) {
         Stream stream = StreamCommands.write(call);
-        if (stream == null) {
-            return;
-        }
-        if (!stream.exists() || !stream.group().open(call.address(GROUP), call.length(GROUP))) {
-            PendingEntries.noKeyOrGroup(call);
-            return;
-        }
-        Mode mode = call.is(MODE, "silent")
-                ? Mode.SILENT
-                : call.is(MODE, "fail") ? Mode.FAIL : call.is(MODE, "fatal") ? Mode.FATAL : null;
-        if (mode == null) {
-            call.reply().error(StreamErrors.BAD_XNACK_MODE);
-            return;
-        }
-        Releases releases = new Releases(mode);
-        List<StreamId> ids = releases.read(call) ? Ids.all(call, releases.firstId, releases.endOfIds) : null;
-        if (ids != null && StreamCommands.allowsExtras(call)) {
-            call.reply().integer(releases.run(call, stream, ids));
-        }
+        PendingEntries.openGroup(call, stream);
+        Releases releases = new Releases(Options.oneOf(call, MODE, Mode.values(), StreamErrors.BAD_XNACK_MODE));
+        releases.read(call);
+        List<StreamId> ids = Ids.all(call, releases.firstId, releases.endOfIds);
+        StreamCommands.checkExtras(call);
+        call.reply().integer(releases.run(call, stream, ids));
     }
 
-    /** Reads the options. Returns false after an error reply. */
-    private boolean read(Call call) {
+    private void read(Call call) {
         for (int i = MODE + 1; i < call.count(); ) {
             i = option(call, i);
-            if (i == 0) {
-                return false;
-            }
         }
         if (firstId == 0) {
-            call.reply().error(StreamErrors.XNACK_WITHOUT_IDS);
+            throw new CommandException(StreamErrors.XNACK_WITHOUT_IDS);
         }
-        return firstId != 0;
     }
 
-    /** Reads an option. Returns the argument after it, or 0 after an error reply. */
+    /** Reads an option. Returns the argument after it. */
     private int option(Call call, int i) {
         boolean hasOperand = i + 1 < call.count();
         if (call.is(i, "force")) {
@@ -80,25 +64,22 @@ final class Releases {
             return i + 1;
         }
         if (call.is(i, "ids") && hasOperand) {
-            if (!call.isInteger(i + 1) || call.integer(i + 1) < 1) {
-                call.reply().error(StreamErrors.XNACK_NUMBER_NOT_POSITIVE);
-            } else if (call.integer(i + 1) > call.count() - i - 2) {
-                call.reply().error(StreamErrors.XNACK_NUMBER_DIFFERS);
-            } else {
-                firstId = i + 2;
-                endOfIds = firstId + (int) call.integer(i + 1);
-                return endOfIds;
+            long count = Options.atLeast(call, i + 1, 1, StreamErrors.XNACK_NUMBER_NOT_POSITIVE);
+            if (count > call.count() - i - 2) {
+                throw new CommandException(StreamErrors.XNACK_NUMBER_DIFFERS);
             }
-        } else if (!call.is(i, "retrycount") || !hasOperand) {
-            call.reply().error("ERR Unrecognized XNACK option '" + call.textToZero(i) + "'");
-        } else if (call.requireInteger(i + 1)) {
-            deliveries = call.integer(i + 1);
-            if (deliveries >= 0) {
-                return i + 2;
-            }
-            call.reply().error(StreamErrors.XNACK_RETRY_COUNT);
+            firstId = i + 2;
+            endOfIds = firstId + (int) count;
+            return endOfIds;
         }
-        return 0;
+        if (!call.is(i, "retrycount") || !hasOperand) {
+            throw new CommandException("ERR Unrecognized XNACK option '" + call.textToZero(i) + "'");
+        }
+        deliveries = call.requireInteger(i + 1);
+        if (deliveries < 0) {
+            throw new CommandException(StreamErrors.XNACK_RETRY_COUNT);
+        }
+        return i + 2;
     }
 
     private int run(Call call, Stream stream, List<StreamId> ids) {

@@ -1,15 +1,14 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.feature.formats.OlderServers;
-import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.DataTypeSettings;
 import dev.torc.store.Partition.Access;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
-import org.jspecify.annotations.Nullable;
 
 /** Attaches the handlers of the stream family, and contains the short ones. */
 public final class StreamCommands {
@@ -44,15 +43,13 @@ public final class StreamCommands {
                 .onCollections("xinfo|consumers", GroupInfo::consumers);
     }
 
-    static @Nullable Stream read(Call call) {
+    static Stream read(Call call) {
         return call.openStream(call.key(), Access.READ);
     }
 
-    static @Nullable Stream write(Call call) {
+    static Stream write(Call call) {
         Stream stream = call.openStream(call.key(), Access.WRITE);
-        if (stream != null) {
-            stream.rows().countAs(0); // handlers count as Redis does, whatever rows they change
-        }
+        stream.rows().countAs(0); // handlers count as Redis does, whatever rows they change
         return stream;
     }
 
@@ -63,16 +60,20 @@ public final class StreamCommands {
         }
     }
 
-    /**
-     * Returns whether a stream may get producers or a claim queue. Otherwise replies that an older server is in the
-     * way.
-     */
-    static boolean allowsExtras(Call call) {
+    /** Checks that no older server is in the way of a stream's producers or claim queue. */
+    static void checkExtras(Call call) {
         String refusal = OlderServers.of(call.server()).limit().refusalOfStreamExtras();
         if (refusal != null) {
-            call.reply().error(refusal);
+            throw new CommandException(refusal);
         }
-        return refusal == null;
+    }
+
+    /** Returns a stream that has to exist. */
+    static Stream existing(Stream stream) {
+        if (!stream.exists()) {
+            throw new CommandException(Errors.NO_SUCH_KEY);
+        }
+        return stream;
     }
 
     /**
@@ -94,20 +95,14 @@ public final class StreamCommands {
 
     private static void length(Call call) {
         Stream stream = read(call);
-        if (stream != null) {
-            call.reply().integer(stream.length());
-        }
+        call.reply().integer(stream.length());
     }
 
     private static void trim(Call call) {
         AddOptions options = new AddOptions();
-        if (!options.read(call, false) || !options.trimming.check(call, false)) {
-            return;
-        }
+        options.read(call, false);
+        options.trimming.check(false);
         Stream stream = write(call);
-        if (stream == null) {
-            return;
-        }
         int trimmed = options.trimming.apply(call, stream);
         stream.rows().countAs(trimmed);
         if (trimmed > 0) {
@@ -118,45 +113,26 @@ public final class StreamCommands {
 
     private static void setId(Call call) {
         StreamId last = Ids.one(call, 2);
-        if (last == null) {
-            return;
-        }
         long added = -1;
         StreamId deleted = null;
         for (int i = 3; i < call.count(); i += 2) {
             boolean hasOperand = i + 1 < call.count();
             if (call.is(i, "entriesadded") && hasOperand) {
-                if (!call.requireInteger(i + 1)) {
-                    return;
-                }
-                added = call.integer(i + 1);
+                added = call.requireInteger(i + 1);
                 if (added < 0) {
-                    call.reply().error(StreamErrors.BAD_ENTRIES_ADDED);
-                    return;
+                    throw new CommandException(StreamErrors.BAD_ENTRIES_ADDED);
                 }
             } else if (call.is(i, "maxdeletedid") && hasOperand) {
                 deleted = Ids.one(call, i + 1);
-                if (deleted == null) {
-                    return;
-                }
                 if (last.compareTo(deleted) < 0) {
-                    call.reply().error(StreamErrors.LAST_ID_BELOW_GIVEN);
-                    return;
+                    throw new CommandException(StreamErrors.LAST_ID_BELOW_GIVEN);
                 }
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
-        Stream stream = write(call);
-        if (stream == null) {
-            return;
-        }
-        ErrorReply refusal = refusal(stream, last, added);
-        if (refusal != null) {
-            call.reply().error(refusal);
-            return;
-        }
+        Stream stream = existing(write(call));
+        checkLastId(stream, last, added);
         stream.lastId(last);
         if (added >= 0) {
             stream.entriesAdded(added);
@@ -169,17 +145,16 @@ public final class StreamCommands {
         call.reply().ok();
     }
 
-    private static @Nullable ErrorReply refusal(Stream stream, StreamId last, long added) {
-        if (!stream.exists()) {
-            return Errors.NO_SUCH_KEY;
-        }
+    private static void checkLastId(Stream stream, StreamId last, long added) {
         if (last.compareTo(stream.maxDeletedId()) < 0) {
-            return StreamErrors.LAST_ID_BELOW_DELETED;
+            throw new CommandException(StreamErrors.LAST_ID_BELOW_DELETED);
         }
         int length = stream.length();
         if (length > 0 && last.compareTo(stream.topId()) < 0) {
-            return StreamErrors.LAST_ID_BELOW_TOP;
+            throw new CommandException(StreamErrors.LAST_ID_BELOW_TOP);
         }
-        return length > 0 && added >= 0 && added < length ? StreamErrors.ENTRIES_ADDED_BELOW_LENGTH : null;
+        if (length > 0 && added >= 0 && added < length) {
+            throw new CommandException(StreamErrors.ENTRIES_ADDED_BELOW_LENGTH);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.values.stream.Group;
@@ -14,29 +15,16 @@ final class StreamInfo {
     private StreamInfo() {}
 
     static void show(Call call) {
-        Stream stream = StreamCommands.read(call);
-        if (stream == null) {
-            return;
-        }
-        if (!stream.exists()) {
-            call.reply().error(Errors.NO_SUCH_KEY);
-            return;
-        }
+        Stream stream = StreamCommands.existing(StreamCommands.read(call));
         boolean full = call.count() > 3;
         long count = COUNT;
         if (full) {
             boolean hasCount = call.count() == 6 && call.is(4, "count");
             if (!call.is(3, "full") || call.count() != 4 && !hasCount) {
-                call.reply()
-                        .error(Errors.wrongSubcommandArity(
-                                call.text(1), call.text(0).toUpperCase(Locale.ROOT)));
-                return;
+                throw new CommandException(
+                        Errors.wrongSubcommandArity(call.text(1), call.text(0).toUpperCase(Locale.ROOT)));
             }
-            if (hasCount && !call.isInteger(5)) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
-                return;
-            }
-            count = hasCount && call.integer(5) >= 0 ? call.integer(5) : COUNT;
+            count = hasCount && call.requireInteger(5) >= 0 ? call.integer(5) : COUNT;
         }
         Reply reply = call.reply();
         reply.map(full ? 15 : 16);

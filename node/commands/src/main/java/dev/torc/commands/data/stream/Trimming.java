@@ -1,8 +1,7 @@
 package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
-import dev.torc.protocol.reply.ErrorReply;
-import dev.torc.protocol.reply.Errors;
+import dev.torc.commands.call.CommandException;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.ArrayList;
@@ -31,14 +30,19 @@ final class Trimming {
     private boolean hasLimit;
     private @Nullable References references;
 
-    /** Reads an option. Returns the argument after it, {@code i} if it is none of these, or 0 after an error reply. */
+    /** Reads an option. Returns the argument after it, or {@code i} if it is none of these. */
     int option(Call call, int i) {
         boolean hasOperand = i + 1 < call.count();
         if (hasOperand && (call.is(i, "maxlen") || call.is(i, "minid"))) {
             return rule(call, i);
         }
         if (hasOperand && call.is(i, "limit")) {
-            return limit(call, i + 1) ? i + 2 : 0;
+            limit = call.requireInteger(i + 1);
+            hasLimit = true;
+            if (limit < 0) {
+                throw new CommandException(StreamErrors.STREAM_LIMIT_NEGATIVE);
+            }
+            return i + 2;
         }
         if (references == null) {
             references = References.of(call, i);
@@ -47,27 +51,23 @@ final class Trimming {
         return i;
     }
 
-    /** Checks the combination of options. Returns false after an error reply. */
-    boolean check(Call call, boolean adds) {
+    /** Checks the combination of options. */
+    void check(boolean adds) {
         if (limit != 0 && rule == Rule.NONE) {
-            return refuse(call, StreamErrors.LIMIT_WITHOUT_TRIMMING);
+            throw new CommandException(StreamErrors.LIMIT_WITHOUT_TRIMMING);
         }
         if (!adds && rule == Rule.NONE) {
-            return refuse(call, StreamErrors.XTRIM_WITHOUT_RULE);
+            throw new CommandException(StreamErrors.XTRIM_WITHOUT_RULE);
         }
-        return !hasLimit || roughly || refuse(call, StreamErrors.LIMIT_WITHOUT_TILDE);
+        if (hasLimit && !roughly) {
+            throw new CommandException(StreamErrors.LIMIT_WITHOUT_TILDE);
+        }
     }
 
-    private static boolean refuse(Call call, ErrorReply error) {
-        call.reply().error(error);
-        return false;
-    }
-
-    /** Reads MAXLEN or MINID. Returns the argument after it, or 0 after an error reply. */
+    /** Reads MAXLEN or MINID. Returns the argument after it. */
     private int rule(Call call, int option) {
         if (rule != Rule.NONE) {
-            call.reply().error(StreamErrors.MAXLEN_AND_MINID);
-            return 0;
+            throw new CommandException(StreamErrors.MAXLEN_AND_MINID);
         }
         int value = option + 1;
         roughly = call.is(value, "~");
@@ -79,27 +79,14 @@ final class Trimming {
         if (call.is(option, "minid")) {
             rule = Rule.ID;
             minId = Ids.one(call, value);
-            return minId == null ? 0 : value + 1;
+            return value + 1;
         }
         rule = Rule.LENGTH;
-        if (!call.requireInteger(value)) {
-            return 0;
-        }
-        maxLength = call.integer(value);
+        maxLength = call.requireInteger(value);
         if (maxLength < 0) {
-            call.reply().error(StreamErrors.STREAM_MAXLEN_NEGATIVE);
-            return 0;
+            throw new CommandException(StreamErrors.STREAM_MAXLEN_NEGATIVE);
         }
         return value + 1;
-    }
-
-    private boolean limit(Call call, int value) {
-        if (!call.isInteger(value)) {
-            return refuse(call, Errors.NOT_AN_INTEGER);
-        }
-        limit = call.integer(value);
-        hasLimit = true;
-        return limit >= 0 || refuse(call, StreamErrors.STREAM_LIMIT_NEGATIVE);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.ErrorReply;
@@ -25,13 +26,8 @@ final class BoundedCounter {
 
     static void increment(Call call) {
         CounterOptions options = new CounterOptions();
-        if (!options.parse(call)) {
-            return;
-        }
-        long record = call.find(call.key(), Access.WRITE);
-        if (record != 0 && !StringCommands.isString(call, record)) {
-            return;
-        }
+        options.parse(call);
+        long record = call.findString(call.key(), Access.WRITE);
         if (options.isFloat) {
             addFloat(call, options, record);
         } else {
@@ -40,16 +36,7 @@ final class BoundedCounter {
     }
 
     private static void addInteger(Call call, CounterOptions options, long record) {
-        long before = 0;
-        if (record != 0) {
-            long layout = Record.layout(record);
-            long digits = Record.valueAddress(record, layout);
-            if (!Numbers.isLong(digits, Record.valueLength(layout))) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
-                return;
-            }
-            before = Numbers.parseLong(digits, Record.valueLength(layout));
-        }
+        long before = Counters.integer(record);
         if (!options.allows(record != 0)) {
             replyIntegers(call, before, 0);
             return;
@@ -66,8 +53,7 @@ final class BoundedCounter {
         }
         long added = after - before;
         if (((after ^ before) & (after ^ added)) < 0) {
-            call.reply().error(OVERFLOW);
-            return;
+            throw new CommandException(OVERFLOW);
         }
         store(call, options, record, 0, Numbers.putLong(call.scratch(), after));
         replyIntegers(call, after, added);
@@ -86,8 +72,7 @@ final class BoundedCounter {
             before = LongDouble.parse(Record.valueAddress(record, layout), Record.valueLength(layout));
         }
         if (before == null || !before.isFinite()) {
-            call.reply().error(before == null ? Errors.NOT_A_FLOAT : INFINITE_VALUE);
-            return;
+            throw new CommandException(before == null ? Errors.NOT_A_FLOAT : INFINITE_VALUE);
         }
         if (!options.allows(record != 0)) {
             replyFloats(call, before, LongDouble.of(0));
@@ -104,8 +89,7 @@ final class BoundedCounter {
         }
         LongDouble added = after.plus(before.times(-1));
         if (!added.isFinite()) {
-            call.reply().error(OVERFLOW);
-            return;
+            throw new CommandException(OVERFLOW);
         }
         byte[] text = after.toBytes();
         Memory.copy(text, 0, call.scratch(), text.length);

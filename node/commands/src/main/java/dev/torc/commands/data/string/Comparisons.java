@@ -1,6 +1,7 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.memory.Memory;
 import dev.torc.store.Key;
@@ -16,23 +17,15 @@ final class Comparisons {
     /** Hexadecimal digits of a digest. */
     private static final int DIGITS = 16;
 
-    /** The result of {@link #check}. */
-    enum Outcome {
-        HOLDS,
-        FAILS,
-        /** The comparison failed with an error reply. */
-        ERROR
-    }
-
     private Comparisons() {}
 
     /**
-     * Checks whether a string meets a condition.
+     * Returns whether a string meets a condition.
      *
      * @param condition one of {@link Options#COMPARISONS}
      * @param at the argument to compare it with
      */
-    static Outcome check(Call call, long record, int condition, int at) {
+    static boolean holds(Call call, long record, int condition, int at) {
         long layout = Record.layout(record);
         long value = Record.valueAddress(record, layout);
         int length = Record.valueLength(layout);
@@ -42,11 +35,10 @@ final class Comparisons {
         } else if (call.length(at) == DIGITS) {
             same = isDigest(call.address(at), Xxh3.hash(value, length));
         } else {
-            call.reply().error(StringErrors.BAD_DIGEST);
-            return Outcome.ERROR;
+            throw new CommandException(StringErrors.BAD_DIGEST);
         }
         boolean wantsSame = (condition & (Options.IFEQ | Options.IFDEQ)) != 0;
-        return same == wantsSame ? Outcome.HOLDS : Outcome.FAILS;
+        return same == wantsSame;
     }
 
     private static boolean isDigest(long digits, long hash) {
@@ -59,10 +51,10 @@ final class Comparisons {
     }
 
     static void digest(Call call) {
-        long record = call.find(call.key());
+        long record = call.findString(call.key(), Access.READ);
         if (record == 0) {
             call.reply().nullValue();
-        } else if (StringCommands.isString(call, record)) {
+        } else {
             long layout = Record.layout(record);
             long hash = Xxh3.hash(Record.valueAddress(record, layout), Record.valueLength(layout));
             long text = call.scratch();
@@ -76,8 +68,7 @@ final class Comparisons {
     /** DELEX. Without a condition it deletes a value of any type. */
     static void delEx(Call call) {
         if (call.count() != 2 && call.count() != 4) {
-            call.reply().error(Rejection.wrongArity(call.spec()));
-            return;
+            throw new CommandException(Rejection.wrongArity(call.spec()));
         }
         delete(call);
     }
@@ -91,28 +82,25 @@ final class Comparisons {
             call.reply().integer(0);
             return;
         }
-        Outcome outcome = call.count() == 2 ? Outcome.HOLDS : checkToDelete(call, record);
-        if (outcome == Outcome.HOLDS) {
+        boolean deletes = call.count() == 2 || allowsDeletion(call, record);
+        if (deletes) {
             call.partition(key).delete(call.db(), key);
         }
-        if (outcome != Outcome.ERROR) {
-            call.reply().integer(outcome == Outcome.HOLDS ? 1 : 0);
-        }
+        call.reply().integer(deletes ? 1 : 0);
     }
 
-    private static Outcome checkToDelete(Call call, long record) {
+    private static boolean allowsDeletion(Call call, long record) {
         if (call.count() == 3) {
-            return StringCommands.isString(call, record) ? check(call, record, Options.IFEQ, 2) : Outcome.ERROR;
+            StringCommands.requireString(record);
+            return holds(call, record, Options.IFEQ, 2);
         }
         int condition = Options.comparison(call, 2);
         if (Record.type(record) != Record.STRING) {
-            call.reply().error(StringErrors.COMPARES_STRINGS);
-            return Outcome.ERROR;
+            throw new CommandException(StringErrors.COMPARES_STRINGS);
         }
         if (condition == 0) {
-            call.reply().error(StringErrors.BAD_COMPARISON);
-            return Outcome.ERROR;
+            throw new CommandException(StringErrors.BAD_COMPARISON);
         }
-        return check(call, record, condition, 3);
+        return holds(call, record, condition, 3);
     }
 }

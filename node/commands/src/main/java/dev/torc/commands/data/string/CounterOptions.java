@@ -1,6 +1,7 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
@@ -45,21 +46,23 @@ final class CounterOptions {
     private int timeAt;
     private @Nullable ExpiryOption time;
 
-    /** Returns false after an error reply. */
-    boolean parse(Call call) {
+    void parse(Call call) {
         for (int i = 2; i < call.count(); i++) {
             int width = parse(call, i);
             if (width == 0 || i + width > call.count()) {
-                call.reply().error(Errors.SYNTAX);
-                return false;
+                throw new CommandException(Errors.SYNTAX);
             }
             i += width - 1;
         }
         if (persists && onlyFirstExpiry) {
-            call.reply().error(Errors.SYNTAX);
-            return false;
+            throw new CommandException(Errors.SYNTAX);
         }
-        return (isFloat ? readFloats(call) : readIntegers(call)) && readTime(call);
+        if (isFloat) {
+            readFloats(call);
+        } else {
+            readIntegers(call);
+        }
+        readTime(call);
     }
 
     /** Whether NX or XX allows a change. */
@@ -115,65 +118,48 @@ final class CounterOptions {
         return 0;
     }
 
-    private boolean readIntegers(Call call) {
-        String wrong = !isGood(call, byAt)
-                ? "Increment"
-                : !isGood(call, leastAt) ? "LBOUND" : isGood(call, mostAt) ? "" : "UBOUND";
-        if (!wrong.isEmpty()) {
-            call.reply().error("ERR " + wrong + " is not an integer or out of range");
-            return false;
+    private void readIntegers(Call call) {
+        by = integer(call, byAt, by, "Increment");
+        least = integer(call, leastAt, least, "LBOUND");
+        most = integer(call, mostAt, most, "UBOUND");
+        if (least > most) {
+            throw new CommandException(BOUNDS);
         }
-        by = byAt == 0 ? by : call.integer(byAt);
-        least = leastAt == 0 ? least : call.integer(leastAt);
-        most = mostAt == 0 ? most : call.integer(mostAt);
-        return areBounds(call, least <= most);
     }
 
-    private static boolean isGood(Call call, int at) {
-        return at == 0 || call.isInteger(at);
+    private static long integer(Call call, int at, long without, String name) {
+        if (at != 0 && !call.isInteger(at)) {
+            throw new CommandException("ERR " + name + " is not an integer or out of range");
+        }
+        return at == 0 ? without : call.integer(at);
     }
 
-    private boolean readFloats(Call call) {
-        LongDouble given = number(call, byAt, byFloat, "Increment");
-        if (given != null && !given.isFinite()) {
-            call.reply().error(INFINITE_INCREMENT);
-            return false;
+    private void readFloats(Call call) {
+        byFloat = number(call, byAt, byFloat, "Increment");
+        if (!byFloat.isFinite()) {
+            throw new CommandException(INFINITE_INCREMENT);
         }
-        LongDouble low = given == null ? null : number(call, leastAt, leastFloat, "LBOUND");
-        LongDouble high = low == null ? null : number(call, mostAt, mostFloat, "UBOUND");
-        if (given == null || low == null || high == null) {
-            return false;
-        }
-        byFloat = given;
-        leastFloat = low;
+        leastFloat = number(call, leastAt, leastFloat, "LBOUND");
+        LongDouble high = number(call, mostAt, mostFloat, "UBOUND");
         mostFloat = high.isFinite() ? high : LongDouble.MAX;
-        return areBounds(call, low.compareTo(high) <= 0);
+        if (leastFloat.compareTo(high) > 0) {
+            throw new CommandException(BOUNDS);
+        }
     }
 
-    private static @Nullable LongDouble number(Call call, int at, LongDouble without, String name) {
+    private static LongDouble number(Call call, int at, LongDouble without, String name) {
         LongDouble number = at == 0 ? without : LongDouble.parse(call.address(at), call.length(at));
         if (number == null) {
-            call.reply().error("ERR " + name + " is not a valid float");
+            throw new CommandException("ERR " + name + " is not a valid float");
         }
         return number;
     }
 
-    private static boolean areBounds(Call call, boolean inOrder) {
-        if (!inOrder) {
-            call.reply().error(BOUNDS);
+    private void readTime(Call call) {
+        if (time != null) {
+            expireAtMs = time.expireAtMs(call, timeAt);
+        } else if (onlyFirstExpiry) {
+            throw new CommandException(ENX_ALONE);
         }
-        return inOrder;
-    }
-
-    private boolean readTime(Call call) {
-        ExpiryOption given = time;
-        if (given == null) {
-            if (onlyFirstExpiry) {
-                call.reply().error(ENX_ALONE);
-            }
-            return !onlyFirstExpiry;
-        }
-        expireAtMs = given.expireAtMs(call, timeAt);
-        return expireAtMs != ExpiryOption.INVALID;
     }
 }

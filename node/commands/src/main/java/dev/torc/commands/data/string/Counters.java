@@ -1,6 +1,7 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
@@ -8,7 +9,6 @@ import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
-import org.jspecify.annotations.Nullable;
 
 /**
  * INCR, DECR, INCRBY, DECRBY and INCRBYFLOAT. A missing key counts as 0; the key's expiry stays.
@@ -28,69 +28,49 @@ final class Counters {
     }
 
     static void incrBy(Call call) {
-        long by = Numbers.parseLong(call.address(2), call.length(2));
-        if (by == Numbers.INVALID && !Numbers.isLong(call.address(2), call.length(2))) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
-            return;
-        }
-        add(call, by);
+        add(call, StringCommands.integer(call, 2));
     }
 
     static void decrBy(Call call) {
-        long by = Numbers.parseLong(call.address(2), call.length(2));
+        long by = StringCommands.integer(call, 2);
         if (by == Long.MIN_VALUE) {
-            boolean integer = Numbers.isLong(call.address(2), call.length(2));
-            call.reply().error(integer ? StringErrors.DECREMENT_OVERFLOW : Errors.NOT_AN_INTEGER);
-            return;
+            throw new CommandException(StringErrors.DECREMENT_OVERFLOW);
         }
         add(call, -by);
     }
 
     private static void add(Call call, long by) {
         Key key = call.key();
-        long record = call.find(key, Access.WRITE);
-        long before = 0;
-        if (record != 0) {
-            if (!StringCommands.isString(call, record)) {
-                return;
-            }
-            long layout = Record.layout(record);
-            long digits = Record.valueAddress(record, layout);
-            int length = Record.valueLength(layout);
-            before = Numbers.parseLong(digits, length);
-            if (before == Numbers.INVALID && !Numbers.isLong(digits, length)) {
-                call.reply().error(Errors.NOT_AN_INTEGER);
-                return;
-            }
-        }
+        long record = call.findString(key, Access.WRITE);
+        long before = integer(record);
         long after = before + by;
         if (((before ^ after) & (by ^ after)) < 0) {
-            call.reply().error(Errors.OVERFLOW);
-            return;
+            throw new CommandException(Errors.OVERFLOW);
         }
         store(call, key, record, 0, Numbers.putLong(call.scratch(), after));
         call.reply().integer(after);
     }
 
+    /** Returns a string's value as an integer, or 0 for a missing key. */
+    static long integer(long record) {
+        if (record == 0) {
+            return 0;
+        }
+        long layout = Record.layout(record);
+        return StringCommands.integer(Record.valueAddress(record, layout), Record.valueLength(layout));
+    }
+
     static void incrByFloat(Call call) {
         Key key = call.key();
-        long record = call.find(key, Access.WRITE);
+        long record = call.findString(key, Access.WRITE);
         LongDouble before = LongDouble.of(0);
         if (record != 0) {
-            if (!StringCommands.isString(call, record)) {
-                return;
-            }
             long layout = Record.layout(record);
-            before = number(call, Record.valueAddress(record, layout), Record.valueLength(layout));
+            before = number(Record.valueAddress(record, layout), Record.valueLength(layout));
         }
-        LongDouble by = before == null ? null : number(call, call.address(2), call.length(2));
-        if (before == null || by == null) {
-            return;
-        }
-        LongDouble after = before.plus(by);
+        LongDouble after = before.plus(number(call.address(2), call.length(2)));
         if (!after.isFinite()) {
-            call.reply().error(Errors.NAN_OR_INFINITY);
-            return;
+            throw new CommandException(Errors.NAN_OR_INFINITY);
         }
         byte[] text = after.toBytes();
         Memory.copy(text, 0, call.scratch(), text.length);
@@ -98,11 +78,11 @@ final class Counters {
         call.reply().bulk(text);
     }
 
-    /** Reads the value as a floating-point number. Returns null after an error reply. */
-    private static @Nullable LongDouble number(Call call, long address, int length) {
+    /** Reads the value as a floating-point number. */
+    private static LongDouble number(long address, int length) {
         LongDouble number = LongDouble.parse(address, length);
         if (number == null) {
-            call.reply().error(Errors.NOT_A_FLOAT);
+            throw new CommandException(Errors.NOT_A_FLOAT);
         }
         return number;
     }

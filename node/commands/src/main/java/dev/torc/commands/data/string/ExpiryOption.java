@@ -1,8 +1,8 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.protocol.text.Numbers;
 import java.util.Locale;
 
 /**
@@ -14,9 +14,6 @@ public enum ExpiryOption {
     PX(false, true),
     EXAT(true, false),
     PXAT(false, false);
-
-    /** Returned by {@link #expireAtMs} after an error reply. */
-    public static final long INVALID = Long.MIN_VALUE;
 
     private final String word = name().toLowerCase(Locale.ROOT);
     private final boolean seconds;
@@ -36,26 +33,21 @@ public enum ExpiryOption {
      * Returns the option's value as a point in time, Unix milliseconds.
      *
      * @param at the argument with the value
-     * @return {@link #INVALID} after an error reply: not an integer, not positive, or out of range
+     * @throws CommandException if it is not an integer, not positive, or out of range
      */
     public long expireAtMs(Call call, int at) {
-        long value = Numbers.parseLong(call.address(at), call.length(at));
-        if (value == Numbers.INVALID && !Numbers.isLong(call.address(at), call.length(at))) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
-            return INVALID;
-        }
+        long value = StringCommands.integer(call, at);
         if (value <= 0 || seconds && value > Long.MAX_VALUE / 1000) {
-            return invalid(call);
+            throw invalid(call);
         }
         long ms = seconds ? value * 1000 : value;
         if (relative && ms > Long.MAX_VALUE - call.nowMs()) {
-            return invalid(call);
+            throw invalid(call);
         }
         return relative ? ms + call.nowMs() : ms;
     }
 
-    private static long invalid(Call call) {
-        call.reply().error(Errors.badExpireTime(call.spec().fullName()));
-        return INVALID;
+    private static CommandException invalid(Call call) {
+        return new CommandException(Errors.badExpireTime(call.spec().fullName()));
     }
 }

@@ -1,9 +1,9 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Key;
 import dev.torc.store.Record;
 
@@ -19,8 +19,7 @@ final class Lcs {
         long a = call.find(call.key(1));
         long b = call.find(call.key(2, second));
         if (a != 0 && Record.type(a) != Record.STRING || b != 0 && Record.type(b) != Record.STRING) {
-            call.reply().error(StringErrors.LCS_NOT_STRINGS);
-            return;
+            throw new CommandException(StringErrors.LCS_NOT_STRINGS);
         }
         boolean onlyLength = false;
         boolean ranges = false;
@@ -34,20 +33,13 @@ final class Lcs {
             } else if (call.is(i, "withmatchlen")) {
                 withLengths = true;
             } else if (call.is(i, "minmatchlen") && i + 1 < call.count()) {
-                i++;
-                minLength = Numbers.parseLong(call.address(i), call.length(i));
-                if (minLength == Numbers.INVALID && !Numbers.isLong(call.address(i), call.length(i))) {
-                    call.reply().error(Errors.NOT_AN_INTEGER);
-                    return;
-                }
+                minLength = call.requireInteger(++i);
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         if (ranges && onlyLength) {
-            call.reply().error(StringErrors.LCS_LEN_AND_IDX);
-            return;
+            throw new CommandException(StringErrors.LCS_LEN_AND_IDX);
         }
         long layoutA = a == 0 ? 0 : Record.layout(a);
         long layoutB = b == 0 ? 0 : Record.layout(b);
@@ -55,8 +47,7 @@ final class Lcs {
         int lengthB = Record.valueLength(layoutB);
         long limit = call.server().settings().network.maxBulkLength.longValue();
         if ((lengthA + 1L) * (lengthB + 1L) > limit / REDIS_CELL_BYTES) {
-            call.reply().error(StringErrors.LCS_MEMORY);
-            return;
+            throw new CommandException(StringErrors.LCS_MEMORY);
         }
         long addressA = a == 0 ? 0 : Record.valueAddress(a, layoutA);
         long addressB = b == 0 ? 0 : Record.valueAddress(b, layoutB);

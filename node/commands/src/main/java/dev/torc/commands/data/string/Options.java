@@ -1,6 +1,7 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.caching.Tags;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Extension;
@@ -48,8 +49,8 @@ final class Options {
     static final int OF_MSETEX = NX | XX | KEEP_TTL | TIMES;
     static final int OF_GETEX = PERSIST | TIMES;
 
-    /** Returned by {@link #parse} and {@link #expireAtMs} after an error reply. */
-    static final long INVALID = ExpiryOption.INVALID;
+    /** Returned by {@link #parse} after an error reply about tags. */
+    static final long INVALID = Long.MIN_VALUE;
 
     private Options() {}
 
@@ -57,7 +58,7 @@ final class Options {
      * Reads the arguments from {@code from} on.
      *
      * @param allowed the options that the command has
-     * @return {@link #INVALID} after a syntax error
+     * @return {@link #INVALID} if {@link Tags} has replied with an error
      */
     static long parse(Call call, int from, int allowed) {
         int given = 0;
@@ -69,8 +70,7 @@ final class Options {
             }
             int width = width(call, i, option);
             if (option == 0 || (given & excludedBy(option)) != 0 || i + width > call.count()) {
-                call.reply().error(Errors.SYNTAX);
-                return INVALID;
+                throw new CommandException(Errors.SYNTAX);
             }
             given |= option;
             if ((option & TIMES) != 0) {
@@ -168,15 +168,12 @@ final class Options {
         return ((int) options & any) != 0;
     }
 
-    /** Returns until when the value is fresh, Unix milliseconds; {@link #INVALID} after an error reply. */
+    /** Returns until when the value is fresh, Unix milliseconds. */
     static long freshUntilMs(Call call, long options) {
         return has(options, FRESH) ? ExpiryOption.PX.expireAtMs(call, argumentOf(call, 3, FRESH)) : Extension.ALWAYS;
     }
 
-    /**
-     * Returns the given expiry, Unix milliseconds; {@link Record#NEVER} without one, {@link #INVALID} after an error
-     * reply.
-     */
+    /** Returns the given expiry, Unix milliseconds; {@link Record#NEVER} without one. */
     static long expireAtMs(Call call, long options) {
         if (!has(options, TIMES)) {
             return Record.NEVER;
@@ -187,7 +184,7 @@ final class Options {
         return kind.expireAtMs(call, (int) (options >>> 32));
     }
 
-    /** Returns whether the options have a valid time that is over. Never replies. */
+    /** Returns whether the options have a valid time that is over. A wrong time is no error here. */
     static boolean isPast(Call call, long options) {
         int at = (int) (options >>> 32);
         if (!has(options, EXAT | PXAT) || !call.isInteger(at)) {

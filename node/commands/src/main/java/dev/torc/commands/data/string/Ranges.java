@@ -1,7 +1,7 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
-import dev.torc.protocol.reply.Errors;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
@@ -14,42 +14,31 @@ final class Ranges {
 
     static void append(Call call) {
         Key key = call.key();
-        long record = call.find(key, Access.WRITE);
+        long record = call.findString(key, Access.WRITE);
         if (record == 0) {
             StringCommands.store(call, key, 2, Record.NEVER);
             call.reply().integer(call.length(2));
             return;
         }
-        if (!StringCommands.isString(call, record)) {
-            return;
-        }
         int before = Record.valueLength(Record.layout(record));
-        if (StringCommands.isAllowedLength(call, before, call.length(2))) {
-            write(call, key, record, before, 2);
-            call.reply().integer(before + call.length(2));
-        }
+        StringCommands.checkLength(call, before, call.length(2));
+        write(call, key, record, before, 2);
+        call.reply().integer(before + call.length(2));
     }
 
     static void setRange(Call call) {
-        long offset = Numbers.parseLong(call.address(2), call.length(2));
-        if (offset == Numbers.INVALID && !Numbers.isLong(call.address(2), call.length(2))) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
-            return;
-        }
+        long offset = StringCommands.integer(call, 2);
         if (offset < 0) {
-            call.reply().error(StringErrors.OFFSET_OUT_OF_RANGE);
-            return;
+            throw new CommandException(StringErrors.OFFSET_OUT_OF_RANGE);
         }
         Key key = call.key();
-        long record = call.find(key, Access.WRITE);
-        if (record != 0 && !StringCommands.isString(call, record)) {
-            return;
-        }
+        long record = call.findString(key, Access.WRITE);
         int before = record == 0 ? 0 : Record.valueLength(Record.layout(record));
         int length = call.length(3);
         if (length == 0) {
             call.reply().integer(before); // an empty value changes nothing
-        } else if (StringCommands.isAllowedLength(call, offset, length)) {
+        } else {
+            StringCommands.checkLength(call, offset, length);
             write(call, key, record, (int) offset, 3);
             call.reply().integer(Math.max(before, offset + length));
         }
@@ -90,17 +79,9 @@ final class Ranges {
     }
 
     static void getRange(Call call) {
-        long start = Numbers.parseLong(call.address(2), call.length(2));
-        long end = Numbers.parseLong(call.address(3), call.length(3));
-        if (start == Numbers.INVALID && !Numbers.isLong(call.address(2), call.length(2))
-                || end == Numbers.INVALID && !Numbers.isLong(call.address(3), call.length(3))) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
-            return;
-        }
-        long record = call.find(call.key());
-        if (record != 0 && !StringCommands.isString(call, record)) {
-            return;
-        }
+        long start = StringCommands.integer(call, 2);
+        long end = StringCommands.integer(call, 3);
+        long record = call.findString(call.key(), Access.READ);
         long layout = record == 0 ? 0 : Record.layout(record);
         int length = record == 0 ? 0 : Record.valueLength(layout);
         // Both before the first byte: Redis answers with the first byte unless they are the wrong way round.

@@ -17,7 +17,8 @@ final class Reading {
     static void getDel(Call call) {
         Key key = call.key();
         long record = call.find(key);
-        if (StringCommands.replyValue(call, record) && record != 0) {
+        StringCommands.replyValue(call, record);
+        if (record != 0) {
             call.partition(key).delete(call.db(), key);
         }
     }
@@ -25,9 +26,6 @@ final class Reading {
     /** Runs GETEX. A wrong option is always an error, a wrong time only if the key exists. */
     static void getEx(Call call) {
         long options = Options.parse(call, 2, Options.OF_GETEX);
-        if (options == Options.INVALID) {
-            return;
-        }
         Key key = call.key();
         long record = call.find(key);
         if (record == 0) {
@@ -37,13 +35,8 @@ final class Reading {
             call.reply().nullValue();
             return;
         }
-        if (!StringCommands.isString(call, record)) {
-            return;
-        }
+        StringCommands.requireString(record);
         long expireAtMs = Options.expireAtMs(call, options);
-        if (expireAtMs == Options.INVALID) {
-            return;
-        }
         StringCommands.replyValue(call, record);
         if (Options.has(options, Options.EXAT | Options.PXAT) && expireAtMs <= call.nowMs()) {
             call.partition(key).delete(call.db(), key);
@@ -56,7 +49,8 @@ final class Reading {
         long record = call.findKey(call.key(), Partition.Access.READ);
         if (record == 0) {
             call.reply().integer(0);
-        } else if (StringCommands.isString(call, record)) {
+        } else {
+            StringCommands.requireString(record);
             call.reply().integer(Record.stringLength(record));
         }
     }

@@ -2,7 +2,6 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
-import dev.torc.commands.data.string.Comparisons.Outcome;
 import dev.torc.commands.feature.caching.Tags;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.store.Extension;
@@ -21,13 +20,8 @@ final class SetCommand {
             return;
         }
         long options = Options.parse(call, 3, Options.OF_SET);
-        if (options == Options.INVALID) {
-            return;
-        }
-        long expireAtMs = Options.expireAtMs(call, options);
-        long freshUntilMs = expireAtMs == Options.INVALID ? Options.INVALID : Options.freshUntilMs(call, options);
-        if (freshUntilMs != Options.INVALID) {
-            set(call, options, expireAtMs, freshUntilMs);
+        if (options != Options.INVALID) {
+            set(call, options, Options.expireAtMs(call, options), Options.freshUntilMs(call, options));
         }
     }
 
@@ -48,15 +42,15 @@ final class SetCommand {
         long lastInvalidation = Options.has(options, Options.LEASE)
                 ? Leases.of(call.server()).lastInvalidation(call, key)
                 : call.keyspace().invalidations().last();
-        Outcome outcome = check(call, options, record);
-        if (outcome == Outcome.ERROR || get && !StringCommands.replyValue(call, record)) {
-            return;
+        boolean stores = mayStore(call, options, record);
+        if (get) {
+            StringCommands.replyValue(call, record);
         }
         boolean onlyFills = Options.has(options, Options.NX | Options.LEASE);
-        if (!onlyFills && (outcome == Outcome.FAILS || expireAtMs != Record.NEVER && expireAtMs <= call.nowMs())) {
+        if (!onlyFills && (!stores || expireAtMs != Record.NEVER && expireAtMs <= call.nowMs())) {
             Declaration.of(call).keyChanged();
         }
-        if (outcome == Outcome.FAILS) {
+        if (!stores) {
             if (!get) {
                 call.reply().nullValue();
             }
@@ -117,11 +111,11 @@ final class SetCommand {
                         call.nowMs());
     }
 
-    /** Checks whether the options allow to replace the key's value. */
-    private static Outcome check(Call call, long options, long record) {
+    /** Returns whether the options allow to replace the key's value. */
+    private static boolean mayStore(Call call, long options, long record) {
         int condition = (int) options & Options.CONDITIONS;
         if (condition == 0) {
-            return Outcome.HOLDS;
+            return true;
         }
         if (condition == Options.LEASE) {
             Extension tags = new Extension();
@@ -129,15 +123,14 @@ final class SetCommand {
                 Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), tags);
             }
             int token = Options.argumentOf(call, 3, Options.LEASE);
-            return Leases.of(call.server()).redeem(call, call.key(), token, tags) ? Outcome.HOLDS : Outcome.FAILS;
+            return Leases.of(call.server()).redeem(call, call.key(), token, tags);
         }
         if (record == 0 || (condition & Options.COMPARISONS) == 0) {
             int missing = Options.NX | Options.IFNE | Options.IFDNE;
-            return (record == 0) == ((condition & missing) != 0) ? Outcome.HOLDS : Outcome.FAILS;
+            return (record == 0) == ((condition & missing) != 0);
         }
-        return StringCommands.isString(call, record)
-                ? Comparisons.check(call, record, condition, Options.argumentOf(call, 3, condition))
-                : Outcome.ERROR;
+        StringCommands.requireString(record);
+        return Comparisons.holds(call, record, condition, Options.argumentOf(call, 3, condition));
     }
 
     static void setNx(Call call) {
@@ -159,17 +152,13 @@ final class SetCommand {
     }
 
     private static void setFor(Call call, ExpiryOption unit) {
-        long expireAtMs = unit.expireAtMs(call, 2);
-        if (expireAtMs != ExpiryOption.INVALID) {
-            StringCommands.store(call, call.key(), 3, expireAtMs);
-            call.reply().ok();
-        }
+        StringCommands.store(call, call.key(), 3, unit.expireAtMs(call, 2));
+        call.reply().ok();
     }
 
     static void getSet(Call call) {
         Key key = call.key();
-        if (StringCommands.replyValue(call, call.find(key))) {
-            StringCommands.store(call, key, 2, Record.NEVER);
-        }
+        StringCommands.replyValue(call, call.find(key));
+        StringCommands.store(call, key, 2, Record.NEVER);
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
@@ -24,17 +25,14 @@ final class SeveralKeys {
     }
 
     static void mSet(Call call) {
-        if (hasPairs(call)) {
-            storePairs(call);
-            call.reply().ok();
-        }
+        requirePairs(call);
+        storePairs(call);
+        call.reply().ok();
     }
 
     /** Runs MSETNX, which sets all keys or none. */
     static void mSetNx(Call call) {
-        if (!hasPairs(call)) {
-            return;
-        }
+        requirePairs(call);
         for (int i = 1; i < call.count(); i += 2) {
             if (call.findKey(call.key(i), Access.WRITE) != 0) {
                 call.reply().integer(0);
@@ -48,19 +46,14 @@ final class SeveralKeys {
     /** Runs MSETEX, which sets all keys or none, and gives them one expiry. */
     static void mSetEx(Call call) {
         if (!call.isInt(1) || call.integer(1) < 1) {
-            call.reply().error("ERR invalid numkeys value");
-            return;
+            throw new CommandException("ERR invalid numkeys value");
         }
         long end = 2 + 2 * call.integer(1);
         if (end > call.count()) {
-            call.reply().error("ERR wrong number of key-value pairs");
-            return;
+            throw new CommandException("ERR wrong number of key-value pairs");
         }
         long options = Options.parse(call, (int) end, Options.OF_MSETEX);
-        long expireAtMs = options == Options.INVALID ? Options.INVALID : Options.expireAtMs(call, options);
-        if (expireAtMs == Options.INVALID) {
-            return;
-        }
+        long expireAtMs = Options.expireAtMs(call, options);
         boolean mayStore = true;
         for (int i = 2; i < end && mayStore && Options.has(options, Options.CONDITIONS); i += 2) {
             mayStore = call.findKey(call.key(i), Access.WRITE) == 0 == Options.has(options, Options.NX);
@@ -73,12 +66,10 @@ final class SeveralKeys {
         call.reply().integer(mayStore ? 1 : 0);
     }
 
-    private static boolean hasPairs(Call call) {
+    private static void requirePairs(Call call) {
         if (call.count() % 2 == 0) {
-            call.reply().error(Rejection.wrongArity(call.spec()));
-            return false;
+            throw new CommandException(Rejection.wrongArity(call.spec()));
         }
-        return true;
     }
 
     private static void storePairs(Call call) {

@@ -1,8 +1,10 @@
 package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Key;
 import dev.torc.store.Record;
 
@@ -40,27 +42,35 @@ public final class StringCommands {
                 .on("lcs", Lcs::lcs);
     }
 
-    /** Replies with a string, or null for a missing key. Returns false after a WRONGTYPE error. */
-    static boolean replyValue(Call call, long record) {
+    /** Replies with a string, or null for a missing key. */
+    static void replyValue(Call call, long record) {
         if (record == 0) {
             call.reply().nullValue();
-            return true;
+            return;
         }
-        if (!isString(call, record)) {
-            return false;
-        }
+        requireString(record);
         long layout = Record.layout(record);
         call.reply().storedBulk(record, Record.valueAddress(record, layout), Record.valueLength(layout));
-        return true;
     }
 
-    /** Whether an existing record is a string; otherwise replies with an error. */
-    static boolean isString(Call call, long record) {
+    /** Checks that an existing record is a string. */
+    static void requireString(long record) {
         if (Record.type(record) != Record.STRING) {
-            call.reply().error(Errors.WRONG_TYPE);
-            return false;
+            throw new CommandException(Errors.WRONG_TYPE);
         }
-        return true;
+    }
+
+    /** Returns argument {@code i} like {@link Call#requireInteger}, but reads its digits only once. */
+    static long integer(Call call, int i) {
+        return integer(call.address(i), call.length(i));
+    }
+
+    static long integer(long digits, int length) {
+        long value = Numbers.parseLong(digits, length);
+        if (value == Numbers.INVALID && !Numbers.isLong(digits, length)) {
+            throw new CommandException(Errors.NOT_AN_INTEGER);
+        }
+        return value;
     }
 
     /** Stores argument {@code i} as the key's value, in place of any old one. */
@@ -69,16 +79,11 @@ public final class StringCommands {
                 .set(call.db(), key, Record.STRING, 0, call.address(i), call.length(i), expireAtMs, call.nowMs());
     }
 
-    /**
-     * Whether a string may have {@code size + more} bytes; otherwise replies with an error. Both numbers are at least
-     * 0.
-     */
-    static boolean isAllowedLength(Call call, long size, long more) {
+    /** Checks that a string may have {@code size + more} bytes. Both numbers are at least 0. */
+    static void checkLength(Call call, long size, long more) {
         if (size > maxLength(call) - more) {
-            call.reply().error(StringErrors.STRING_TOO_LONG);
-            return false;
+            throw new CommandException(StringErrors.STRING_TOO_LONG);
         }
-        return true;
     }
 
     /** Returns the longest string that Redis's setting and the store's record header allow. */

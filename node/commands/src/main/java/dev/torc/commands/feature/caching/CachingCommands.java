@@ -14,6 +14,7 @@ public final class CachingCommands {
                 .on("mfetch", MultiFetch::run)
                 .on("release", Fetch::release)
                 .onAllShards("invalidate|tag", Locking.NONE, Invalidate::tag)
+                .onAllShards("invalidate|family", Locking.NONE, Invalidate::family)
                 .onAllShards("invalidate|match", Locking.ALL, Invalidate::match)
                 .onAllShards("invalidate|all", Locking.ALL, Invalidate::all)
                 .on("invalidate|status", Invalidate::status);

@@ -5,6 +5,7 @@ import dev.torc.commands.feature.stats.RegionWait;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Invalidations;
+import dev.torc.store.TagHash;
 import java.util.List;
 
 /** INVALIDATE: makes keys miss by a tag or by a pattern of their names. */
@@ -32,6 +33,13 @@ final class Invalidate {
         call.keyspace()
                 .invalidations()
                 .invalidate(i -> Tags.hash(call, 2 + i), call.count() - 2, Cause.COMMAND, call.nowMs());
+    }
+
+    /** INVALIDATE FAMILY. Ends the keys with a tag of one family. It locks all partitions, so it takes only one. */
+    static void family(Call call) {
+        long family = call.is(2, "*") ? TagHash.ALL_FAMILIES : TagHash.familyOf(Tags.hash(call, 2));
+        call.keyspace().invalidations().invalidate(_ -> family, 1, Cause.COMMAND, call.nowMs());
+        call.reply().ok();
     }
 
     /** TORC SAW number: learns the number of an invalidation on another shard, and replies with the last one here. */

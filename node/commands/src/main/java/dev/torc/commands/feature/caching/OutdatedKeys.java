@@ -51,6 +51,8 @@ public final class OutdatedKeys {
     private boolean clearAway(PatternWalk walk, Partition partition, boolean writes) {
         if (keyspace.mayDelete()) {
             patterns.delete(walk, partition, key, call.nowMs());
+        } else if (!writes) {
+            return true; // the store hides the key from reads
         } else if (partition.find(walk.note.db(), key, call.nowMs(), Partition.Access.OBSERVE) != 0) {
             boolean isNested = !call.unlocksAfterHandler();
             if (isNested || !call.server().pause().holds(call.client(), call.spec(), true, call.nowMs())) {
@@ -58,8 +60,8 @@ public final class OutdatedKeys {
             }
             return false;
         }
-        if (writes) {
-            patterns.spare(walk, key);
+        if (writes && patterns.spare(walk, key)) {
+            partition.reportIfMissing(walk.note.db(), key);
         }
         return true;
     }

@@ -1,16 +1,22 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Glob;
+import dev.torc.store.Change.Cause;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.SlotSet;
+import dev.torc.store.SparedKeys;
+import dev.torc.store.SparedNotes;
+import dev.torc.store.WaitingPatterns;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,9 +29,14 @@ import org.slf4j.Logger;
  * INVALIDATE MATCH: deletes the keys whose names match patterns, in short slices while commands go on. Patterns take
  * turns. {@link OutdatedKeys} deletes the keys that commands name before the walk is there, and spares new values.
  *
- * <p>Waiting patterns are {@link Notes}. After a restart or a failover their walks begin anew.
+ * <p>Where nothing may be deleted, as on a replica, the store hides these keys from reads. Waiting patterns are
+ * {@link Notes}, and their {@link SparedKeys} travel with the journal and with copies. After a restart or a failover
+ * the walks begin anew.
+ *
+ * <p>In a cluster a pattern concerns the slots that the shard had when it came. The source of a slot answers for the
+ * keys that arrive later, and hands over the patterns that it has not finished.
  */
-public final class PatternInvalidations {
+public final class PatternInvalidations implements WaitingPatterns {
     private static final StateKey<ServerState, PatternInvalidations> KEY = new StateKey<>(PatternInvalidations::new);
 
     /** Prefix of a pattern's note. The note's number is the time of the last call, Unix milliseconds. */
@@ -36,9 +47,6 @@ public final class PatternInvalidations {
 
     /** Most patterns that may wait. */
     private static final int PATTERNS_MAX = 100;
-
-    /** Most keys that all walks together remember as written. They take about 30 MB of the Java heap. */
-    private static final int SPARED_MAX = 500_000;
 
     private static final Waiting NONE = new Waiting(List.of(), List.of());
 
@@ -69,11 +77,17 @@ public final class PatternInvalidations {
         /** Called when a pattern begins to wait. All partitions are locked. */
         default void begin(int db, byte[] pattern, long asOfMs, long nowMs) {}
 
+        /** Returns whether {@link #delete} would delete a key that is there. Its partition is locked. */
+        default boolean isOlder(Partition partition, int db, Key key, long asOfMs, long nowMs) {
+            return true;
+        }
+
         /** Returns whether a key was deleted. Its partition is locked. */
         boolean delete(Partition partition, int db, Key key, long asOfMs, long nowMs);
     }
 
     private volatile Deletion deletion = (partition, db, key, _, _) -> partition.delete(db, key);
+    private final ServerState server;
     private final Keyspace keyspace;
     private final Leases leases;
     private final Logger log;
@@ -83,9 +97,11 @@ public final class PatternInvalidations {
     private final ArrayDeque<Ended> ended = new ArrayDeque<>();
 
     private PatternInvalidations(ServerState server) {
+        this.server = server;
         this.keyspace = server.keyspace();
         this.leases = Leases.of(server);
         this.log = server.log();
+        keyspace.patterns(this);
     }
 
     public static PatternInvalidations of(ServerState server) {
@@ -98,24 +114,62 @@ public final class PatternInvalidations {
     public boolean add(int db, byte[] pattern, long nowMs) {
         // The current walk may have passed new keys, so a waiting note gets another number.
         long waitingMs = keyspace.notes().numberOf(db, text(pattern));
-        return takeOver(db, pattern, deletion.timeOfNew(Math.max(nowMs, waitingMs + 1)), nowMs);
+        SparedKeys before = keyspace.notes().spared().of(db, text(pattern));
+        if (!begin(db, pattern, deletion.timeOfNew(Math.max(nowMs, waitingMs + 1)), Cause.COMMAND, nowMs)) {
+            return false;
+        }
+        Cluster cluster = server.cluster();
+        if (cluster != null) {
+            SparedKeysWriter writer = new SparedKeysWriter(keyspace, db);
+            // A waiting pattern may have come with slots that the view does not show yet.
+            SlotSet elsewhere = before == null ? SlotSet.ALL : before.slots();
+            writer.spareSlots(text(pattern), elsewhere.without(writer.hashSlots(cluster.view()::has)));
+        }
+        return true;
     }
 
     /**
-     * Like {@link #add}, for a pattern that has its time already, as it comes with the keys of another shard.
-     * Replicated values that were written afterwards stay.
+     * Takes over a pattern that the source of some slots has not finished. Returns false if too many wait. All
+     * partitions are locked.
+     *
+     * @param theirs the source's note
+     * @param homes the slots that come from there
      */
-    public boolean takeOver(int db, byte[] pattern, long asOfMs, long nowMs) {
-        String text = text(pattern);
-        long waitingMs = keyspace.notes().numberOf(db, text);
-        if (waitingMs >= asOfMs) {
-            waiting().stream()
-                    .filter(walk -> walk.note.db() == db && walk.note.text().equals(text))
-                    .forEach(walk -> walk.isIncomplete = true);
+    public boolean takeOver(Notes.Note theirs, SparedKeys sparedThere, SlotSet homes, long nowMs) {
+        int db = theirs.db();
+        byte[] pattern = PatternWalk.patternOf(theirs);
+        SparedKeysWriter writer = new SparedKeysWriter(keyspace, db);
+        SlotSet coming = writer.hashSlots(homes::contains);
+        SlotSet outdated = coming.without(sparedThere.slots());
+        if (outdated.isEmpty()) {
             return true;
         }
-        boolean hasRoom = waitingMs != 0 || keyspace.notes().of(WORD).size() < PATTERNS_MAX;
-        if (!hasRoom || !keyspace.note(db, text, asOfMs)) {
+        SparedKeys own = keyspace.notes().spared().of(db, theirs.text());
+        if (keyspace.notes().numberOf(db, theirs.text()) < theirs.number()) {
+            if (!begin(db, pattern, theirs.number(), Cause.REGION, nowMs)) { // the source has told other regions
+                return false;
+            }
+            writer.write(own == null ? List.of() : own.textsOfKeys(SlotSet.ALL));
+        }
+        SlotSet elsewhere = own == null ? SlotSet.ALL : own.slots().with(coming);
+        writer.spareSlots(theirs.text(), elsewhere); // this forgets the keys of an earlier attempt to move
+        writer.spareSlots(theirs.text(), elsewhere.without(outdated));
+        writer.write(sparedThere.textsOfKeys(outdated));
+        for (PatternWalk walk : walks()) {
+            if (walk.note.db() == db && walk.note.text().equals(theirs.text())) {
+                walk.isIncomplete = true;
+                warnIfFull(walk);
+            }
+        }
+        return true;
+    }
+
+    /** Notes a pattern with a later time. Replicated values that were written afterwards stay. */
+    private boolean begin(int db, byte[] pattern, long asOfMs, Cause cause, long nowMs) {
+        String text = text(pattern);
+        boolean hasRoom = keyspace.notes().numberOf(db, text) != 0
+                || keyspace.notes().of(WORD).size() < PATTERNS_MAX;
+        if (!hasRoom || !keyspace.note(db, text, asOfMs, cause)) {
             return false;
         }
         deletion.begin(db, pattern, asOfMs, nowMs);
@@ -130,9 +184,14 @@ public final class PatternInvalidations {
     /** Returns the walks in their order. There are none while another server, or the journal, decides on the data. */
     List<PatternWalk> waiting() {
         if (keyspace.isHeld(Keyspace.Hold.REPLICA) || keyspace.isHeld(Keyspace.Hold.LOADING)) {
-            known = NONE; // a full copy may replace the data, and the rest of a journal may end the pattern
+            known.walks.forEach(walk -> walk.isIncomplete = true); // keys may come meanwhile
             return List.of();
         }
+        return walks();
+    }
+
+    /** Returns the walks in their order, also on a replica and while data is loaded. */
+    private List<PatternWalk> walks() {
         Waiting last = known;
         return isCurrent(last) ? last.walks : findWalks();
     }
@@ -143,41 +202,71 @@ public final class PatternInvalidations {
     }
 
     private synchronized List<PatternWalk> findWalks() {
-        Map<Notes.Note, PatternWalk> begun = new HashMap<>();
-        known.walks.forEach(walk -> begun.put(walk.note, walk));
+        Map<SparedKeys, PatternWalk> begun = new HashMap<>();
+        known.walks.forEach(walk -> begun.put(walk.spared, walk));
         List<Notes.Note> notes = keyspace.notes().all();
-        List<PatternWalk> walks = notes.stream()
-                .filter(note -> note.text().startsWith(WORD))
-                .map(note -> begun.computeIfAbsent(note, PatternWalk::new))
-                .toList();
+        List<PatternWalk> walks = new ArrayList<>();
+        for (Notes.Note note : notes) {
+            SparedKeys spared = keyspace.notes().spared().byPattern().get(note);
+            if (spared != null) {
+                walks.add(begun.computeIfAbsent(spared, _ -> new PatternWalk(note, spared)));
+            }
+        }
         known = new Waiting(notes, walks);
         return walks;
     }
 
-    /** Returns whether a key waits to be deleted. Its partition is locked. */
-    public boolean outdates(int db, Key key) {
-        return waiting().stream().anyMatch(walk -> walk.note.db() == db && walk.outdates(key));
+    @Override
+    public boolean outdates(Partition partition, int db, Key key, long nowMs) {
+        for (PatternWalk walk : walks()) {
+            if (walk.note.db() == db
+                    && walk.outdates(key)
+                    && deletion.isOlder(partition, db, key, walk.note.number(), nowMs)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void wasMissing(int db, Key key) {
+        for (PatternWalk walk : walks()) {
+            if (walk.note.db() == db && walk.outdates(key)) {
+                spare(walk, key);
+            }
+        }
     }
 
     /** Lets the patterns of two databases follow their keys through SWAPDB. All partitions are locked. */
     public void swap(int db, int other) {
-        List<Notes.Note> moved = keyspace.notes().of(WORD).stream()
-                .filter(note -> note.db() == db || note.db() == other)
+        List<PatternWalk> moved = walks().stream()
+                .filter(walk -> walk.note.db() == db || walk.note.db() == other)
                 .toList();
-        moved.forEach(note -> keyspace.note(note.db(), note.text(), 0));
-        moved.forEach(note -> keyspace.note(note.db() == db ? other : db, note.text(), note.number()));
+        moved.forEach(walk -> keyspace.note(walk.note.db(), walk.note.text(), 0));
+        for (PatternWalk walk : moved) {
+            int to = walk.note.db() == db ? other : db;
+            keyspace.note(to, walk.note.text(), walk.note.number());
+            new SparedKeysWriter(keyspace, to).write(walk.spared.texts());
+        }
     }
 
-    /** Lets a key's later values stay, if there is room to remember the key. Its partition is locked. */
-    void spare(PatternWalk walk, Key key) {
-        if (known.walks.stream().mapToInt(PatternWalk::spared).sum() < SPARED_MAX) {
-            walk.spare(key);
-        } else if (!walk.isOverfull) {
+    /** Lets a key's later values stay. Returns false if there is no room to remember it. Its partition is locked. */
+    boolean spare(PatternWalk walk, Key key) {
+        if (keyspace.notes().spared().room() > 0) {
+            walk.spared.add(key, keyspace.hasher());
+            return true;
+        }
+        warnIfFull(walk);
+        return false;
+    }
+
+    private void warnIfFull(PatternWalk walk) {
+        if (!walk.isOverfull && keyspace.notes().spared().room() <= 0) {
             walk.isOverfull = true;
             log.warn(
                     "More than {} keys were written while INVALIDATE MATCH walks. Further matching keys miss until it"
                             + " is done",
-                    SPARED_MAX);
+                    SparedNotes.KEYS_MAX);
         }
     }
 
@@ -202,8 +291,7 @@ public final class PatternInvalidations {
     }
 
     public List<Progress> progress() {
-        List<PatternWalk> walks = waiting();
-        return (walks.isEmpty() ? keyspace.notes().of(WORD).stream().map(PatternWalk::new) : walks.stream())
+        return walks().stream()
                 .map(walk -> new Progress(
                         walk.note.db(),
                         walk.pattern,
@@ -218,6 +306,9 @@ public final class PatternInvalidations {
      * @return whether there is more to do now
      */
     public boolean run(long nowMs) {
+        if (!keyspace.notes().hasPatterns() && !known.walks.isEmpty()) {
+            findWalks(); // a replica frees the spared keys of patterns that have ended
+        }
         List<PatternWalk> walks = waiting();
         if (walks.isEmpty() || !keyspace.mayDelete()) {
             return false;
@@ -270,7 +361,7 @@ public final class PatternInvalidations {
     }
 
     private boolean isWaiting(PatternWalk walk) {
-        return keyspace.notes().numberOf(walk.note.db(), walk.note.text()) == walk.note.number();
+        return walk.spared.equals(keyspace.notes().spared().byPattern().get(walk.note));
     }
 
     private void end(PatternWalk walk, long nowMs) {

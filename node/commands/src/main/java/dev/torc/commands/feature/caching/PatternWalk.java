@@ -3,17 +3,14 @@ package dev.torc.commands.feature.caching;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.Key;
 import dev.torc.store.Notes;
+import dev.torc.store.SparedKeys;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * One pattern that waits for its keys to be deleted: how far its walk is, and which of its keys were written since it
- * came. This state is lost with the process. The next primary then deletes those keys too.
- */
+/** One pattern that waits for its keys to be deleted: how far its walk is, and which keys it spares. */
 final class PatternWalk {
     final Notes.Note note;
     final byte[] pattern;
+    final SparedKeys spared;
 
     /** Only the thread that walks writes these three. */
     volatile long cursor;
@@ -29,12 +26,10 @@ final class PatternWalk {
     /** Whether a written key could not be remembered. */
     volatile boolean isOverfull;
 
-    /** Hashes of the keys that were written since the pattern came. */
-    private final Set<Long> spared = ConcurrentHashMap.newKeySet();
-
-    PatternWalk(Notes.Note note) {
+    PatternWalk(Notes.Note note, SparedKeys spared) {
         this.note = note;
         this.pattern = patternOf(note);
+        this.spared = spared;
     }
 
     static byte[] patternOf(Notes.Note note) {
@@ -43,15 +38,7 @@ final class PatternWalk {
 
     /** Returns whether a key's value in the pattern's database is out of date. The key's partition is locked. */
     boolean outdates(Key key) {
-        return Glob.matches(pattern, key.address(), key.length(), false) && !spared.contains(key.hash());
-    }
-
-    /** Lets all later values of a key stay. Its partition is locked, and its old value is gone. */
-    void spare(Key key) {
-        spared.add(key.hash());
-    }
-
-    int spared() {
-        return spared.size();
+        return Glob.matches(pattern, key.address(), key.length(), false)
+                && !spared.has(key.address(), key.length(), key.slot());
     }
 }

@@ -24,9 +24,9 @@ public final class TagLosses {
         }
         server.log()
                 .warn(
-                        "{} loaded values and {} values of other regions were not stored, because their tags may have"
-                                + " been invalidated. More tags were invalidated than memory can remember, or the"
-                                + " data is a copy that was made later. Stored entries are not affected. Shorter"
+                        "{} loaded values and {} replicated values were not stored, because their tags may have been"
+                                + " invalidated. More tags were invalidated than memory can remember, or the data is a"
+                                + " copy that was made later, or TAG came while another region was behind. Shorter"
                                 + " leases or a higher maxmemory help with the first",
                         now.voidedLeases() - voidedLeases,
                         now.refusedValues() - refusedValues);

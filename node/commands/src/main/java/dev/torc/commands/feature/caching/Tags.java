@@ -1,11 +1,14 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.store.Extension;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.PartitionTags;
 import dev.torc.store.Record;
 import dev.torc.store.TagHash;
+import java.util.function.LongSupplier;
 
 /** Tags as arguments; TAG. Entries keep a {@link TagHash} of each tag, not its name. */
 public final class Tags {
@@ -53,8 +56,14 @@ public final class Tags {
             return;
         }
         Extension extension = new Extension().read(Record.extension(record, Record.layout(record)));
-        extension.retag(call.keyspace().invalidations().last());
+        PartitionTags tags = call.partition(key).tags();
+        LongSupplier heardMs = () -> RegionClocks.of(call.server()).heardOfAllMs();
         for (int i = 2; i < call.count(); i++) {
+            if (!tags.prepareFor(key, extension, hash(call, i), heardMs)) {
+                call.partition(key).delete(call.db(), key);
+                call.reply().integer(0);
+                return;
+            }
             if (!add(call, i, extension)) {
                 call.reply().error(CachingErrors.TOO_MANY_TAGS);
                 return;

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
@@ -9,11 +10,9 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.protocol.text.Digests;
 import dev.torc.store.Hasher;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /** Attaches the commands about clusters, and runs the short ones. */
@@ -88,20 +87,13 @@ public final class ClusterCommands {
     private static void shardId(Call call, ClusterView view) {
         ClusterView.Shard shard = view.myShard();
         byte[] name = (shard == null ? view.myself().id() : shard.id()).getBytes(StandardCharsets.UTF_8);
-        try {
-            call.reply()
-                    .bulk(HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-1").digest(name)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-1", e);
-        }
+        call.reply().bulk(Digests.hex("SHA-1", name));
     }
 
     /** Outside a cluster the mode matters only to clients that a replica would redirect. */
     private static void readOnly(Call call, boolean to) {
         if (call.server().cluster() == null && !call.client().followsRedirects()) {
-            call.reply().error(Errors.NO_CLUSTER);
-            return;
+            throw new CommandException(Errors.NO_CLUSTER);
         }
         call.client().readOnly(to);
         call.reply().ok();

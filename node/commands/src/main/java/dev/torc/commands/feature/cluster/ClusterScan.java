@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -59,8 +60,8 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
 
     static void scan(Call call, ClusterView view) {
         ClusterScan scan = new ClusterScan(call);
-        if (!scan.readOptions()) {
-            return;
+        for (int i = 2; i < call.count(); i += 2) {
+            scan.readOption(i, i + 1);
         }
         boolean begins = call.is(1, "0");
         ClusterCursor cursor = begins ? null : ClusterCursor.parse(call.text(1));
@@ -73,42 +74,33 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         }
     }
 
-    private boolean readOptions() {
-        for (int i = 2; i < call.count(); i += 2) {
-            String error = i + 1 < call.count() ? readOption(i, i + 1) : Errors.SYNTAX.text();
-            if (error != null) {
-                call.reply().error(error);
-                return false;
-            }
+    private void readOption(int name, int value) {
+        if (value == call.count()) {
+            throw new CommandException(Errors.SYNTAX);
         }
-        return true;
-    }
-
-    /** Returns the error to reply, or null. */
-    private @Nullable String readOption(int name, int value) {
         if (call.is(name, "match")) {
             pattern = Glob.matchesEverything(call.address(value), call.length(value)) ? 0 : value;
-            return null;
-        }
-        if (call.is(name, "type")) {
+        } else if (call.is(name, "type")) {
             type = call.text(value).toLowerCase(Locale.ROOT);
-            return TYPES.contains(type) ? null : "ERR unknown type name '" + call.text(value) + "'";
-        }
-        if (call.is(name, "count")) {
-            if (!call.isInteger(value)) {
-                return Errors.NOT_AN_INTEGER.text();
+            if (!TYPES.contains(type)) {
+                throw new CommandException("ERR unknown type name '" + call.text(value) + "'");
             }
-            count = call.integer(value);
-            return count < 1 ? Errors.SYNTAX.text() : null;
+        } else if (call.is(name, "count")) {
+            count = call.requireInteger(value);
+            if (count < 1) {
+                throw new CommandException(Errors.SYNTAX);
+            }
+        } else if (call.is(name, "slot")) {
+            if (onlySlot >= 0) {
+                throw new CommandException(ClusterErrors.SLOT_TWICE);
+            }
+            onlySlot = SlotKeys.slotOf(call, value);
+            if (onlySlot < 0) {
+                throw new CommandException(ClusterErrors.SLOT_OUT_OF_RANGE);
+            }
+        } else {
+            throw new CommandException(Errors.SYNTAX);
         }
-        if (!call.is(name, "slot")) {
-            return Errors.SYNTAX.text();
-        }
-        if (onlySlot >= 0) {
-            return ClusterErrors.SLOT_TWICE.text();
-        }
-        onlySlot = SlotKeys.slotOf(call, value);
-        return onlySlot < 0 ? ClusterErrors.SLOT_OUT_OF_RANGE.text() : null;
     }
 
     /**
@@ -183,7 +175,8 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         if (slot >= first
                 && slot <= last
                 && (pattern == 0 || Glob.matches(call.address(pattern), call.length(pattern), key, length, false))
-                && (type == null || ValueType.ofRecord(record).name().equals(type))) {
+                && (type == null || ValueType.ofRecord(record).name().equals(type))
+                && !call.keyspace().isOutdated(call.db(), record, call.nowMs())) {
             keys.add(Record.keyToArray(record));
             bytes += length + OBJECT_BYTES;
         }

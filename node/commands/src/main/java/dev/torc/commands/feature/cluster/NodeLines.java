@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.ClusterEndpoints;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
@@ -41,16 +42,14 @@ final class NodeLines {
         String id = call.text(2);
         Node node = find(id, view);
         if (node == null) {
-            call.reply().error(ClusterErrors.unknownNode(id));
-            return;
+            throw new CommandException(ClusterErrors.unknownNode(id));
         }
         Shard shard = view.shards().stream()
                 .filter(s -> s.nodes().contains(node))
                 .findFirst()
                 .orElse(null);
         if (shard != null && !shard.primary().equals(node)) {
-            call.reply().error(ClusterErrors.NO_PRIMARY);
-            return;
+            throw new CommandException(ClusterErrors.NO_PRIMARY);
         }
         List<Node> replicas = shard == null ? List.of() : shard.replicas();
         call.reply().array(replicas.size());

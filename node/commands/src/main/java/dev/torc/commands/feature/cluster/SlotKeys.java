@@ -1,8 +1,8 @@
 package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.ClusterView;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.store.KeyspaceWalks.Visitor;
 import dev.torc.store.Record;
 import dev.torc.store.Slots;
@@ -14,9 +14,7 @@ final class SlotKeys {
     private SlotKeys() {}
 
     static void count(Call call, ClusterView view) {
-        if (!call.isInteger(2)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
-        } else if (!isSlot(call.integer(2))) {
+        if (!isSlot(call.requireInteger(2))) {
             call.reply().error(ClusterErrors.BAD_SLOT);
         } else {
             long[] keys = new long[1];
@@ -26,19 +24,16 @@ final class SlotKeys {
     }
 
     static void list(Call call, ClusterView view) {
-        if (!call.requireInteger(2) || !call.requireInteger(3)) {
-            return;
-        }
-        long most = call.integer(3);
-        if (!isSlot(call.integer(2)) || most < 0) {
-            call.reply().error(ClusterErrors.BAD_SLOT_OR_COUNT);
-            return;
+        long slot = call.requireInteger(2);
+        long most = call.requireInteger(3);
+        if (!isSlot(slot) || most < 0) {
+            throw new CommandException(ClusterErrors.BAD_SLOT_OR_COUNT);
         }
         List<byte[]> keys = new ArrayList<>();
-        call.keyspace().walks().forEachInSlot(call.db(), (int) call.integer(2), call.nowMs(), new Visitor() {
+        call.keyspace().walks().forEachInSlot(call.db(), (int) slot, call.nowMs(), new Visitor() {
             @Override
             public void visit(long record) {
-                if (!hasEnough()) {
+                if (!hasEnough() && !call.keyspace().isOutdated(call.db(), record, call.nowMs())) {
                     keys.add(Record.keyToArray(record));
                 }
             }

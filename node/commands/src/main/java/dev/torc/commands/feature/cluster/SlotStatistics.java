@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LoopStats;
@@ -75,8 +76,7 @@ final class SlotStatistics {
         String name = call.text(3).toLowerCase(Locale.ROOT);
         IntToLongFunction figure = figures.get(name);
         if (figure == null) {
-            call.reply().error(ClusterErrors.UNKNOWN_METRIC);
-            return;
+            throw new CommandException(ClusterErrors.UNKNOWN_METRIC);
         }
         long limit = Slots.COUNT;
         int limits = 0;
@@ -91,16 +91,13 @@ final class SlotStatistics {
                 orders++;
                 ascending = call.is(i, "asc");
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
             if (limit < 1 || limit > Slots.COUNT) {
-                call.reply().error(ClusterErrors.BAD_LIMIT);
-                return;
+                throw new CommandException(ClusterErrors.BAD_LIMIT);
             }
             if (limits > 1 || orders > 1) {
-                call.reply().error(ClusterErrors.REPEATED_FILTER);
-                return;
+                throw new CommandException(ClusterErrors.REPEATED_FILTER);
             }
         }
         showSorted(name, figure, ascending ? 1 : -1, limit);

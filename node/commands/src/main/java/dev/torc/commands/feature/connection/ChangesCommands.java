@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.connection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.environment.ChangesSince;
@@ -22,9 +23,7 @@ final class ChangesCommands {
 
     /** CLIENT POSITION. Messages about changes before the position must come before the reply. */
     private static void position(Call call) {
-        if (!isKnownHere(call)) {
-            return;
-        }
+        requireKnownHere(call);
         String position = call.server().replication().changesSince().position(call.client());
         if (position != null) {
             awaitTellers(call.keyspace());
@@ -46,15 +45,12 @@ final class ChangesCommands {
     }
 
     private static void missed(Call call) {
-        if (!isKnownHere(call)) {
-            return;
-        }
+        requireKnownHere(call);
         ChangesSince.Missed missed;
         try {
             missed = call.server().replication().changesSince().missed(call.client(), call.text(2));
         } catch (NumberFormatException e) {
-            call.reply().error(Errors.BAD_POSITION);
-            return;
+            throw new CommandException(Errors.BAD_POSITION);
         }
         if (missed == null) {
             return;
@@ -73,18 +69,16 @@ final class ChangesCommands {
 
     /**
      * Whether the client checks its cached keys one by one with EXISTS, by which it also finds out which were
-     * invalidated by tags.
+     * invalidated by tags or patterns.
      */
     private static boolean looksForItsKeys(Call call) {
         ClientTracking tracking = ClientTracking.of(call.client());
         return tracking != null && !tracking.broadcast();
     }
 
-    private static boolean isKnownHere(Call call) {
-        boolean known = call.server().replication().changesSince().isKnownHere(call.nowMs());
-        if (!known) {
-            call.reply().error(ConnectionErrors.NO_CHANGES_HERE);
+    private static void requireKnownHere(Call call) {
+        if (!call.server().replication().changesSince().isKnownHere(call.nowMs())) {
+            throw new CommandException(ConnectionErrors.NO_CHANGES_HERE);
         }
-        return known;
     }
 }

@@ -1,8 +1,10 @@
 package dev.torc.commands.feature.connection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.feature.interest.CommandWait;
@@ -44,33 +46,15 @@ final class ClientCommand {
         if (call.count() == 4) {
             writesOnly = call.is(3, "write");
             if (!writesOnly && !call.is(3, "all")) {
-                call.reply().error(Errors.BAD_PAUSE_MODE);
-                return;
+                throw new CommandException(Errors.BAD_PAUSE_MODE);
             }
         } else if (call.count() > 4) {
-            wrongArguments(call);
-            return;
+            throw new CommandException(Errors.wrongSubcommandArity(call.text(1), "CLIENT"));
         }
-        if (!call.isInteger(2)) {
-            call.reply().error(Errors.TIMEOUT_NOT_AN_INTEGER);
-            return;
-        }
-        long milliseconds = call.integer(2);
-        if (milliseconds < 0) {
-            call.reply().error(Errors.TIMEOUT_NEGATIVE);
-            return;
-        }
-        if (milliseconds > Long.MAX_VALUE - call.nowMs()) {
-            call.reply().error(Errors.TIMEOUT_OUT_OF_RANGE);
-            return;
-        }
+        long milliseconds = Options.integerTimeoutMs(call, 2);
         call.server().pause().start(Pause.Reason.COMMAND, call.nowMs() + milliseconds, writesOnly, call.nowMs());
         call.keyspace().hold(Keyspace.Hold.PAUSE, true);
         call.reply().ok();
-    }
-
-    private static void wrongArguments(Call call) {
-        call.reply().error(Errors.wrongSubcommandArity(call.text(1), "CLIENT"));
     }
 
     private static void unpause(Call call) {
@@ -81,17 +65,12 @@ final class ClientCommand {
 
     private static void unblock(Call call) {
         if (call.count() > 4) {
-            wrongArguments(call);
-            return;
+            throw new CommandException(Errors.wrongSubcommandArity(call.text(1), "CLIENT"));
         }
         if (call.count() == 4 && !call.is(3, "timeout") && !call.is(3, "error")) {
-            call.reply().error(Errors.BAD_UNBLOCK_REASON);
-            return;
+            throw new CommandException(Errors.BAD_UNBLOCK_REASON);
         }
-        if (!call.requireInteger(2)) {
-            return;
-        }
-        Client client = call.server().clients().get(call.integer(2));
+        Client client = call.server().clients().get(call.requireInteger(2));
         boolean withError = call.count() == 4 && call.is(3, "error");
         boolean waited = client != null && (client.unblock(withError) || CommandWait.interrupt(client, withError));
         call.reply().integer(waited ? 1 : 0);

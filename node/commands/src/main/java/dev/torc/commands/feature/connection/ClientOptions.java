@@ -75,6 +75,8 @@ public final class ClientOptions {
         for (int i = 2; i < call.count(); i++) {
             if (call.is(i, "redirect")) {
                 call.client().followsRedirects(true);
+            } else if (call.is(i, "confirmed-deletes")) {
+                call.client().confirmDeletes();
             }
         }
         call.reply().ok();

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.connection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.interest.WatchedKeys;
@@ -41,31 +42,19 @@ public final class ConnectionCommands {
     }
 
     private static void select(Call call) {
-        int db = database(call, 1);
-        if (db >= 0
-                && call.client().inExec()
-                && call.server().areApart(call.client().db(), db)) {
-            call.reply().error(Errors.CROSS_SLOT); // the commands that follow were admitted for the first database
-        } else if (db >= 0) {
-            call.client().db(db);
-            call.reply().ok();
-        }
-    }
-
-    private static int database(Call call, int i) {
-        if (!call.requireInt(i)) {
-            return -1;
-        }
-        long db = call.integer(i);
+        int db = call.requireInt(1);
         if (db != 0 && call.server().databases() == 1 && call.server().cluster() != null) {
-            call.reply().error(Errors.notInCluster("SELECT"));
-            return -1;
+            throw new CommandException(Errors.notInCluster("SELECT"));
         }
         if (db < 0 || db >= call.server().databases()) {
-            call.reply().error(Errors.DB_OUT_OF_RANGE);
-            return -1;
+            throw new CommandException(Errors.DB_OUT_OF_RANGE);
         }
-        return (int) db;
+        if (call.client().inExec() && call.server().areApart(call.client().db(), db)) {
+            // The commands that follow were admitted for the first database.
+            throw new CommandException(Errors.CROSS_SLOT);
+        }
+        call.client().db(db);
+        call.reply().ok();
     }
 
     private static void quit(Call call) {

@@ -77,6 +77,9 @@ public interface ListedClient {
 
     void followsRedirects(boolean to);
 
+    /** Lets the replies to its deletes wait for replicas. */
+    void confirmDeletes();
+
     void noEvict(boolean to);
 
     void noTouch(boolean to);

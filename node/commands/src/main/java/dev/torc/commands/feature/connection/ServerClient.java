@@ -186,6 +186,11 @@ record ServerClient(Client client) implements ListedClient {
     }
 
     @Override
+    public void confirmDeletes() {
+        client.confirmDeletes();
+    }
+
+    @Override
     public void noEvict(boolean to) {
         client.noEvict(to);
     }

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.connection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.events.KeyWatch;
@@ -45,47 +46,35 @@ final class TrackingCommands {
 
     private static void track(Call call) {
         Options options = read(call);
-        if (options == null) {
-            return;
-        }
         if (call.is(2, "on")) {
             String error = conflict(options, ClientTracking.of(call.client()));
             if (error != null) {
-                call.reply().error(error);
-                return;
+                throw new CommandException(error);
             }
             ClientTracking how = tracking(options, ClientTracking.of(call.client()));
             if (!KeyWatch.of(call.server()).track(call.client(), how)) {
-                call.reply().error(ConnectionErrors.TOO_MANY_PREFIXES);
-                return;
+                throw new CommandException(ConnectionErrors.TOO_MANY_PREFIXES);
             }
         } else if (call.is(2, "off")) {
             KeyWatch.of(call.server()).trackNoMore(call.client());
         } else {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         call.reply().ok();
     }
 
-    /** Reads the options; returns null after an error reply. */
-    private static @Nullable Options read(Call call) {
+    private static Options read(Call call) {
         Options options = new Options();
         for (int i = 3; i < call.count(); i++) {
             boolean more = i + 1 < call.count();
             if (call.is(i, "redirect") && more) {
                 i++;
                 if (options.redirect != 0) {
-                    call.reply().error("ERR A client can only redirect to a single other client");
-                    return null;
+                    throw new CommandException("ERR A client can only redirect to a single other client");
                 }
-                if (!call.requireInteger(i)) {
-                    return null;
-                }
-                options.redirect = call.integer(i);
+                options.redirect = call.requireInteger(i);
                 if (call.server().clients().get(options.redirect) == null) {
-                    call.reply().error("ERR The client ID you want redirect to does not exist");
-                    return null;
+                    throw new CommandException("ERR The client ID you want redirect to does not exist");
                 }
             } else if (call.is(i, "bcast")) {
                 options.broadcast = true;
@@ -98,8 +87,7 @@ final class TrackingCommands {
             } else if (call.is(i, "prefix") && more) {
                 options.prefixes.add(call.bytes(++i));
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return null;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         return options;

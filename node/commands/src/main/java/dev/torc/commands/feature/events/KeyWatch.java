@@ -153,7 +153,7 @@ public final class KeyWatch {
         FormerTypes types = events.wants(overwrites) && call.spec().isWrite() ? new FormerTypes(call) : null;
         Client outer = changed.begin(client, call.spec());
         try {
-            handler.run(call);
+            call.run(handler);
         } finally {
             if (!changed.keys().isEmpty()) {
                 events.tell(

@@ -106,13 +106,21 @@ final class PartitionWatch implements KeyListener {
     }
 
     @Override
-    public void invalidated(int tag) {
+    public void invalidated(long tag) {
         tracking.forget(tracked, tag, ChangedKeys.ofThread().client());
     }
 
     @Override
     public void invalidatedWithin(int reach) {
         tracking.invalidateWithin(reach);
+    }
+
+    @Override
+    public void matched(byte[] pattern) {
+        tracking.forget(tracked, pattern, ChangedKeys.ofThread().client());
+        if (first) {
+            tracking.invalidateMatching(pattern);
+        }
     }
 
     /**

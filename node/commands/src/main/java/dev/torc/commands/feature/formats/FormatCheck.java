@@ -10,6 +10,7 @@ import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.journal.Downgrade;
 import dev.torc.protocol.text.Glob;
 import dev.torc.settings.RegionSettings;
 import dev.torc.store.FormatLevel;
@@ -50,6 +51,9 @@ public final class FormatCheck implements AdmissionCheck {
                 && server.keyspace().whole().has(client.db())
                 && spec.has(CommandFlag.DENYOOM)) {
             return limit.refusal("a key of a whole database", FormatLevel.ANNOUNCED);
+        }
+        if (limit.level() < FormatLevel.TAG_FAMILIES && spec.has(Trait.ENDS_TAG_FAMILIES)) {
+            return limit.refusal(Downgrade.TAG_FAMILY, FormatLevel.TAG_FAMILIES);
         }
         if (limit.level() >= LEVEL_OF_ALL_TYPES) {
             return null;

@@ -3,22 +3,29 @@ package dev.torc.commands.feature.maintenance;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
+import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.protocol.reply.Push;
-import dev.torc.protocol.reply.PushText;
-import java.nio.charset.StandardCharsets;
+import dev.torc.store.SlotSet;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells clients of the times in which commands wait for maintenance. Thread-safe.
+ * Tells clients of the times in which commands wait for maintenance, and where they go on afterwards. Thread-safe.
  *
- * <p>Each notice of a beginning is followed by exactly one notice of its end, and no other comes between them. Some
- * clients count these notices, and others take the first end for the end of all. So causes that overlap share one
- * window, which has the name of the first.
+ * <p>Each notice of a beginning is followed by exactly one notice of its end. Some clients count these notices, and
+ * others take the first end for the end of all. So causes that overlap share one window, which has the name of the
+ * first. If slots may leave, SMIGRATING and SMIGRATED lie just inside the window, because Lettuce knows only the outer
+ * pair.
+ *
+ * <p>MOVING sends a client to a replica before that leads. There the client is an <em>arrival</em>: its commands on
+ * keys wait until the replica has all writes and accepts new ones. If the failover is given up, arrivals are sent back.
+ * One that comes too late for that is sent back with its first write, so that readers of the replica stay.
  */
 public final class Maintenance {
     private static final StateKey<ServerState, Maintenance> KEY = new StateKey<>(Maintenance::new);
@@ -29,8 +36,11 @@ public final class Maintenance {
      */
     private static final long WINDOW_SECONDS_MAX = 8;
 
-    /** The shards that a notice names, in JSON. A server is one shard. */
-    private static final String SHARDS = "[\"1\"]";
+    /** For so long Lettuce and redis-py open connections to the address in MOVING, and then to their own again. */
+    private static final long MOVING_SECONDS = 15;
+
+    /** For so long after its handshake, an idle node-redis may still give notices to a second client object. */
+    private static final long HANDSHAKE_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Why commands wait. */
     public enum Cause {
@@ -46,16 +56,26 @@ public final class Maintenance {
         }
     }
 
-    /** @param number of the notice of its beginning; that of its end is the next one */
-    private record Window(Cause cause, long number, long endNs) {}
+    /** @param number of the notices of its beginning; that of its end is the next one */
+    private record Window(Cause cause, SlotSet slots, long number, long endNs) {}
 
     private final ServerState server;
-    private final Set<Client> listeners = new HashSet<>();
+    private final Map<Client, Listener> listeners = new HashMap<>();
     private final Set<Cause> causes = EnumSet.noneOf(Cause.class);
 
-    /** The clients that have heard of the window's beginning. */
-    private final Set<Client> told = new HashSet<>();
+    /** The clients that have heard of the window's beginning, and whether they have heard of its slots. */
+    private final Map<Client, Boolean> told = new HashMap<>();
 
+    /** The arrivals, and the time from which each can follow MOVING. */
+    private final Map<Client, Long> arrivals = new HashMap<>();
+
+    private final WaitingClients waiting = new WaitingClients();
+    private volatile boolean expectsArrivals;
+
+    /** The primary to which arrivals were last sent back. Clients that come until {@link #lateUntilNs} are arrivals. */
+    private @Nullable Destination back;
+
+    private long lateUntilNs;
     private @Nullable Window window;
     private long nextNumber = 1;
 
@@ -68,64 +88,50 @@ public final class Maintenance {
         return server.states().get(KEY);
     }
 
+    // ---- windows
+
     /** Notes whether a cause holds. The beginning must be noted before commands begin to wait. */
     public synchronized void note(Cause cause, boolean holds) {
-        if (!holds) {
-            if (causes.remove(cause) && causes.isEmpty()) {
-                end();
-            }
-        } else if (causes.add(cause) && window == null) {
-            Window next =
-                    new Window(cause, nextNumber, server.nanoTime() + TimeUnit.SECONDS.toNanos(WINDOW_SECONDS_MAX));
-            window = next;
+        if (holds) {
+            begin(cause, SlotSet.NONE);
+        } else if (causes.remove(cause) && causes.isEmpty()) {
+            end();
+        }
+    }
+
+    /** Notes that a cause holds by which these slots may leave. Commands must see their new owner before it ends. */
+    public synchronized void begin(Cause cause, SlotSet slots) {
+        if (causes.add(cause) && window == null) {
+            long endNs = server.nanoTime() + TimeUnit.SECONDS.toNanos(WINDOW_SECONDS_MAX);
+            window = new Window(cause, slots, nextNumber, endNs);
             nextNumber += 2;
-            listeners.forEach(client -> tell(client, next));
+            listeners.keySet().forEach(this::tell);
         }
     }
 
     /** Ends the window, if there is one. A server that stops must call this while its clients are connected. */
     public synchronized void end() {
-        Window last = window;
-        if (last != null) {
-            window = null;
-            told.forEach(client -> tellEnd(client, last));
-            told.clear();
-        }
+        tellEnd(List.copyOf(told.keySet()));
+        window = null;
     }
 
-    synchronized void add(Client client) {
-        if (listeners.add(client) && window != null) {
-            tell(client, window);
-        }
-    }
-
-    synchronized void remove(Client client) {
-        if (window != null && told.contains(client)) {
-            tellEnd(client, window);
-        }
-        forget(client);
-    }
-
-    private synchronized void forget(Client client) {
-        listeners.remove(client);
-        told.remove(client);
-    }
-
-    private void tell(Client client, Window begun) {
-        if (client.protocol() != 3) {
+    private void tell(Client client) {
+        Window open = window;
+        if (open == null || client.protocol() != 3 || told.containsKey(client)) {
             return;
         }
-        long leftNs = Math.max(0, begun.endNs - server.nanoTime());
-        PushText fields = new PushText()
-                .integer(begun.number)
-                .integer(Math.ceilDiv(leftNs, TimeUnit.SECONDS.toNanos(1)))
-                .bulk(bytes(SHARDS));
+        long leftNs = Math.max(0, open.endNs - server.nanoTime());
+        long seconds = Math.ceilDiv(leftNs, TimeUnit.SECONDS.toNanos(1));
+        boolean withSlots = !open.slots.isEmpty() && SlotNotices.suit(server, client);
         ClientConnection connection = client.connection();
-        connection.push(new Push(Push.head(4, bytes(begun.cause.beginning)), fields.toBytes()));
-        if (told.isEmpty()) {
-            connection.onLoop(() -> connection.schedule(() -> expire(begun), leftNs));
+        connection.push(Notices.beginning(open.cause.beginning, open.number, seconds));
+        if (withSlots) {
+            connection.push(Notices.slotsMigrating(open.number, open.slots));
         }
-        told.add(client);
+        if (told.isEmpty()) {
+            connection.onLoop(() -> connection.schedule(() -> expire(open), leftNs));
+        }
+        told.put(client, withSlots);
     }
 
     private synchronized void expire(Window old) {
@@ -134,14 +140,136 @@ public final class Maintenance {
         }
     }
 
-    private static void tellEnd(Client client, Window ended) {
-        if (client.protocol() == 3) {
-            PushText fields = new PushText().integer(ended.number + 1).bulk(bytes(SHARDS));
-            client.connection().push(new Push(Push.head(3, bytes(ended.cause.end)), fields.toBytes()));
+    private void tellEnd(List<Client> clients) {
+        Window open = window;
+        if (open == null) {
+            return;
+        }
+        SlotNotices slots = told.containsValue(true) ? new SlotNotices(server, open.slots) : null;
+        for (Client client : clients) {
+            Boolean withSlots = told.remove(client);
+            if (withSlots != null && client.protocol() == 3) {
+                if (withSlots && slots != null) {
+                    client.connection().push(slots.migrated(client, open.number + 1));
+                }
+                client.connection().push(Notices.end(open.cause.end, open.number + 1));
+            }
         }
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
+    // ---- clients that leave
+
+    /** Keeps a client from being sent to another server. An operator's next command may be SHUTDOWN. */
+    public synchronized void keep(Client client) {
+        listeners.computeIfPresent(client, (key, listener) -> listener.staying());
+    }
+
+    /** Returns the clients that can follow MOVING to this server. */
+    public synchronized List<Client> whoCanMove(Destination to) {
+        return listeners.values().stream()
+                .filter(listener -> listener.canMove(to))
+                .map(Listener::client)
+                .toList();
+    }
+
+    /** Sends MOVING to those of the clients that can follow it. It is their last notice, so their window ends first. */
+    public synchronized List<Client> move(List<Client> clients, Destination to) {
+        List<Client> moved = clients.stream()
+                .filter(client -> listeners.get(client) instanceof Listener listener && listener.canMove(to))
+                .toList();
+        tellEnd(moved);
+        long number = nextNumber++;
+        for (Client client : moved) {
+            listeners.remove(client);
+            client.connection().push(Notices.moving(number, MOVING_SECONDS, to.toString()));
+        }
+        return moved;
+    }
+
+    // ---- clients that arrive
+
+    /** Takes all clients for arrivals that ask for notices from now on. */
+    public synchronized void expectArrivals() {
+        expectsArrivals = true;
+        note(Cause.FAILOVER, true);
+    }
+
+    /**
+     * Lets the arrivals go on.
+     *
+     * @param primary the server to which they return, or null if this server leads
+     */
+    public synchronized void releaseArrivals(@Nullable Destination primary) {
+        long nowNs = server.nanoTime();
+        back = primary;
+        lateUntilNs = nowNs + TimeUnit.SECONDS.toNanos(MOVING_SECONDS);
+        if (primary == null) {
+            arrivals.clear();
+        } else {
+            List<Client> settled = arrivals.entrySet().stream()
+                    .filter(arrival -> nowNs - arrival.getValue() >= 0)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            move(settled, primary);
+            settled.forEach(arrivals::remove);
+        }
+        expectsArrivals = false;
+        waiting.release();
+        note(Cause.FAILOVER, false);
+    }
+
+    /**
+     * Returns whether an arrival's command on keys has to wait. If so, the client is postponed. It hears of the window
+     * only now, because node-redis makes its handshake with a second client object, which would keep the notice.
+     */
+    public boolean holds(Client client, boolean writes) {
+        return (writes || expectsArrivals) && holdsOrSendsBack(client, writes);
+    }
+
+    private synchronized boolean holdsOrSendsBack(Client client, boolean writes) {
+        if (expectsArrivals && arrivals.containsKey(client)) {
+            arrivals.put(client, server.nanoTime());
+            tell(client);
+            waiting.add(client);
+            return true;
+        }
+        if (writes) {
+            client.isArrival(false);
+            if (arrivals.remove(client) != null && back != null && isPrimary(back)) {
+                move(List.of(client), back);
+            }
+        }
+        return false;
+    }
+
+    private boolean isPrimary(Destination other) {
+        Replication.Primary primary = server.replication().primary();
+        return primary != null && primary.host().equals(other.host()) && primary.port() == other.port();
+    }
+
+    // ---- who listens
+
+    synchronized void add(Client client, String endpointType) {
+        listeners.put(client, new Listener(client, endpointType));
+        long nowNs = server.nanoTime();
+        if (expectsArrivals || back != null && nowNs - lateUntilNs < 0) {
+            arrivals.put(client, nowNs + (HandOverNotices.isNodeRedis(client) ? HANDSHAKE_NS : 0));
+            client.isArrival(true);
+        }
+        if (!expectsArrivals) {
+            tell(client);
+        }
+    }
+
+    synchronized void remove(Client client) {
+        tellEnd(List.of(client));
+        forget(client);
+    }
+
+    private synchronized void forget(Client client) {
+        listeners.remove(client);
+        told.remove(client);
+        arrivals.remove(client);
+        waiting.forget(client);
     }
 }

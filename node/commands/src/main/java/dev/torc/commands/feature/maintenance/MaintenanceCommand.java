@@ -6,11 +6,12 @@ import dev.torc.commands.call.spec.Arguments;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import java.util.List;
+import java.util.Locale;
 
 /** CLIENT MAINT_NOTIFICATIONS. */
 public final class MaintenanceCommand {
     private static final List<String> ENDPOINT_TYPES =
-            List.of("internal-ip", "internal-fqdn", "external-ip", "external-fqdn", "none");
+            List.of("internal-ip", "internal-fqdn", "external-ip", "external-fqdn", Listener.NO_ADDRESS);
 
     private MaintenanceCommand() {}
 
@@ -23,16 +24,16 @@ public final class MaintenanceCommand {
             return;
         }
         if (call.is(2, "on")) {
-            Maintenance.of(call.server()).add(call.client());
+            Maintenance.of(call.server())
+                    .add(call.client(), call.count() == 5 ? call.text(4).toLowerCase(Locale.ROOT) : "");
+            HandOverNotices.of(call.server()).add(call.client());
         } else {
             Maintenance.of(call.server()).remove(call.client());
+            HandOverNotices.of(call.server()).forget(call.client());
         }
     }
 
-    /**
-     * Writes the command's reply, and returns false if it is an error. The type of endpoint is checked and has no
-     * effect, because no notice names an address.
-     */
+    /** Writes the command's reply, and returns false if it is an error. */
     public static boolean answer(Arguments words, Reply reply) {
         boolean hasType = words.count() == 5 && words.is(3, "moving-endpoint-type");
         if (!words.is(2, "on") && !words.is(2, "off") || words.count() > 3 && !hasType) {

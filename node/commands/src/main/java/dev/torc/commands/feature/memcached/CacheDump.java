@@ -44,7 +44,11 @@ public final class CacheDump {
         long cursor = 0;
         int steps = 0;
         do {
-            cursor = keyspace.walks().scan(MemcachedState.DATABASE, cursor, KEYS_AT_ONCE, nowMs, this::add);
+            cursor = keyspace.walks().scan(MemcachedState.DATABASE, cursor, KEYS_AT_ONCE, nowMs, record -> {
+                if (!keyspace.isOutdated(MemcachedState.DATABASE, record, nowMs)) {
+                    add(record);
+                }
+            });
         } while (cursor != 0 && !isFull() && ++steps < STEPS_MAX);
         return out.append("END\r\n").toString();
     }

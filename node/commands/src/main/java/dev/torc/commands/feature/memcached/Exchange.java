@@ -2,6 +2,8 @@ package dev.torc.commands.feature.memcached;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.call.TurnWrites;
+import dev.torc.commands.call.spec.WriteKind;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
@@ -250,6 +252,12 @@ final class Exchange {
     /** Says that the client declares the key changed, whatever its request does here. */
     void declareChange() {
         Declaration.of(call).keyChanged();
+    }
+
+    /** Like {@link #declareChange}, for a request whose reply waits for replicas if that of DEL does. */
+    void declareDelete() {
+        declareChange();
+        TurnWrites.of(call).add(WriteKind.DELETE);
     }
 
     /** Deletes the key. Returns false if it did not exist. */

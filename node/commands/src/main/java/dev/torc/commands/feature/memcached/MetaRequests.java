@@ -57,12 +57,15 @@ final class MetaRequests {
             x.record = x.call().find(x.key(), Access.PEEK);
             numberAsAsked(x, flags);
         }
+        boolean ends = flags.has('T') && flags.exptime() < 0;
         if (x.record == 0) {
+            if (ends) {
+                x.declareChange();
+            }
             miss(x, flags);
             return;
         }
         String load = whoLoads(x, flags);
-        boolean ends = flags.has('T') && flags.exptime() < 0;
         long left = x.secondsLeft();
         if (flags.has('T') && !ends) {
             x.touch(flags.exptime());
@@ -201,7 +204,7 @@ final class MetaRequests {
         x.count(Counter.CMD_META);
         x.record = x.call().find(x.key(), Access.PEEK);
         boolean exists = x.record != 0;
-        x.declareChange();
+        x.declareDelete();
         x.count(exists ? Counter.DELETE_HITS : Counter.DELETE_MISSES);
         if (exists && flags.has('C') && !x.has(flags.unique())) {
             reply(x, "EX");

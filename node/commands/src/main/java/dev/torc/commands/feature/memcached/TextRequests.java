@@ -52,6 +52,9 @@ final class TextRequests {
             x.count(x.record == 0 ? Counter.TOUCH_MISSES : Counter.TOUCH_HITS);
         }
         if (x.record == 0) {
+            if (touches && x.request.exptime() < 0) {
+                x.declareChange();
+            }
             x.answer.send(END);
             return;
         }
@@ -157,7 +160,7 @@ final class TextRequests {
         // The look-up deletes an expired key, which then does not count.
         x.record = x.call().find(x.key(), Access.PEEK);
         boolean deleted = x.record != 0;
-        x.declareChange();
+        x.declareDelete();
         x.delete();
         x.count(deleted ? Counter.DELETE_HITS : Counter.DELETE_MISSES);
         reply(x, deleted ? DELETED : NOT_FOUND);

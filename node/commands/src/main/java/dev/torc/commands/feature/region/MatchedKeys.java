@@ -81,6 +81,13 @@ final class MatchedKeys implements PatternInvalidations.Deletion {
     }
 
     @Override
+    public boolean isOlder(Partition partition, int db, Key key, long asOfMs, long nowMs) {
+        return db != DB
+                || !regions.config().isReplicated(key.address(), key.length())
+                || isOlder(partition, key, stampBehind(asOfMs), nowMs);
+    }
+
+    @Override
     public boolean delete(Partition partition, int db, Key key, long asOfMs, long nowMs) {
         return db == DB && regions.config().isReplicated(key.address(), key.length())
                 ? deleteReplicated(partition, key, stampBehind(asOfMs), nowMs)
@@ -98,6 +105,7 @@ final class MatchedKeys implements PatternInvalidations.Deletion {
 
     private boolean deleteReplicated(Partition partition, Key key, long stamp, long nowMs) {
         if (!isOlder(partition, key, stamp, nowMs)) {
+            renewDelete(partition, key, stamp, nowMs);
             return false;
         }
         boolean wasThere = partition.find(DB, key, nowMs, Partition.Access.OBSERVE) != 0;
@@ -111,6 +119,20 @@ final class MatchedKeys implements PatternInvalidations.Deletion {
         stamps.write(
                 partition, key, Merge.withTraces(KeyState.deleted(stamp), before), nowMs + regions.keptMs(), nowMs);
         return wasThere;
+    }
+
+    /**
+     * Gives an earlier delete the pattern's stamp. A region that has yet to hear of that delete ends its value with
+     * this stamp, so the key's next value must begin there.
+     */
+    private void renewDelete(Partition partition, Key key, long stamp, long nowMs) {
+        StampRecords stamps = mode(partition).stamps();
+        KeyState head = stamps.read(partition, key, nowMs, Set.of());
+        if (head != null && head.type() == KeyState.DELETED && head.base() < stamp) {
+            long record = partition.find(keyspace.hidden(), key, nowMs, Partition.Access.OBSERVE);
+            long forgetAtMs = Record.expireAtMs(record, Record.layout(record));
+            stamps.write(partition, key, KeyState.deleted(stamp), forgetAtMs, nowMs);
+        }
     }
 
     /** Returns whether a key's value, which may be evicted here, was begun before a stamp. */

@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.MemoryNeed;
+import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Stamp;
@@ -61,6 +62,7 @@ public final class RegionCommands {
             call.reply().error(RegionErrors.NO_REGION);
             return;
         }
+        TurnWrites.of(call).addTelling();
         call.reply().array(call.count() - 2);
         for (int i = 2; i < call.count(); i++) {
             Key key = call.key(i);
@@ -81,6 +83,7 @@ public final class RegionCommands {
     private void tellState(Call call) {
         Key key = call.key(2);
         Partition partition = call.partition(key);
+        TurnWrites.of(call).addTelling();
         call.reply().array(1);
         KeyState head = replicated.stamps().read(partition, key, call.nowMs(), Set.of());
         if (head == null) {

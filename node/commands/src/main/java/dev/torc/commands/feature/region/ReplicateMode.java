@@ -118,7 +118,32 @@ final class ReplicateMode {
             // Without the other elements, this region can only forget what it has.
             event = order >= 0 ? event : event.withoutElements();
         }
-        return merge(partition, key, event, nowMs);
+        KeyState current = withoutOvertaken(partition, key, event, nowMs);
+        boolean staysMissing = !current.equals(event) && values.find(partition, key, nowMs) == 0;
+        boolean isNews = merge(partition, key, current, nowMs);
+        if (staysMissing) {
+            partition.forget(RegionCommands.DB, key); // the other elements are only a part of the value
+        }
+        return isNews;
+    }
+
+    /** Returns an event without the fields and scores of which this region has had a later one, and has evicted it. */
+    private KeyState withoutOvertaken(Partition partition, Key key, KeyState event, long nowMs) {
+        boolean hasValues = event.type() == Record.HASH || event.type() == Record.SORTED_SET;
+        KeyState stamped =
+                hasValues ? stamps.read(partition, key, nowMs, event.elements().keySet()) : null;
+        if (stamped == null || Merge.compareBases(stamped, event) != 0) {
+            return event;
+        }
+        long record = values.find(partition, key, nowMs);
+        Map<String, Element> elements = new HashMap<>(event.elements());
+        elements.entrySet()
+                .removeIf(told -> stamped.elements().get(told.getKey()) instanceof Element own
+                        && own.isThere()
+                        && own.count() == null
+                        && own.stamp() > told.getValue().stamp()
+                        && !values.has(partition, record, told.getKey()));
+        return event.withoutElements().changed(event.type(), elements);
     }
 
     private boolean merge(Partition partition, Key key, KeyState event, long nowMs) {
@@ -131,14 +156,16 @@ final class ReplicateMode {
                 ? Objects.requireNonNullElse(stamps.read(partition, key, nowMs, null), known)
                 : event;
         KeyState merged = Merge.withTraces(untraced, dropped);
-        if (merged.equals(known) || isGoneHere(known, event)) {
-            return false;
+        boolean isNews = !merged.equals(known) && !isGoneHere(known, event);
+        if (isNews) {
+            partition.follow(() -> write(partition, key, known, merged, nowMs));
         }
-        partition.follow(() -> write(partition, key, known, merged, nowMs));
-        if (!merged.equals(joined)) {
+        // A region that goes on with a replaced value may have lost that write, and nobody else would tell it again.
+        boolean isAstray = event.base() < known.base() && event.newest() > known.base();
+        if (isAstray || isNews && !merged.equals(joined)) {
             regions.writes.ofThread().ignoring(() -> partition.declareChange(RegionCommands.DB, key, nowMs));
         }
-        return true;
+        return isNews;
     }
 
     /**

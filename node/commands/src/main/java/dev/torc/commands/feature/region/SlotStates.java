@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.store.Key;
@@ -72,6 +73,7 @@ final class SlotStates {
             return;
         }
         Slice slice = new Slice(call, slot, first + behind);
+        TurnWrites.of(call).addTelling();
         call.reply().array(2);
         call.reply().bulk(Long.toString(slice.next == 0 ? 0 : slice.next - first));
         call.reply().array(slice.events.size());

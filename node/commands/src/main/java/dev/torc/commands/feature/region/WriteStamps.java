@@ -15,6 +15,7 @@ import dev.torc.values.Kind;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,8 @@ public final class WriteStamps {
         if (found != null && reply != null && type == Record.STRING && write.isWhole && mayGrow) {
             KeyState added = before.added(type, Stamp.region(stamp), stamp, found.number(), reply);
             write(partition, withExpiry(added, record, stamp), nowMs);
+        } else if (isTagged && record != 0 && before.type() == type && !write.isWhole && write.elements.isEmpty()) {
+            write(partition, withExpiry(retagged(partition, record, before, nowMs), record, stamp), nowMs);
         } else if (write.isWhole || isTagged || !mayGrow) {
             write(partition, record == 0 ? KeyState.deleted(stamp) : stored(partition, record, stamp), nowMs);
         } else if (!write.elements.isEmpty()) {
@@ -136,6 +139,20 @@ public final class WriteStamps {
                 known == null ? Stamp.NONE : known.newest(),
                 patternMs == 0 ? Stamp.NONE : MatchedKeys.stampBehind(patternMs));
         return Stamp.after(heard, regions.config().number());
+    }
+
+    /**
+     * Returns the state of a value with new tags. Tags travel only with a whole value, so it replaces the untagged one.
+     * But it is hardly younger than its oldest part: a delete of that part may still be on its way here, and must win.
+     */
+    private KeyState retagged(Partition partition, long record, KeyState before, long nowMs) {
+        KeyState known = Objects.requireNonNullElse(mode.stamps().read(partition, key, nowMs, null), before);
+        long stamped =
+                known.elements().values().stream().filter(Element::isThere).count();
+        boolean areAllStamped = !StampRecords.hasElements(known.type())
+                || stamped == mode.values().count(partition, record);
+        long oldest = areAllStamped ? Math.max(known.base(), known.oldestWrite()) : known.base();
+        return known.withBase(Stamp.after(oldest, regions.config().number()));
     }
 
     /** The store writes a hash anew when its first fields get an expiry time. Only those fields have changed. */

@@ -9,8 +9,6 @@ import dev.torc.script.value.LuaTable;
  * error's code.
  */
 final class CommandError extends LuaError {
-    private static final long serialVersionUID = 1;
-
     CommandError(LuaTable reply) {
         super(reply, 0);
     }

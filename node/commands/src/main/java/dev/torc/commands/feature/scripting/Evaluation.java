@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ScriptHandler;
 import dev.torc.commands.call.TextTooLongException;
@@ -47,31 +48,27 @@ enum Evaluation implements ScriptHandler {
     @Override
     public void run(Call call) {
         if (this == BY_DIGEST && call.length(1) != SHA1_LENGTH) {
-            call.reply().error(NO_SCRIPT);
-        } else if (ScriptingCommands.hasKeys(call, Errors.NOT_AN_INTEGER.text())) {
-            try {
-                ScriptMachine.of(call).run(find(call));
-            } catch (ScriptException e) {
-                call.reply().error(e.reply());
-            }
+            throw new CommandException(NO_SCRIPT);
         }
+        ScriptingCommands.requireKeys(call, Errors.NOT_AN_INTEGER.text());
+        ScriptMachine.of(call).run(find(call));
     }
 
     private @Nullable Script findIfValid(Call call) {
         try {
             return find(call);
-        } catch (ScriptException e) {
+        } catch (CommandException e) {
             return null;
         }
     }
 
-    /** @throws ScriptException if the script is unknown or invalid */
+    /** @throws CommandException if the script is unknown or invalid */
     private Script find(Call call) {
         Last last = call.states().get(LAST);
         Found found = last.found.get();
         if (found == null || !found.entry.isCached() || found.by != this || !isArgument(found.argument, call)) {
             if (call.length(1) > TextTooLongException.TEXT_BYTES_MAX) {
-                throw new ScriptException(Errors.ARGUMENTS_TOO_LONG.text());
+                throw new CommandException(Errors.ARGUMENTS_TOO_LONG.text());
             }
             byte[] argument = Memory.toArray(call.address(1), call.length(1));
             found = new Found(this, argument, lookUp(ScriptCache.of(call.server()), argument));
@@ -91,7 +88,7 @@ enum Evaluation implements ScriptHandler {
         ScriptCache.Entry entry =
                 argument.length == SHA1_LENGTH ? cache.find(new String(argument, StandardCharsets.ISO_8859_1)) : null;
         if (entry == null) {
-            throw new ScriptException(NO_SCRIPT);
+            throw new CommandException(NO_SCRIPT);
         }
         return entry;
     }

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ScriptHandler;
 import dev.torc.store.Notes;
@@ -24,10 +25,10 @@ final class FunctionCall implements ScriptHandler {
     public void run(Call call) {
         Function function = find(call);
         if (function == null) {
-            call.reply().error("ERR Function not found");
-        } else if (ScriptingCommands.hasKeys(call, "ERR Bad number of keys provided")) {
-            ScriptMachine.of(call).run(function);
+            throw new CommandException("ERR Function not found");
         }
+        ScriptingCommands.requireKeys(call, "ERR Bad number of keys provided");
+        ScriptMachine.of(call).run(function);
     }
 
     private static @Nullable Function find(Call call) {

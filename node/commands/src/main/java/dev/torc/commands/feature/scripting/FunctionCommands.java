@@ -2,6 +2,7 @@ package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
@@ -18,31 +19,26 @@ final class FunctionCommands {
     static void load(Call call) {
         for (int i = 2; i < call.count() - 1; i++) {
             if (!call.is(i, "replace")) {
-                call.reply().error("ERR Unknown option given: " + call.text(i));
-                return;
+                throw new CommandException("ERR Unknown option given: " + call.text(i));
             }
         }
         boolean replaces = call.count() > 3;
-        try {
-            String source = call.text(call.count() - 1);
-            String name = Library.nameIn(source);
-            String exists = "ERR Library '" + name + "' already exists";
-            if (!replaces
-                    && !ClusterChange.isNeeded(call.server())
-                    && LoadedLibraries.of(call).library(name) != null) {
-                throw new ScriptException(exists); // Redis says so before it looks at the code
-            }
-            Library library = ScriptMachine.of(call).load(source);
-            change(call, draft -> {
-                if (!replaces && draft.isInTheWay(library)) {
-                    throw new ScriptException(exists);
-                }
-                draft.put(library);
-                return "$" + name;
-            });
-        } catch (ScriptException e) {
-            call.reply().error(e.reply());
+        String source = call.text(call.count() - 1);
+        String name = Library.nameIn(source);
+        String exists = "ERR Library '" + name + "' already exists";
+        if (!replaces
+                && !ClusterChange.isNeeded(call.server())
+                && LoadedLibraries.of(call).library(name) != null) {
+            throw new CommandException(exists); // Redis says so before it looks at the code
         }
+        Library library = ScriptMachine.of(call).load(source);
+        change(call, draft -> {
+            if (!replaces && draft.isInTheWay(library)) {
+                throw new CommandException(exists);
+            }
+            draft.put(library);
+            return "$" + name;
+        });
     }
 
     /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
@@ -62,12 +58,10 @@ final class FunctionCommands {
 
     static void flush(Call call) {
         if (call.count() > 3) {
-            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "FUNCTION"));
-            return;
+            throw new CommandException(Errors.wrongSubcommandArity(call.text(1), "FUNCTION"));
         }
         if (call.count() == 3 && !call.is(2, "sync") && !call.is(2, "async")) {
-            call.reply().error("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
-            return;
+            throw new CommandException("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
         }
         SharedLuaState.of(call.server()).json(ScriptKind.FUNCTION).reset();
         change(call, draft -> {
@@ -86,13 +80,11 @@ final class FunctionCommands {
                 withCode = true;
             } else if (pattern == null && call.is(i, "libraryname")) {
                 if (++i == call.count()) {
-                    call.reply().error("ERR library name argument was not given");
-                    return;
+                    throw new CommandException("ERR library name argument was not given");
                 }
                 pattern = call.text(i);
             } else {
-                call.reply().error("ERR Unknown argument " + call.text(i));
-                return;
+                throw new CommandException("ERR Unknown argument " + call.text(i));
             }
         }
         String wanted = pattern;
@@ -136,8 +128,7 @@ final class FunctionCommands {
     static void stats(Call call) {
         ScriptRun.Slow running = RunningScripts.of(call.server()).slow();
         if (running != null && running.kind() == ScriptKind.SCRIPT) {
-            call.reply().error(running.kind().busyError());
-            return;
+            throw new CommandException(running.kind().busyError());
         }
         LoadedLibraries libraries = LoadedLibraries.of(call);
         Reply reply = call.reply();
@@ -203,7 +194,7 @@ final class FunctionCommands {
                 }
                 for (Library library : added) {
                     if (!replaces && draft.isInTheWay(library)) {
-                        throw new ScriptException("ERR Library " + library.name() + " already exists");
+                        throw new CommandException("ERR Library " + library.name() + " already exists");
                     }
                     draft.put(library);
                 }
@@ -211,8 +202,6 @@ final class FunctionCommands {
             });
         } catch (RdbFormatException e) {
             call.reply().error("ERR failed loading functions payload: " + e.getMessage());
-        } catch (ScriptException e) {
-            call.reply().error(e.reply());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
@@ -55,7 +56,7 @@ public final class Libraries {
     public static String nameIn(String source) {
         try {
             return Library.nameIn(source);
-        } catch (ScriptException e) {
+        } catch (CommandException e) {
             return "";
         }
     }
@@ -99,7 +100,7 @@ public final class Libraries {
     private Library load(String source) {
         try {
             return Library.load(source, server, new LoadBudget());
-        } catch (ScriptException e) {
+        } catch (CommandException e) {
             // The library was valid when it was added, perhaps in another version of Torc.
             server.log().error("A library of functions cannot be used: {}", e.reply());
             return new Library(nameIn(source), source, Map.of());
@@ -112,7 +113,7 @@ public final class Libraries {
             draft.added().values().forEach(library -> byText.put(library.source(), library));
             loaded = null;
             return reply;
-        } catch (ScriptException e) {
+        } catch (CommandException e) {
             return "-" + e.reply();
         }
     }

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.spec.RedisVersion;
@@ -35,7 +36,7 @@ record Library(String name, String source, Map<String, Function> functions) {
     /**
      * Loads a library. Until its script ends, it sees little more than {@code redis.register_function}.
      *
-     * @throws ScriptException if the library is invalid
+     * @throws CommandException if the library is invalid
      */
     static Library load(String source, ServerState server, Budget budget) {
         Sandbox sandbox = Sandbox.forFunctions(server);
@@ -61,7 +62,7 @@ record Library(String name, String source, Map<String, Function> functions) {
         run(shebang.body(), sandbox.newState(budget), environment);
         loaded[0] = true;
         if (functions.isEmpty()) {
-            throw new ScriptException("ERR No functions registered");
+            throw new CommandException("ERR No functions registered");
         }
         environment.setMetatable(lookingUpIn(sandbox.globals()));
         return new Library(name, source, functions);
@@ -70,7 +71,7 @@ record Library(String name, String source, Map<String, Function> functions) {
     /**
      * Returns the name that a library gives itself.
      *
-     * @throws ScriptException if it has none
+     * @throws CommandException if it has none
      */
     static String nameIn(String source) {
         return nameIn(shebang(source));
@@ -79,7 +80,7 @@ record Library(String name, String source, Map<String, Function> functions) {
     private static Shebang shebang(String source) {
         LuaString text = LuaString.of(source);
         if (!Shebang.isIn(text)) {
-            throw new ScriptException("ERR Missing library metadata");
+            throw new CommandException("ERR Missing library metadata");
         }
         return Shebang.of(text, "ERR Invalid library metadata", "ERR Invalid library metadata");
     }
@@ -96,16 +97,16 @@ record Library(String name, String source, Map<String, Function> functions) {
         try {
             chunk = Chunk.compile(ScriptKind.FUNCTION.chunkName(), body);
         } catch (LuaError e) {
-            throw new ScriptException("ERR Error compiling function: " + e.getMessage());
+            throw new CommandException("ERR Error compiling function: " + e.getMessage());
         }
         try {
             lua.call(chunk.function(environment));
         } catch (LuaError e) {
             Object text = e.value() instanceof LuaTable table ? table.get(ReplyReader.ERROR) : null;
-            throw new ScriptException(
+            throw new CommandException(
                     "ERR Error registering functions: " + (text == null ? "ERR " + e.getMessage() : text));
         } catch (ScriptStopped | StackOverflowError e) {
-            throw new ScriptException("ERR Error registering functions: " + e.getMessage());
+            throw new CommandException("ERR Error registering functions: " + e.getMessage());
         }
     }
 
@@ -115,21 +116,21 @@ record Library(String name, String source, Map<String, Function> functions) {
         String name = null;
         for (String option : shebang.options()) {
             if (!option.regionMatches(true, 0, "name=", 0, "name=".length())) {
-                throw new ScriptException("ERR Invalid metadata value given: " + option);
+                throw new CommandException("ERR Invalid metadata value given: " + option);
             }
             if (name != null) {
-                throw new ScriptException("ERR Invalid metadata value, name argument was given multiple times");
+                throw new CommandException("ERR Invalid metadata value, name argument was given multiple times");
             }
             name = option.substring("name=".length());
         }
         if (name == null) {
-            throw new ScriptException("ERR Library name was not given");
+            throw new CommandException("ERR Library name was not given");
         }
         if (!isName(name)) {
-            throw new ScriptException("ERR " + WRONG_NAME);
+            throw new CommandException("ERR " + WRONG_NAME);
         }
         if (!engine.equalsIgnoreCase("lua")) {
-            throw new ScriptException("ERR Engine '" + engine + "' not found");
+            throw new CommandException("ERR Engine '" + engine + "' not found");
         }
         return name;
     }

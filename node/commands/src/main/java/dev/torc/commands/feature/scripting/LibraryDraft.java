@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.CommandException;
 import dev.torc.store.Notes;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ final class LibraryDraft {
         /**
          * Returns the reply, in the form of {@link dev.torc.commands.call.environment.Definitions.Edit#apply}.
          *
-         * @throws ScriptException in place of an error
+         * @throws CommandException in place of an error
          */
         String apply(LibraryDraft draft);
     }
@@ -71,18 +72,18 @@ final class LibraryDraft {
         return old != null && !(inCluster && old.source().equals(library.source()));
     }
 
-    /** Adds a library, or replaces the one of its name. Throws a {@link ScriptException} if it cannot. */
+    /** Adds a library, or replaces the one of its name. Throws a {@link CommandException} if it cannot. */
     void put(Library library) {
         remove(library.name());
         for (String function : library.functions().keySet()) {
             if (owners.putIfAbsent(function, library.name()) != null) {
-                throw new ScriptException("ERR Function " + function + " already exists");
+                throw new CommandException("ERR Function " + function + " already exists");
             }
         }
         add(library);
         added.put(library.name(), library);
         if (size(library) > Notes.TEXT_MAX || bytes > Notes.CHARACTERS_MAX || byName.size() > Notes.COUNT_MAX) {
-            throw new ScriptException(noRoom(library.name()));
+            throw new CommandException(noRoom(library.name()));
         }
     }
 

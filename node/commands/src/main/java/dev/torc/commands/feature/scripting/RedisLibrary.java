@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.protocol.text.Digests;
 import dev.torc.script.value.Arguments;
 import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaNumber;
@@ -44,7 +45,8 @@ final class RedisLibrary {
                 throw CommandError.of("ERR wrong number of arguments");
             }
             boolean isText = args.get(1) instanceof LuaString || args.get(1) instanceof Double;
-            return LuaString.of(Sha1.of(isText ? args.string(1) : LuaString.EMPTY));
+            LuaString text = isText ? args.string(1) : LuaString.EMPTY;
+            return LuaString.of(Digests.hex("SHA-1", text.bytes()));
         }));
         redis.set("error_reply", reply("err", RedisLibrary::errorText));
         redis.set("status_reply", reply("ok", text -> text));

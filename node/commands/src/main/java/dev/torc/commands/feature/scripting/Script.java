@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ScriptFlag;
+import dev.torc.protocol.text.Digests;
 import dev.torc.script.interpreter.Chunk;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
@@ -22,7 +24,7 @@ record Script(
         @Nullable Set<ScriptFlag> flags,
         boolean keepsToKeys) {
 
-    /** @throws ScriptException if the script is invalid */
+    /** @throws CommandException if the script is invalid */
     static Script compile(LuaString source, KeyUse keys) {
         Set<ScriptFlag> flags = ScriptFlag.none();
         boolean declares = Shebang.isIn(source);
@@ -30,7 +32,7 @@ record Script(
         if (declares) {
             Shebang shebang = Shebang.of(source, "ERR Invalid script shebang", "ERR Invalid engine in script shebang");
             if (!shebang.engine().equals("#!lua")) {
-                throw new ScriptException("ERR Unexpected engine in script shebang: " + shebang.engine());
+                throw new CommandException("ERR Unexpected engine in script shebang: " + shebang.engine());
             }
             shebang.options().forEach(option -> addFlags(option, flags));
             body = shebang.body();
@@ -40,20 +42,20 @@ record Script(
         try {
             chunk = Chunk.compile(ScriptKind.SCRIPT.chunkName(), body, tree -> keepsToKeys[0] = keys.keepsToKeys(tree));
         } catch (LuaError e) {
-            throw new ScriptException("ERR Error compiling script (new function): " + e.getMessage());
+            throw new CommandException("ERR Error compiling script (new function): " + e.getMessage());
         }
-        return new Script(Sha1.of(source), source, chunk, declares ? flags : null, keepsToKeys[0]);
+        return new Script(Digests.hex("SHA-1", source.bytes()), source, chunk, declares ? flags : null, keepsToKeys[0]);
     }
 
     private static void addFlags(String option, Set<ScriptFlag> to) {
         if (!option.startsWith("flags=")) {
-            throw new ScriptException("ERR Unknown lua shebang option: " + option);
+            throw new CommandException("ERR Unknown lua shebang option: " + option);
         }
         String names = option.substring("flags=".length());
         for (String name : names.isEmpty() ? new String[0] : names.split(",", -1)) {
             ScriptFlag flag = ScriptFlag.of(name);
             if (flag == null) {
-                throw new ScriptException("ERR Unexpected flag in script shebang: " + name);
+                throw new CommandException("ERR Unexpected flag in script shebang: " + name);
             }
             to.add(flag);
         }

@@ -88,7 +88,7 @@ final class ScriptCache {
     /**
      * Returns the script with this text, for EVAL. Compiles it if it is new.
      *
-     * @throws ScriptException if the script is invalid
+     * @throws CommandException if the script is invalid
      */
     Entry evaluate(LuaString source) {
         Entry known = bySource.get(source);
@@ -98,7 +98,7 @@ final class ScriptCache {
     /**
      * Returns the script with this text, for SCRIPT LOAD. From now on only the heap budget can evict it.
      *
-     * @throws ScriptException if the script is invalid
+     * @throws CommandException if the script is invalid
      */
     Script load(LuaString source) {
         Entry known = bySource.get(source);

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.script.value.LuaString;
 
 /** The subcommands of SCRIPT. */
@@ -8,12 +9,8 @@ final class ScriptCommand {
     private ScriptCommand() {}
 
     static void load(Call call) {
-        try {
-            Script script = ScriptCache.of(call.server()).load(LuaString.wrap(call.bytes(2)));
-            call.reply().bulk(script.sha1());
-        } catch (ScriptException e) {
-            call.reply().error(e.reply());
-        }
+        Script script = ScriptCache.of(call.server()).load(LuaString.wrap(call.bytes(2)));
+        call.reply().bulk(script.sha1());
     }
 
     static void exists(Call call) {
@@ -35,8 +32,7 @@ final class ScriptCommand {
 
     static void flush(Call call) {
         if (call.count() > 3 || call.count() == 3 && !call.is(2, "sync") && !call.is(2, "async")) {
-            call.reply().error("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
-            return;
+            throw new CommandException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
         }
         ScriptCache.of(call.server()).clear();
         SharedLuaState.of(call.server()).json(ScriptKind.SCRIPT).reset();

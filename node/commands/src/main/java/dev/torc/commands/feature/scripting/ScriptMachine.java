@@ -43,7 +43,7 @@ final class ScriptMachine {
         return call.states().get(KEY);
     }
 
-    /** @throws ScriptException if the library is invalid */
+    /** @throws CommandException if the library is invalid */
     Library load(String source) {
         return run.load(() -> Library.load(source, call.server(), run));
     }

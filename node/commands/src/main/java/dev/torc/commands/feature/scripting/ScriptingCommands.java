@@ -2,6 +2,7 @@ package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 
@@ -37,21 +38,17 @@ public final class ScriptingCommands {
                 .on("script|debug", ScriptCommand::debug);
     }
 
-    /** Replies with an error if the call has fewer keys than its argument says, or if that is not a number. */
-    static boolean hasKeys(Call call, String ifNoNumber) {
+    /** Checks that the call has a number of keys, and at least so many arguments behind it. */
+    static void requireKeys(Call call, String ifNoNumber) {
         if (!call.isInteger(2)) {
-            call.reply().error(ifNoNumber);
-            return false;
+            throw new CommandException(ifNoNumber);
         }
         long keys = call.integer(2);
         if (keys < 0) {
-            call.reply().error("ERR Number of keys can't be negative");
-            return false;
+            throw new CommandException("ERR Number of keys can't be negative");
         }
         if (keys > call.count() - 3) {
-            call.reply().error("ERR Number of keys can't be greater than number of args");
-            return false;
+            throw new CommandException("ERR Number of keys can't be greater than number of args");
         }
-        return true;
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
@@ -22,44 +23,37 @@ public final class ControlCommands {
     }
 
     private static void flushAll(Call call) {
-        if (flush(call, 0, call.keyspace().databases() - 1)) {
-            call.server().persistence().flushed();
-        }
+        flush(call, 0, call.keyspace().databases() - 1);
+        call.server().persistence().flushed();
     }
 
-    /** Empties databases. Returns false after an error reply. */
-    private static boolean flush(Call call, int first, int last) {
+    /** Empties databases. */
+    private static void flush(Call call, int first, int last) {
         // SYNC and ASYNC are the same here: memory is always freed in slices behind the command.
         if (call.count() > 2 || call.count() == 2 && !call.is(1, "async") && !call.is(1, "sync")) {
-            call.reply().error(Errors.SYNTAX);
-            return false;
+            throw new CommandException(Errors.SYNTAX);
         }
         for (int db = first; db <= last; db++) {
             call.keyspace().flush(db);
         }
         call.reply().ok();
-        return true;
     }
 
     private static void swap(Call call) {
         if (call.server().cluster() != null) {
-            call.reply().error(Errors.notInCluster("SWAPDB"));
-            return;
+            throw new CommandException(Errors.notInCluster("SWAPDB"));
         }
         if (!call.isInt(1)) {
-            call.reply().error(ServerErrors.BAD_FIRST_DB);
-            return;
+            throw new CommandException(ServerErrors.BAD_FIRST_DB);
         }
         if (!call.isInt(2)) {
-            call.reply().error(ServerErrors.BAD_SECOND_DB);
-            return;
+            throw new CommandException(ServerErrors.BAD_SECOND_DB);
         }
         long databases = call.keyspace().databases();
         long a = call.integer(1);
         long b = call.integer(2);
         if (a < 0 || b < 0 || a >= databases || b >= databases) {
-            call.reply().error(Errors.DB_OUT_OF_RANGE);
-            return;
+            throw new CommandException(Errors.DB_OUT_OF_RANGE);
         }
         if (a != b) {
             call.keyspace().swap((int) a, (int) b);
@@ -70,8 +64,7 @@ public final class ControlCommands {
 
     private static void monitor(Call call) {
         if (call.client().inExec()) {
-            call.reply().error("ERR MONITOR isn't allowed for DENY BLOCKING client");
-            return;
+            throw new CommandException("ERR MONITOR isn't allowed for DENY BLOCKING client");
         }
         if (call.client().monitor()) {
             return; // without a reply, as in Redis
@@ -98,8 +91,7 @@ public final class ControlCommands {
             } else if (call.is(i, "abort")) {
                 abort = true;
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         if (abort && call.count() > 2 || save && noSave) {

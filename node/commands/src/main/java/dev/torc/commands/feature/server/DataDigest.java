@@ -2,6 +2,7 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.text.Digests;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -12,7 +13,6 @@ import dev.torc.values.Kind;
 import dev.torc.values.stream.StreamId;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -33,11 +33,7 @@ public final class DataDigest extends ValueVisitor {
     private byte[] ofValue = new byte[BYTES];
 
     public DataDigest() {
-        try {
-            sha1 = MessageDigest.getInstance("SHA-1");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        sha1 = Digests.named("SHA-1");
     }
 
     /** Returns the digest of all databases in hexadecimal. All partitions are locked. */

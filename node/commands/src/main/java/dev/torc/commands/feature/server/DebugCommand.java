@@ -1,9 +1,12 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.Persistence.ReloadOption;
 import dev.torc.commands.data.key.ObjectCommand;
 import dev.torc.commands.feature.scripting.RunningScripts;
+import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
 import dev.torc.protocol.text.Numbers;
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class DebugCommand {
     private static final long PACKED_THRESHOLD_MAX = (1L << 32) - 1;
     private static final long SLEEP_MAX_MS = 3_600_000;
+    private static final ErrorReply BAD_RELOAD_OPTION =
+            ErrorReply.of("ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.");
 
     private DebugCommand() {}
 
@@ -26,8 +31,7 @@ final class DebugCommand {
         ChoiceSetting allowed = call.server().settings().security.enableDebugCommand;
         boolean local = call.client().connection().isLocal();
         if (!allowed.is("yes") && !(allowed.is("local") && local)) {
-            call.reply().error(ServerErrors.protectedCommand("DEBUG", "enable-debug-command"));
-            return;
+            throw new CommandException(ServerErrors.protectedCommand("DEBUG", "enable-debug-command"));
         }
         String word = call.text(1).toLowerCase(java.util.Locale.ROOT);
         boolean known = switch (call.count()) {
@@ -132,16 +136,7 @@ final class DebugCommand {
     private static void reload(Call call) {
         Set<ReloadOption> options = EnumSet.noneOf(ReloadOption.class);
         for (int i = 2; i < call.count(); i++) {
-            if (call.is(i, "noflush")) {
-                options.add(ReloadOption.NOFLUSH);
-            } else if (call.is(i, "nosave")) {
-                options.add(ReloadOption.NOSAVE);
-            } else if (call.is(i, "merge")) {
-                options.add(ReloadOption.MERGE);
-            } else {
-                call.reply().error("ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.");
-                return;
-            }
+            options.add(Options.oneOf(call, i, ReloadOption.values(), BAD_RELOAD_OPTION));
         }
         orError(call, call.server().persistence().reload(options));
     }
@@ -193,8 +188,7 @@ final class DebugCommand {
         try {
             long record = partition.findDeadOrAlive(call.db(), key);
             if (record == 0) {
-                call.reply().error(Errors.NO_SUCH_KEY);
-                return;
+                throw new CommandException(Errors.NO_SUCH_KEY);
             }
             int state = partition.evictionState(call.db(), key);
             long idle = partition.evictor().idleMs(state, call.nowMs()) / 1000;
@@ -220,8 +214,7 @@ final class DebugCommand {
         try {
             long record = partition.findDeadOrAlive(call.db(), key);
             if (record == 0) {
-                call.reply().error(Errors.NO_SUCH_KEY);
-                return;
+                throw new CommandException(Errors.NO_SUCH_KEY);
             }
             long layout = Record.layout(record);
             long free = partition.memory().chunkBytes(record) - Record.size(layout);
@@ -236,11 +229,8 @@ final class DebugCommand {
     }
 
     private static void tableStats(Call call) {
-        if (!call.isInteger(2)
-                || call.integer(2) < 0
-                || call.integer(2) >= call.keyspace().databases()) {
-            call.reply().error(call.isInteger(2) ? "ERR Out of range database" : Errors.NOT_AN_INTEGER.text());
-            return;
+        if (call.requireInteger(2) < 0 || call.integer(2) >= call.keyspace().databases()) {
+            throw new CommandException("ERR Out of range database");
         }
         int db = (int) call.integer(2);
         String text = "[Index]\n keys: " + call.keyspace().size(db) + "\n keys with expiry: "
@@ -249,17 +239,12 @@ final class DebugCommand {
     }
 
     private static void populate(Call call) {
-        if (!call.isInteger(2) || call.integer(2) < 0) {
-            call.reply().error(Errors.NOT_POSITIVE);
-            return;
-        }
-        long count = call.integer(2);
+        long count = Options.positive(call, 2);
         String prefix = call.count() > 3 ? call.text(3) : "key";
         int size = 0;
         if (call.count() == 5) {
             if (!call.isInteger(4) || call.integer(4) < 0 || call.integer(4) > Record.VALUE_MAX) {
-                call.reply().error(Errors.NOT_POSITIVE);
-                return;
+                throw new CommandException(Errors.NOT_POSITIVE);
             }
             size = (int) call.integer(4);
         }

@@ -1,7 +1,9 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.Replication;
+import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.protocol.reply.Errors;
 
 /** FAILOVER [TO host port [FORCE]] [TIMEOUT ms], FAILOVER ABORT. */
@@ -10,8 +12,7 @@ final class FailoverCommand {
 
     static void failOver(Call call) {
         if (call.server().cluster() != null) {
-            call.reply().error(ServerErrors.FAILOVER_IN_CLUSTER);
-            return;
+            throw new CommandException(ServerErrors.FAILOVER_IN_CLUSTER);
         }
         boolean abort = false;
         boolean force = false;
@@ -21,28 +22,20 @@ final class FailoverCommand {
         for (int i = 1; i < call.count(); i++) {
             int more = call.count() - 1 - i;
             if (call.is(i, "timeout") && more >= 1 && timeoutMs == 0) {
-                if (!call.requireInteger(i + 1)) {
-                    return;
-                }
-                timeoutMs = call.integer(++i);
+                timeoutMs = call.requireInteger(++i);
                 if (timeoutMs <= 0) {
-                    call.reply().error(ServerErrors.FAILOVER_TIMEOUT);
-                    return;
+                    throw new CommandException(ServerErrors.FAILOVER_TIMEOUT);
                 }
             } else if (call.is(i, "to") && more >= 2 && host.isEmpty()) {
-                if (!call.requireInteger(i + 2)) {
-                    return;
-                }
+                port = (int) call.requireInteger(i + 2);
                 host = call.text(i + 1);
-                port = (int) call.integer(i + 2);
                 i += 2;
             } else if (call.is(i, "abort")) {
                 abort = true;
             } else if (call.is(i, "force")) {
                 force = true;
             } else {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         if (abort && call.count() > 2) {
@@ -69,6 +62,7 @@ final class FailoverCommand {
         } else if (force && (timeoutMs == 0 || host.isEmpty())) {
             call.reply().error(ServerErrors.FAILOVER_FORCE);
         } else {
+            Maintenance.of(call.server()).keep(call.client());
             ReplicationCommands.answer(call, replication.failOver(host, port, timeoutMs, force));
         }
     }

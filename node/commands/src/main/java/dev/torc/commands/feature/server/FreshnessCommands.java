@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.commands.feature.stats.RegionClocks;
@@ -33,14 +35,11 @@ final class FreshnessCommands {
     /** REGION FRESH milliseconds [source …]: an error if changes of a source may be missing that are older. */
     static void fresh(Call call) {
         if (!call.isInteger(2) || call.integer(2) < 0) {
-            call.reply().error("ERR age '" + call.text(2) + "' (expected: milliseconds)");
-            return;
+            throw new CommandException("ERR age '" + call.text(2) + "' (expected: milliseconds)");
         }
         List<String> sources = sources(call);
-        if (sources != null) {
-            // The call's own time is that of its loop's turn, which may have begun before the client sent it.
-            answer(call, new Demand(sources, call.server().wallMs() - call.integer(2)));
-        }
+        // The call's own time is that of its loop's turn, which may have begun before the client sent it.
+        answer(call, new Demand(sources, call.server().wallMs() - call.integer(2)));
     }
 
     /**
@@ -51,9 +50,6 @@ final class FreshnessCommands {
         Client client = call.client();
         CommandWait before = CommandWait.of(client);
         CommandWait wait = before != null ? before : begin(call);
-        if (wait == null) {
-            return;
-        }
         Demand demand = wait.awaited(Demand.class);
         RegionClocks clocks = RegionClocks.of(call.server());
         BooleanSupplier isOver = () -> demand.unheard(clocks) == null || wait.interruption() != null;
@@ -68,27 +64,23 @@ final class FreshnessCommands {
         }
     }
 
-    /** Returns null if it has replied with an error. */
-    private static @Nullable CommandWait begin(Call call) {
-        List<String> sources = ReplicationCommands.hasTimeout(call, 2) ? sources(call) : null;
-        if (sources == null) {
-            return null;
-        }
+    private static CommandWait begin(Call call) {
+        Options.integerTimeoutMs(call, 2);
+        List<String> sources = sources(call);
         if (call.count() == FIRST_SOURCE) {
             sources.remove(Marks.RESTORE); // its marks never rise, and the others count only once they are gone
         }
         if (sources.isEmpty()) {
-            call.reply()
-                    .error("ERR this server knows no source of changes (expected: another region, or the name of a"
+            throw new CommandException(
+                    "ERR this server knows no source of changes (expected: another region, or the name of a"
                             + " source, such as database:shop)");
-            return null;
         }
         return CommandWait.begin(
                 call.client(), new Demand(sources, call.server().wallMs() + RegionClocks.SKEW_MS));
     }
 
-    /** Returns the sources that a call names, or all known ones. Returns null if it has replied with an error. */
-    private static @Nullable List<String> sources(Call call) {
+    /** Returns the sources that a call names, or all known ones. */
+    private static List<String> sources(Call call) {
         RegionClocks clocks = RegionClocks.of(call.server());
         List<String> regions = clocks.others();
         List<String> known = new ArrayList<>(regions);
@@ -98,11 +90,9 @@ final class FreshnessCommands {
             named.add(call.text(i));
         }
         if (!named.stream().allMatch(name -> regions.contains(name) || RegionClocks.isOutside(name))) {
-            call.reply()
-                    .error("ERR regions '" + String.join(" ", named) + "' (expected: "
-                            + (known.isEmpty() ? "" : "some of " + String.join(" ", known) + ", or ")
-                            + "KIND:NAME in small letters)");
-            return null;
+            throw new CommandException("ERR regions '" + String.join(" ", named) + "' (expected: "
+                    + (known.isEmpty() ? "" : "some of " + String.join(" ", known) + ", or ")
+                    + "KIND:NAME in small letters)");
         }
         return named.isEmpty() ? known : named;
     }

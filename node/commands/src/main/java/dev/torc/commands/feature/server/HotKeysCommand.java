@@ -44,9 +44,6 @@ final class HotKeysCommand {
 
     private static void start(Call call) {
         HotKeySession.Options options = HotKeysOptions.parse(call);
-        if (options == null) {
-            return;
-        }
         if (HotKeyTracking.of(call.server()).start(options, call.nowMs())) {
             call.reply().ok();
         } else {

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.feature.stats.HotKeySession;
 import dev.torc.store.Slots;
@@ -11,15 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class HotKeysOptions {
     private static final int KEYS_MAX = 64;
     private static final int SECONDS_MAX = 1_000_000;
-
-    /** Ends the reading with an error for the client. */
-    private static final class Refusal extends Exception {
-        private static final long serialVersionUID = 1;
-
-        Refusal(String text) {
-            super("ERR " + text, null, false, false);
-        }
-    }
 
     private final Call call;
     private int next = 2;
@@ -34,19 +26,13 @@ final class HotKeysOptions {
         this.call = call;
     }
 
-    /** Returns null after an error reply. */
-    static HotKeySession.@Nullable Options parse(Call call) {
-        try {
-            return new HotKeysOptions(call).read();
-        } catch (Refusal e) {
-            call.reply().error(String.valueOf(e.getMessage()));
-            return null;
-        }
+    static HotKeySession.Options parse(Call call) {
+        return new HotKeysOptions(call).read();
     }
 
-    private HotKeySession.Options read() throws Refusal {
+    private HotKeySession.Options read() {
         if (!takes("metrics")) {
-            throw new Refusal("METRICS parameter is required");
+            throw new CommandException("ERR METRICS parameter is required");
         }
         readMetrics();
         while (next < call.count()) {
@@ -59,7 +45,7 @@ final class HotKeysOptions {
             } else if (takes("slots")) {
                 readSlots();
             } else {
-                throw new Refusal("syntax error");
+                throw new CommandException("ERR syntax error");
             }
         }
         return new HotKeySession.Options(cpu, net, count, seconds * 1000L, sampleRatio, slots);
@@ -72,51 +58,52 @@ final class HotKeysOptions {
         return found;
     }
 
-    private int number(int least, int most, String error) throws Refusal {
+    private int number(int least, int most, String error) {
         int i = next++;
         if (!call.isInteger(i) || call.integer(i) < least || call.integer(i) > most) {
-            throw new Refusal(error);
+            throw new CommandException("ERR " + error);
         }
         return (int) call.integer(i);
     }
 
-    private void readMetrics() throws Refusal {
+    private void readMetrics() {
         int metrics = number(1, 2, "METRICS count must be > 0 and <= 2");
         if (next + metrics > call.count()) {
-            throw new Refusal("METRICS count does not match number of metric types provided");
+            throw new CommandException("ERR METRICS count does not match number of metric types provided");
         }
         for (int end = next + metrics; next < end; next++) {
             if (cpu && call.is(next, "cpu") || net && call.is(next, "net")) {
-                throw new Refusal("METRICS " + (call.is(next, "cpu") ? "CPU" : "NET") + " defined more than once!");
+                throw new CommandException(
+                        "ERR METRICS " + (call.is(next, "cpu") ? "CPU" : "NET") + " defined more than once!");
             }
             cpu |= call.is(next, "cpu");
             net |= call.is(next, "net");
         }
         if (!cpu && !net) {
-            throw new Refusal("METRICS no valid metrics passed. Supported: CPU|NET");
+            throw new CommandException("ERR METRICS no valid metrics passed. Supported: CPU|NET");
         }
     }
 
-    private void readSlots() throws Refusal {
+    private void readSlots() {
         Cluster cluster = call.server().cluster();
         if (cluster == null) {
-            throw new Refusal("SLOTS parameter cannot be used in non-cluster mode");
+            throw new CommandException("ERR SLOTS parameter cannot be used in non-cluster mode");
         }
         if (slots != null) {
-            throw new Refusal("SLOTS parameter already specified");
+            throw new CommandException("ERR SLOTS parameter already specified");
         }
         int named = number(1, Slots.COUNT, "SLOTS count must be between 1 and " + Slots.COUNT);
         if (next + named > call.count()) {
-            throw new Refusal("not enough slot numbers provided");
+            throw new CommandException("ERR not enough slot numbers provided");
         }
         BitSet chosen = new BitSet();
         for (int n = 0; n < named; n++) {
             int slot = number(0, Slots.COUNT - 1, "Invalid or out of range slot");
             if (!cluster.view().has(slot)) {
-                throw new Refusal("slot " + slot + " not handled by this node");
+                throw new CommandException("ERR slot " + slot + " not handled by this node");
             }
             if (chosen.get(slot)) {
-                throw new Refusal("duplicate slot number");
+                throw new CommandException("ERR duplicate slot number");
             }
             chosen.set(slot);
         }

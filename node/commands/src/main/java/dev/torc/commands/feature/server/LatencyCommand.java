@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.LatencyMonitor.Event;
 import dev.torc.commands.feature.stats.LatencyMonitor.Sample;
@@ -51,8 +52,7 @@ final class LatencyCommand {
     static void graph(Call call) {
         Event event = LatencyMonitor.of(call.server()).event(call.text(2));
         if (event == null) {
-            call.reply().error(ServerErrors.noLatencySamples(call.text(2)));
-            return;
+            throw new CommandException(ServerErrors.noLatencySamples(call.text(2)));
         }
         verbatim(call, LatencyGraph.draw(event, call.nowMs() / 1000));
     }

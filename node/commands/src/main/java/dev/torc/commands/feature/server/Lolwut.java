@@ -27,11 +27,9 @@ final class Lolwut {
         int[] most = {COLUMNS_MAX, SHARDS_MAX, POINTS_MAX};
         if (call.count() > 2 && call.is(1, "version")) {
             for (int i = 2; i < Math.min(call.count(), 3 + sizes.length); i++) {
-                if (!call.requireInteger(i)) {
-                    return;
-                }
+                long number = call.requireInteger(i);
                 if (i > 2) {
-                    sizes[i - 3] = Math.clamp(call.integer(i), 1, most[i - 3]);
+                    sizes[i - 3] = Math.clamp(number, 1, most[i - 3]);
                 }
             }
         }

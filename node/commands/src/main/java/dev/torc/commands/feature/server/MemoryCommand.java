@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.feature.scripting.ScriptFigures;
 import dev.torc.commands.feature.server.info.InfoText;
@@ -26,16 +27,8 @@ final class MemoryCommand {
     /** Runs MEMORY USAGE: the record's chunk, and its share of its partition's index. */
     static void usage(Call call) {
         for (int i = 3; i < call.count(); i += 2) {
-            if (!call.is(i, "samples") || i + 1 >= call.count()) {
-                call.reply().error(Errors.SYNTAX);
-                return;
-            }
-            if (!call.requireInteger(i + 1)) {
-                return;
-            }
-            if (call.integer(i + 1) < 0) {
-                call.reply().error(Errors.SYNTAX);
-                return;
+            if (!call.is(i, "samples") || i + 1 >= call.count() || call.requireInteger(i + 1) < 0) {
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         Partition partition = call.partition(call.key());

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.protocol.reply.Errors;
 
@@ -34,8 +35,7 @@ public final class PersistenceCommands {
         }
         boolean schedule = call.count() == 2 && call.is(1, "schedule");
         if (call.count() > 1 && !schedule) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         switch (call.server().persistence().saveInBackground(schedule)) {
             case STARTED -> call.reply().simple("Background saving " + startOf(call));

@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
@@ -24,31 +26,31 @@ final class RelayCommands {
      * TORC CHANGES position count: replies with the shard's name, the position up to which the reply is complete, the
      * time before which all writes are complete there (0: ask on), the changed keys (nil: unknown), the lower halves of
      * the invalidated tags' hashes (for released relays), 1 if database 0 was emptied or swapped, the patterns of
-     * INVALIDATE MATCH with their times, a number that changes with the cluster's topology, and the whole hash and the
-     * number of each invalidated tag.
+     * INVALIDATE MATCH with their times, a number that changes with the cluster's topology, the whole hash and the
+     * number of each invalidated tag, and the regions that may have replicated writes which this shard has lost.
      */
     static void changes(Call call) {
         if (!call.isInteger(3) || call.integer(3) < 1 || call.integer(3) > KEYS_MAX) {
-            call.reply().error("ERR count '" + call.text(3) + "' (expected: 1 to " + KEYS_MAX + ")");
-            return;
+            throw new CommandException("ERR count '" + call.text(3) + "' (expected: 1 to " + KEYS_MAX + ")");
         }
         ChangesSince changes = call.server().replication().changesSince();
         if (!changes.isKnownHere(call.nowMs())) {
-            call.reply().error(ServerErrors.NO_PRIMARY_HERE);
-            return;
+            throw new CommandException(ServerErrors.NO_PRIMARY_HERE);
         }
         ChangesSince.Own own;
         try {
             own = changes.own(call.client(), call.text(2), (int) call.integer(3));
         } catch (NumberFormatException e) {
-            call.reply().error(Errors.BAD_POSITION);
-            return;
+            throw new CommandException(Errors.BAD_POSITION);
         }
         if (own == null) {
             return;
         }
+        if (!own.position().equals(call.text(2))) {
+            TurnWrites.of(call).addTelling();
+        }
         Reply reply = call.reply();
-        reply.array(9);
+        reply.array(10);
         reply.bulk(shard(call));
         reply.bulk(own.position());
         reply.integer(own.asOfMs());
@@ -75,6 +77,12 @@ final class RelayCommands {
             reply.integer(hash);
             reply.integer(number);
         });
+        boolean replicates =
+                !call.server().settings().regions.replicated.value().isEmpty();
+        List<String> keepers =
+                own.wentBack() && replicates ? RegionClocks.of(call.server()).others() : List.of();
+        reply.array(keepers.size());
+        keepers.forEach(reply::bulk);
     }
 
     /**
@@ -85,27 +93,22 @@ final class RelayCommands {
     static void clock(Call call) {
         for (int i = 3; i < call.count(); i++) {
             if (!call.isInteger(i) || call.integer(i) < 0) {
-                call.reply().error(BAD_CLOCK);
-                return;
+                throw new CommandException(BAD_CLOCK);
             }
         }
         RegionClocks clocks = RegionClocks.of(call.server());
         String region = call.text(2);
         long partitions = call.integer(4);
         if (!clocks.others().contains(region)) {
-            call.reply()
-                    .error("ERR region '" + region + "' (expected: another one of the setting regions: "
-                            + String.join(" ", clocks.others()) + ")");
-            return;
+            throw new CommandException("ERR region '" + region + "' (expected: another one of the setting regions: "
+                    + String.join(" ", clocks.others()) + ")");
         }
         if (call.count() % 2 == 0 || partitions > Marks.PARTITIONS_MAX) {
-            call.reply().error(BAD_CLOCK);
-            return;
+            throw new CommandException(BAD_CLOCK);
         }
         for (int i = 5; i < call.count(); i += 2) {
             if (call.integer(i) >= partitions) {
-                call.reply().error(BAD_CLOCK);
-                return;
+                throw new CommandException(BAD_CLOCK);
             }
         }
         clocks.confirmed(region, call.integer(3));

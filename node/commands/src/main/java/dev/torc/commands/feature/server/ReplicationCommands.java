@@ -1,8 +1,10 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.protocol.reply.Errors;
@@ -50,13 +52,11 @@ public final class ReplicationCommands {
 
     private static void replicaOf(Call call) {
         if (call.server().cluster() != null) {
-            call.reply().error(ServerErrors.REPLICAOF_IN_CLUSTER);
-            return;
+            throw new CommandException(ServerErrors.REPLICAOF_IN_CLUSTER);
         }
         Replication replication = call.server().replication();
         if (call.client().replica()) {
-            call.reply().error(ServerErrors.NOT_FOR_REPLICAS);
-            return;
+            throw new CommandException(ServerErrors.NOT_FOR_REPLICAS);
         }
         if (call.is(1, "no") && call.is(2, "one")) {
             if (replication.lead(call.client())) {
@@ -65,8 +65,7 @@ public final class ReplicationCommands {
             return;
         }
         if (!call.isInteger(2) || call.integer(2) < 0 || call.integer(2) > 65535) {
-            call.reply().error(ServerErrors.BAD_MASTER_PORT);
-            return;
+            throw new CommandException(ServerErrors.BAD_MASTER_PORT);
         }
         String host = call.text(1);
         int port = (int) call.integer(2);
@@ -125,23 +124,6 @@ public final class ReplicationCommands {
 
     // ---- waiting
 
-    /** Whether the argument is a timeout in milliseconds; otherwise replies with an error. */
-    static boolean hasTimeout(Call call, int i) {
-        if (!call.isInteger(i)) {
-            call.reply().error(Errors.TIMEOUT_NOT_AN_INTEGER);
-            return false;
-        }
-        if (call.integer(i) < 0) {
-            call.reply().error(Errors.TIMEOUT_NEGATIVE);
-            return false;
-        }
-        if (call.integer(i) > Long.MAX_VALUE - call.nowMs()) {
-            call.reply().error(Errors.TIMEOUT_OUT_OF_RANGE);
-            return false;
-        }
-        return true;
-    }
-
     /** TORC POSITION: replies with the journal's position behind this connection's last write. */
     private static void position(Call call) {
         call.reply().bulk(call.server().replication().position(call.client()));
@@ -153,13 +135,10 @@ public final class ReplicationCommands {
      */
     private static void awaitPosition(Call call) {
         if (call.client().inExec()) {
-            call.reply().error(Errors.NOT_INSIDE_MULTI);
-            return;
+            throw new CommandException(Errors.NOT_INSIDE_MULTI);
         }
-        if (!hasTimeout(call, 3)) {
-            return;
-        }
-        switch (call.server().replication().awaitPosition(call.client(), call.text(2), call.integer(3))) {
+        long timeoutMs = Options.integerTimeoutMs(call, 3);
+        switch (call.server().replication().awaitPosition(call.client(), call.text(2), timeoutMs)) {
             case YES -> call.reply().integer(1);
             case NOT_IN_TIME -> call.reply().integer(0);
             case NEVER -> call.reply().error(ServerErrors.POSITION_LOST);
@@ -214,17 +193,15 @@ public final class ReplicationCommands {
     /** TORC SPREAD key [FOR seconds]: keeps copies of a hot key on other shards, by default for a minute. */
     private static void spread(Call call) {
         if (call.server().cluster() == null) {
-            call.reply().error(Errors.NO_CLUSTER);
-            return;
+            throw new CommandException(Errors.NO_CLUSTER);
         }
         boolean isTimed = call.count() > 3;
         if (isTimed && (call.count() != 5 || !call.is(3, "for"))) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         if (isTimed && (!call.isInt(4) || call.integer(4) < 0)) {
-            call.reply().error("ERR invalid time for copies (expected: 1 to 2147483647 seconds, or 0 to end them)");
-            return;
+            throw new CommandException(
+                    "ERR invalid time for copies (expected: 1 to 2147483647 seconds, or 0 to end them)");
         }
         long forMs = isTimed ? 1000 * call.integer(4) : -1;
         int copies = call.server().replication().allShards().keepCopies(call.bytes(2), forMs);
@@ -253,8 +230,7 @@ public final class ReplicationCommands {
         }
         Cluster cluster = call.server().cluster();
         if (cluster == null) {
-            call.reply().error("ERR this server is no node of a cluster (expected: --cluster-managers)");
-            return;
+            throw new CommandException("ERR this server is no node of a cluster (expected: --cluster-managers)");
         }
         String answer = cluster.answer(call.client(), call.text(2));
         if (answer != null && answer.startsWith("ERR ")) {
@@ -266,8 +242,7 @@ public final class ReplicationCommands {
 
     private static void configure(Call call) {
         if (call.count() % 2 == 0) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         if (call.count() >= 7 && call.is(1, "ack") && call.is(3, "fack") && call.is(5, "echo")) {
             acknowledge(call);
@@ -276,17 +251,17 @@ public final class ReplicationCommands {
         for (int i = 1; i < call.count(); i += 2) {
             String option = call.text(i);
             if (option.equalsIgnoreCase("rdb-only")) {
-                if (!call.requireInteger(i + 1)) {
-                    return;
-                }
-                if (call.integer(i + 1) < 0 || call.integer(i + 1) > 1) {
-                    call.reply().error(ServerErrors.NEITHER_0_NOR_1);
-                    return;
+                if (call.requireInteger(i + 1) < 0 || call.integer(i + 1) > 1) {
+                    throw new CommandException(ServerErrors.NEITHER_0_NOR_1);
                 }
                 call.client().snapshotOnly(call.integer(i + 1) == 1);
+            } else if (option.equalsIgnoreCase("expect-clients")) {
+                if (!call.server().replication().expectClients(call.is(i + 1, "1"))) {
+                    call.reply().error("ERR this server cannot take over (expected: a replica outside a cluster)");
+                    return;
+                }
             } else if (IGNORED.stream().noneMatch(option::equalsIgnoreCase)) {
-                call.reply().error("ERR Unrecognized REPLCONF option: " + option);
-                return;
+                throw new CommandException("ERR Unrecognized REPLCONF option: " + option);
             }
         }
         call.reply().ok();

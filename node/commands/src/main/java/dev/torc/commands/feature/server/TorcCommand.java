@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.stats.BigKeys;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.HotKeys;
@@ -28,21 +29,16 @@ final class TorcCommand {
 
     private TorcCommand() {}
 
-    /** Returns how many entries are asked for, or -1 after an error reply. */
+    /** Returns how many entries are asked for. */
     private static long count(Call call) {
         if (call.count() == 2) {
             return SHOWN_BY_DEFAULT;
         }
         if (call.count() != 4 || !call.is(2, "count")) {
-            call.reply().error(Errors.SYNTAX);
-            return -1;
+            throw new CommandException(Errors.SYNTAX);
         }
-        if (!call.requireInteger(3)) {
-            return -1;
-        }
-        if (call.integer(3) < 1) {
-            call.reply().error(Errors.COUNT_NOT_POSITIVE);
-            return -1;
+        if (call.requireInteger(3) < 1) {
+            throw new CommandException(Errors.COUNT_NOT_POSITIVE);
         }
         return call.integer(3);
     }
@@ -58,15 +54,10 @@ final class TorcCommand {
         for (int i = 2; i < call.count(); i += 2) {
             boolean isCount = call.is(i, "count");
             if (i + 1 == call.count() || !isCount && !call.is(i, "min")) {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
-            if (!call.requireInteger(i + 1)) {
-                return;
-            }
-            if (call.integer(i + 1) < 1) {
-                call.reply().error(isCount ? Errors.COUNT_NOT_POSITIVE : ServerErrors.MIN_NOT_POSITIVE);
-                return;
+            if (call.requireInteger(i + 1) < 1) {
+                throw new CommandException(isCount ? Errors.COUNT_NOT_POSITIVE : ServerErrors.MIN_NOT_POSITIVE);
             }
             if (isCount) {
                 count = call.integer(i + 1);
@@ -105,9 +96,6 @@ final class TorcCommand {
 
     static void bigKeys(Call call) {
         long count = count(call);
-        if (count < 0) {
-            return;
-        }
         Map<Long, BigKeys.Entry> byId = new HashMap<>();
         List<BigKeys> tables = BigKeys.all(call.server());
         for (BigKeys table : tables) {
@@ -163,9 +151,6 @@ final class TorcCommand {
 
     static void slots(Call call) {
         long count = count(call);
-        if (count < 0) {
-            return;
-        }
         long[] operations = operationsBySlot(call);
         int[] busiest = IntStream.range(0, Slots.COUNT)
                 .filter(slot -> operations[slot] > 0)

@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Replication;
@@ -32,25 +34,27 @@ final class WaitCommands {
     /** WAIT replicas milliseconds. */
     static void forReplicas(Call call) {
         if (isNewOnReplica(call)) {
-            call.reply().error(ServerErrors.WAIT_ON_REPLICA);
-        } else if (call.requireInteger(1) && ReplicationCommands.hasTimeout(call, 2)) {
-            WriteCopies copies = await(call, new Wanted(false, call.integer(1), false), call.integer(2));
-            if (copies != null) {
-                call.reply().integer(copies.replicas());
-            }
+            throw new CommandException(ServerErrors.WAIT_ON_REPLICA);
+        }
+        WriteCopies copies =
+                await(call, new Wanted(false, call.requireInteger(1), false), Options.integerTimeoutMs(call, 2));
+        if (copies != null) {
+            call.reply().integer(copies.replicas());
         }
     }
 
     /** WAITAOF local replicas milliseconds. */
     static void forDisks(Call call) {
-        if (!hasValidArguments(call)) {
-            return;
+        long local = call.requireInteger(1);
+        if (local != 0 && local != 1) {
+            throw new CommandException(ServerErrors.NEITHER_0_NOR_1);
         }
+        long replicas = Options.atLeast(call, 2, 0, ServerErrors.NEGATIVE_REPLICAS);
+        long timeoutMs = Options.integerTimeoutMs(call, 3);
         if (isNewOnReplica(call)) {
-            call.reply().error(ServerErrors.WAITAOF_ON_REPLICA);
-            return;
+            throw new CommandException(ServerErrors.WAITAOF_ON_REPLICA);
         }
-        WriteCopies copies = await(call, new Wanted(call.integer(1) == 1, call.integer(2), true), call.integer(3));
+        WriteCopies copies = await(call, new Wanted(local == 1, replicas, true), timeoutMs);
         if (copies != null) {
             call.reply().array(2);
             call.reply().integer(copies.isOnDisk() ? 1 : 0);
@@ -58,27 +62,12 @@ final class WaitCommands {
         }
     }
 
-    private static boolean hasValidArguments(Call call) {
-        if (!call.requireInteger(1)) {
-            return false;
-        }
-        if (call.integer(1) != 0 && call.integer(1) != 1) {
-            call.reply().error(ServerErrors.NEITHER_0_NOR_1);
-            return false;
-        }
-        if (!call.isInteger(2) || call.integer(2) < 0) {
-            call.reply().error(ServerErrors.NEGATIVE_REPLICAS);
-            return false;
-        }
-        return ReplicationCommands.hasTimeout(call, 3);
-    }
-
     private static boolean isNewOnReplica(Call call) {
         return CommandWait.of(call.client()) == null
                 && call.server().replication().primary() != null;
     }
 
-    /** Returns the copies to report. Returns null if the client is postponed, or has got an error. */
+    /** Returns the copies to report. Returns null if the client is postponed. */
     private static @Nullable WriteCopies await(Call call, Wanted wanted, long timeoutMs) {
         ServerState server = call.server();
         Client client = call.client();
@@ -97,8 +86,7 @@ final class WaitCommands {
                 ? Errors.UNBLOCKED
                 : obstacle(server, wanted);
         if (error != null) {
-            call.reply().error(error);
-            return null;
+            throw new CommandException(error);
         }
         return copies;
     }

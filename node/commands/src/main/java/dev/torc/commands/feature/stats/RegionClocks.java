@@ -138,6 +138,11 @@ public final class RegionClocks {
         return told == null ? marked.heardMs() : told.heardMs(marked);
     }
 
+    /** Returns the time before which everything that other regions wrote is here. */
+    public long heardOfAllMs() {
+        return others().stream().mapToLong(this::heardMs).min().orElse(Long.MAX_VALUE);
+    }
+
     /**
      * Returns for how long changes of a source may have been missing here. If nothing was heard of it, that is since
      * this server's start.

@@ -5,8 +5,6 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Extension;
-import dev.torc.store.Hasher;
-import dev.torc.store.SlotSet;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
@@ -218,10 +216,10 @@ public final class TrackedKeys {
         return keyBuckets.length;
     }
 
-    /** Returns the entry of a key in a bucket that belongs to one of some slots, or 0. */
-    long entryIn(int bucket, SlotSet slots) {
+    /** Returns the first entry in a bucket that passes a test, or 0. */
+    long entryIn(int bucket, LongPredicate which) {
         for (long at = keyBuckets[bucket]; at != 0; at = Memory.getLong(at)) {
-            if (slots.contains(Hasher.slot(hash(at)))) {
+            if (which.test(at)) {
                 return at;
             }
         }
@@ -229,10 +227,10 @@ public final class TrackedKeys {
     }
 
     /** Returns the entries of all keys with a tag. */
-    long[] entriesOf(int tag) {
+    long[] entriesOf(long tag) {
         LongStream.Builder entries = LongStream.builder();
         tags.forEach(tag, entries);
-        return entries.build().toArray();
+        return entries.build().distinct().toArray();
     }
 
     static long hash(long entry) {

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.tracking;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.store.Extension;
+import dev.torc.store.TagHash;
 import java.util.function.LongConsumer;
 
 /**
@@ -16,7 +17,7 @@ import java.util.function.LongConsumer;
  *  8  the one before in the bucket, or 0
  * 16  the key's entry
  * 24  next tag of the same key, or 0
- * 32  the tag's hash, 4 bytes
+ * 32  the tag's hash
  * </pre>
  */
 final class TrackedTags {
@@ -24,7 +25,7 @@ final class TrackedTags {
     private static final int OF_KEY = 16;
     private static final int NEXT_OF_KEY = 24;
     private static final int TAG = 32;
-    private static final int BYTES = 36;
+    private static final int BYTES = 40;
 
     private static final int BUCKETS_MIN = 16;
 
@@ -51,7 +52,7 @@ final class TrackedTags {
                 }
                 Memory.putLong(added + OF_KEY, entry);
                 Memory.putLong(added + NEXT_OF_KEY, first);
-                Memory.putInt(added + TAG, tags.tag(i));
+                Memory.putLong(added + TAG, tags.tagHash(i));
                 link(added);
                 size++;
                 first = added;
@@ -78,21 +79,25 @@ final class TrackedTags {
         }
     }
 
-    /** Visits the entries of all keys with a tag. They must not be removed meanwhile. */
-    void forEach(int tag, LongConsumer to) {
-        for (long at = buckets[bucket(tag)]; at != 0; at = Memory.getLong(at)) {
-            if (Memory.getInt(at + TAG) == tag) {
-                to.accept(Memory.getLong(at + OF_KEY));
+    /** Visits a key's entry for each of its tags that an invalidation ends. None must be removed meanwhile. */
+    void forEach(long invalidated, LongConsumer to) {
+        boolean isFamily = TagHash.isFamily(invalidated);
+        int last = isFamily ? buckets.length - 1 : bucket(invalidated);
+        for (int bucket = isFamily ? 0 : last; bucket <= last; bucket++) {
+            for (long at = buckets[bucket]; at != 0; at = Memory.getLong(at)) {
+                if (TagHash.ends(invalidated, Memory.getLong(at + TAG))) {
+                    to.accept(Memory.getLong(at + OF_KEY));
+                }
             }
         }
     }
 
-    private int bucket(int tag) {
-        return tag & (buckets.length - 1); // it is a hash
+    private int bucket(long tag) {
+        return (int) tag & (buckets.length - 1); // it is a hash
     }
 
     private void link(long added) {
-        int bucket = bucket(Memory.getInt(added + TAG));
+        int bucket = bucket(Memory.getLong(added + TAG));
         long next = buckets[bucket];
         Memory.putLong(added, next);
         Memory.putLong(added + BEFORE, 0);
@@ -106,7 +111,7 @@ final class TrackedTags {
         long next = Memory.getLong(removed);
         long before = Memory.getLong(removed + BEFORE);
         if (before == 0) {
-            buckets[bucket(Memory.getInt(removed + TAG))] = next;
+            buckets[bucket(Memory.getLong(removed + TAG))] = next;
         } else {
             Memory.putLong(before, next);
         }

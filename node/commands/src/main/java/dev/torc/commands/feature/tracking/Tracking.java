@@ -5,14 +5,17 @@ import dev.torc.commands.call.client.Clients;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Push;
 import dev.torc.protocol.reply.PushText;
+import dev.torc.protocol.text.Glob;
 import dev.torc.settings.NumberSetting;
 import dev.torc.store.Extension;
+import dev.torc.store.Hasher;
 import dev.torc.store.SlotSet;
 import dev.torc.store.TagReach;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** All clients that track keys, and the messages to them. Any thread. */
@@ -154,7 +157,7 @@ public final class Tracking {
     }
 
     /** Forgets all keys with an invalidated tag and tells their readers. */
-    public void forget(TrackedKeys in, int tag, @Nullable Client by) {
+    public void forget(TrackedKeys in, long tag, @Nullable Client by) {
         for (long entry : in.entriesOf(tag)) {
             forget(in, TrackedKeys.hash(entry), TrackedKeys.key(entry), TrackedKeys.keyLength(entry), by);
         }
@@ -165,9 +168,18 @@ public final class Tracking {
      * unknown here.
      */
     public void forget(TrackedKeys in, SlotSet slots) {
+        forgetAll(in, entry -> slots.contains(Hasher.slot(TrackedKeys.hash(entry))), null);
+    }
+
+    /** Forgets all keys that match a pattern and tells their readers. */
+    public void forget(TrackedKeys in, byte[] pattern, @Nullable Client by) {
+        forgetAll(in, entry -> Glob.matches(pattern, TrackedKeys.key(entry), TrackedKeys.keyLength(entry), false), by);
+    }
+
+    private void forgetAll(TrackedKeys in, LongPredicate which, @Nullable Client by) {
         for (int bucket = 0; bucket < in.buckets(); bucket++) {
-            for (long entry = in.entryIn(bucket, slots); entry != 0; entry = in.entryIn(bucket, slots)) {
-                forget(in, TrackedKeys.hash(entry), TrackedKeys.key(entry), TrackedKeys.keyLength(entry), null);
+            for (long entry = in.entryIn(bucket, which); entry != 0; entry = in.entryIn(bucket, which)) {
+                forget(in, TrackedKeys.hash(entry), TrackedKeys.key(entry), TrackedKeys.keyLength(entry), by);
             }
         }
     }
@@ -215,6 +227,11 @@ public final class Tracking {
         if (isBroadcasting()) {
             broadcasts.clientsOf(prefix -> TagReach.mayBeginWith(reach, prefix)).forEach(this::invalidateAll);
         }
+    }
+
+    /** Tells clients in broadcast mode to forget all keys if a key with one of their prefixes may match a pattern. */
+    public void invalidateMatching(byte[] pattern) {
+        broadcasts.clientsOf(prefix -> Glob.mayBeginWith(pattern, prefix)).forEach(this::invalidateAll);
     }
 
     private void invalidateAll(Client client) {

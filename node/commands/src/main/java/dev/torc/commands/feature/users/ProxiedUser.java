@@ -2,6 +2,7 @@ package dev.torc.commands.feature.users;
 
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
 
@@ -19,12 +20,10 @@ final class ProxiedUser {
                 || new RightsCheck(call.server(), unlogged -> "")
                                 .refusal(client, needed, call, AdmissionCheck.Context.QUESTION)
                         != null) {
-            call.reply().error("NOPERM only a user that may run ACL SETUSER may go on as another one");
-            return;
+            throw new CommandException("NOPERM only a user that may run ACL SETUSER may go on as another one");
         }
         if (!Users.of(call.server()).become(client, call.text(2))) {
-            call.reply().error("ERR User '" + call.text(2) + "' not found");
-            return;
+            throw new CommandException("ERR User '" + call.text(2) + "' not found");
         }
         client.proxied(true);
         call.reply().ok();

@@ -2,8 +2,6 @@ package dev.torc.commands.feature.users;
 
 /** An invalid rule of ACL SETUSER. The message is the reason and does not contain the rule. */
 public final class RuleException extends Exception {
-    private static final long serialVersionUID = 1;
-
     RuleException(String reason) {
         super(reason, null, false, false);
     }

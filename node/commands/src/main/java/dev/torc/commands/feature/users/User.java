@@ -4,11 +4,10 @@ import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.protocol.text.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -174,11 +173,7 @@ public final class User {
     }
 
     private static String hash(byte[] password) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Digests.hex("SHA-256", password);
     }
 
     /** Returns the rules that create this user, as in ACL LIST and files, but without {@code user} and the name. */

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.users;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
@@ -135,8 +136,7 @@ public final class UserCommands {
         }
         String name = call.text(2);
         if (!RuleText.isWord(name)) {
-            call.reply().error("ERR Usernames can't contain spaces or null characters");
-            return;
+            throw new CommandException("ERR Usernames can't contain spaces or null characters");
         }
         List<String> words = new ArrayList<>();
         for (int i = 3; i < call.count(); i++) {
@@ -163,8 +163,7 @@ public final class UserCommands {
         List<String> names =
                 IntStream.range(2, call.count()).mapToObj(call::text).toList();
         if (names.contains(User.DEFAULT)) {
-            call.reply().error("ERR The 'default' user cannot be removed");
-            return;
+            throw new CommandException("ERR The 'default' user cannot be removed");
         }
         if (ClusterChange.isNeeded(call.server())) {
             ClusterUsers shared = ClusterUsers.of(call.server());
@@ -183,8 +182,7 @@ public final class UserCommands {
 
     private static void load(Call call) {
         if (call.server().settings().security.aclFile.value().isEmpty()) {
-            call.reply().error(NO_FILE);
-            return;
+            throw new CommandException(NO_FILE);
         }
         try {
             List<String> faults = Users.of(call.server())
@@ -206,8 +204,7 @@ public final class UserCommands {
 
     private static void save(Call call) {
         if (call.server().settings().security.aclFile.value().isEmpty()) {
-            call.reply().error(NO_FILE);
-            return;
+            throw new CommandException(NO_FILE);
         }
         try {
             call.server()
@@ -226,8 +223,7 @@ public final class UserCommands {
 
     private static void categories(Call call) {
         if (call.count() > 3) {
-            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "ACL"));
-            return;
+            throw new CommandException(Errors.wrongSubcommandArity(call.text(1), "ACL"));
         }
         List<String> names = new ArrayList<>();
         if (call.count() == 2) {
@@ -237,8 +233,7 @@ public final class UserCommands {
         } else {
             AclCategory category = AclCategory.of(call.text(2));
             if (category == null) {
-                call.reply().error("ERR Unknown category '" + call.text(2) + "'");
-                return;
+                throw new CommandException("ERR Unknown category '" + call.text(2) + "'");
             }
             for (CommandSpec spec : call.server().commands().table().all()) {
                 addIfIn(spec, category, names);
@@ -256,22 +251,14 @@ public final class UserCommands {
     }
 
     private static void newPassword(Call call) {
-        long bits = PASSWORD_BITS;
         if (call.count() > 3) {
-            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "ACL"));
-            return;
+            throw new CommandException(Errors.wrongSubcommandArity(call.text(1), "ACL"));
         }
-        if (call.count() == 3) {
-            if (!call.requireInteger(2)) {
-                return;
-            }
-            bits = call.integer(2);
-        }
+        long bits = call.count() == 3 ? call.requireInteger(2) : PASSWORD_BITS;
         if (bits <= 0 || bits > PASSWORD_BITS_MAX) {
-            call.reply()
-                    .error("ERR ACL GENPASS argument must be the number of bits for the output password, a positive"
+            throw new CommandException(
+                    "ERR ACL GENPASS argument must be the number of bits for the output password, a positive"
                             + " number up to 4096");
-            return;
         }
         int digits = (int) ((bits + 3) / 4);
         byte[] random = call.server().process().secureRandom((digits + 1) / 2);
@@ -281,19 +268,14 @@ public final class UserCommands {
     private static void log(Call call) {
         RefusalLog log = Users.of(call.server()).log();
         if (call.count() > 3) {
-            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "ACL"));
-            return;
+            throw new CommandException(Errors.wrongSubcommandArity(call.text(1), "ACL"));
         }
         if (call.count() == 3 && call.is(2, "reset")) {
             log.clear();
             call.reply().ok();
             return;
         }
-        if (call.count() == 3 && !call.isInteger(2)) {
-            call.reply().error(Errors.NOT_AN_INTEGER);
-            return;
-        }
-        long count = call.count() == 3 ? Math.max(0, call.integer(2)) : LOG_ENTRIES;
+        long count = call.count() == 3 ? Math.max(0, call.requireInteger(2)) : LOG_ENTRIES;
         List<RefusalLog.Entry> entries = log.newest(count);
         call.reply().array(entries.size());
         for (RefusalLog.Entry entry : entries) {
@@ -328,20 +310,16 @@ public final class UserCommands {
     private static void dryRun(Call call) {
         User user = Users.of(call.server()).find(call.text(2));
         if (user == null) {
-            call.reply().error("ERR User '" + call.text(2) + "' not found");
-            return;
+            throw new CommandException("ERR User '" + call.text(2) + "' not found");
         }
         LaterArguments command = new LaterArguments(call, 3);
         CommandSpec spec = call.server().commands().table().resolve(command);
         if (spec == null) {
-            call.reply().error("ERR Command '" + call.text(3) + "' not found");
-            return;
+            throw new CommandException("ERR Command '" + call.text(3) + "' not found");
         }
         if (!spec.allowsArguments(command.count())) {
-            call.reply()
-                    .error("ERR wrong number of arguments for '"
-                            + spec.fullName().toLowerCase(Locale.ROOT) + "' command");
-            return;
+            throw new CommandException(
+                    "ERR wrong number of arguments for '" + spec.fullName().toLowerCase(Locale.ROOT) + "' command");
         }
         @Nullable String refusal = new RightsCheck(call.server(), unlogged -> "").dryRun(user, spec, command, call.db());
         if (refusal == null) {

@@ -406,8 +406,6 @@ public final class Users {
 
     /** An invalid rule of ACL SETUSER. */
     public static final class WrongRule extends Exception {
-        private static final long serialVersionUID = 1;
-
         private WrongRule(String rule, String reason) {
             super("Error in ACL SETUSER modifier '" + rule + "': " + reason, null, false, false);
         }

@@ -47,7 +47,7 @@ public final class CommandsPage {
 
     private void row(CommandSpec spec) {
         CommandDocs docs = spec.docs();
-        String name = CommandUsage.title(spec);
+        String name = title(spec);
         out.append("| [").append(name).append("](#").append(anchor(name)).append(") | ");
         out.append(cell(docs.summary())).append(" | ").append(docs.since()).append(" | ");
         String complexity = docs.complexity();
@@ -56,9 +56,11 @@ public final class CommandsPage {
 
     private void section(CommandSpec spec) {
         CommandDocs docs = spec.docs();
-        out.append("\n### ").append(CommandUsage.title(spec)).append("\n\n");
+        out.append("\n### ").append(title(spec)).append("\n\n");
         if (!spec.hasSubcommands()) {
-            out.append("```\n").append(CommandUsage.of(spec)).append("\n```\n\n");
+            out.append("```\n")
+                    .append(title(spec) + CommandUsage.arguments(spec))
+                    .append("\n```\n\n");
         }
         out.append(docs.summary()).append(docs.summary().endsWith(".") ? "" : ".");
         if (docs.deprecatedSince() != null) {
@@ -108,5 +110,10 @@ public final class CommandsPage {
 
     private static String cell(String text) {
         return text.replace("|", "\\|");
+    }
+
+    /** Returns the full name as users type it: {@code CONFIG GET}. */
+    private static String title(CommandSpec spec) {
+        return spec.fullName().replace('|', ' ').toUpperCase(Locale.ROOT);
     }
 }

@@ -13,6 +13,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An invalidation disturbs only the partitions and the near caches that may have its tags. */
 class InvalidationReachTest {
@@ -91,5 +93,36 @@ class InvalidationReachTest {
         news(concerned.getFirst());
         run("invalidate tag site");
         assertThat(news(concerned.getFirst())).isEqualTo(FORGET_ALL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "user:*, true",
+        "u?er:*, true",
+        "*, true",
+        "user:17, true",
+        "[a-z]x, true",
+        "user, false",
+        "page:*, false"
+    })
+    void aPatternEmptiesTheNearCachesWhosePrefixItMayMatch(String pattern, boolean empties) {
+        Client users = listener("user:1");
+
+        run("invalidate match " + pattern);
+
+        assertThat(news(users)).isEqualTo(empties ? FORGET_ALL : "");
+    }
+
+    @Test
+    void theReadersOfMatchingKeysHearOfAPatternBeforeItsWalk() {
+        run("mset page:1 v user:1 v");
+        Client reader = commands.newClient();
+        commands.run(reader, "hello", "3");
+        commands.run(reader, "client", "tracking", "on");
+        commands.run(reader, "mget", "page:1", "user:1");
+
+        run("invalidate match page:*");
+
+        assertThat(news(reader)).isEqualTo(">2\r\n$10\r\ninvalidate\r\n*1\r\n$6\r\npage:1\r\n");
     }
 }

@@ -51,6 +51,36 @@ class OutdatedKeysTest {
         assertThat(run(command)).isEqualTo(reply);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "keys * | *1 $6 user:1",
+                "scan 0 count 100000 | *2 $1 0 *1 $6 user:1",
+                "randomkey | $6 user:1",
+            })
+    void noWalkShowsTheOldKeys(String command, String reply) {
+        run("debug populate 3000 page");
+        run("invalidate match page:*");
+
+        assertThat(run(command)).isEqualTo(reply);
+    }
+
+    @Test
+    void walksShowLaterValues() {
+        run("set page:2 new");
+
+        assertThat(run("keys page:*")).isEqualTo("*1 $6 page:2");
+    }
+
+    @Test
+    void thePatternsOfSortFindOnlyLaterValues() {
+        run("rpush ids 1 2");
+        run("set page:2 new");
+
+        assertThat(run("sort ids get page:* get user:*")).isEqualTo("*4 $-1 $1 7 $3 new $-1");
+    }
+
     @Test
     void norDoesATransaction() {
         run("multi");
@@ -115,6 +145,17 @@ class OutdatedKeysTest {
     }
 
     @Test
+    void laterValuesFollowTooAndStay() {
+        run("set page:2 new");
+
+        run("swapdb 0 1");
+
+        walk();
+        run("select 1");
+        assertThat(run("mget page:1 page:2")).isEqualTo("*2 $-1 $3 new");
+    }
+
+    @Test
     void aLoadThatBeginsAfterwardsIsStored() {
         String token = run("fetch page:1").replaceAll(".* ", "");
 
@@ -124,22 +165,23 @@ class OutdatedKeysTest {
     }
 
     @Test
-    void aReadWaitsWhileWritesArePaused() {
+    void aReadMissesWhileWritesArePaused() {
         run("client pause 10000 write");
         assertThat(run("get user:1")).isEqualTo("$1 7");
         var reader = commands.newClient();
 
-        assertThat(commands.run(reader, "get", "page:1")).isEmpty();
+        assertThat(commands.run(reader, "get", "page:1")).isEqualTo("$-1\r\n");
 
-        assertThat(reader.postponed()).isTrue();
+        assertThat(reader.postponed()).isFalse();
         assertThat(run("dbsize")).isEqualTo(":3");
     }
 
     @Test
-    void aReadIsRefusedWhileTheJournalIsFull() {
+    void whileTheJournalIsFullAReadMissesAndAWriteIsRefused() {
         commands.keyspace().hold(Keyspace.Hold.JOURNAL, true);
 
-        assertThat(run("get page:1")).startsWith("-STALE");
+        assertThat(run("get page:1")).isEqualTo("$-1");
+        assertThat(run("incr page:1")).startsWith("-STALE");
         assertThat(run("get page:3")).isEqualTo("$-1");
     }
 }

@@ -43,7 +43,8 @@ class DeclaredChangesTest {
             zremrangebylex k - +, zremrangebyrank k 0 1, zremrangebyscore k 0 1, zunionstore k 1 a,
             memcached k delete_k, memcached k md_k, memcached k md_k_I, memcached k replace_k_0_0_1 v,
             memcached k append_k_0_0_1 v, memcached k cas_k_0_0_1_7 v, memcached k incr_k_1, memcached k touch_k_-1,
-            memcached k set_k_0_-1_1 v, memcached k ms_k_1_MR v, memcached k ma_k,
+            memcached k set_k_0_-1_1 v, memcached k ms_k_1_MR v, memcached k ma_k, memcached k gat_-1_k,
+            memcached k mg_k_T-1,
             eval return_redis.call('del','k') 1 k""";
 
     /** Commands that say nothing of the missing key {@code k} or of the string {@code s}, or that fail. */
@@ -127,6 +128,23 @@ class DeclaredChangesTest {
         runAndTell(command);
 
         assertThat(us.run("exists k")).isEqualTo(":0\r\n");
+    }
+
+    @Test
+    void aRegionThatCountsOnFromAReplacedValueIsToldTheKeyAgain() {
+        us.run("set r:k 1");
+        String older = us.event("r:k");
+        eu.merge("r:k", older);
+        us.run("set r:k 100");
+        eu.commands.advance(1);
+        eu.run("incr r:k");
+        run(us.commands, "ping");
+
+        us.merge("r:k", older);
+        assertThat(told).as("after an event that is only late").isEmpty();
+        eu.tell(us, "r:k");
+
+        assertThat(told).containsExactly("r:k");
     }
 
     @ParameterizedTest

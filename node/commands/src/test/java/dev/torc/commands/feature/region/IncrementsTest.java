@@ -237,7 +237,7 @@ class IncrementsTest {
         KeyState told = StateFormat.read(eu.event("k").getBytes(StandardCharsets.ISO_8859_1));
         Element field = told.elements().get("f");
         Element total = new Element(field.newest(), true, field.score(), field.value());
-        byte[] back = StateFormat.write(told.changed(told.type(), Map.of("f", total)));
+        byte[] back = StateFormat.write(told.changed(told.type(), Map.of("f", total)), false);
         eu.run("hincrby k f 1");
 
         eu.merge("k", new String(back, StandardCharsets.ISO_8859_1));

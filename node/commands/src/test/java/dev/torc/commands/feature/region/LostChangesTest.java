@@ -2,10 +2,12 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.call.client.Client;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change of a replicated key that cannot be merged or told as it is leaves no older value in any region. */
 class LostChangesTest {
@@ -115,6 +117,17 @@ class LostChangesTest {
         us.tell(eu, "r:{a}");
 
         assertThat(eu.run("get r:{a}")).isEqualTo(NULL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"changed r:{a}", "outdated r:{a}", "state r:{a}", "events 15495 0"})
+    void aValueLeavesItsRegionOnlyWhenReplicasHaveIt(String question) {
+        Client relay = eu.commands.newClient();
+        eu.run("set r:{a} 1");
+
+        assertThat(eu.commands.run(relay, ("region " + question).split(" "))).startsWith("*");
+
+        assertThat(eu.commands.endTurn(relay)).isTrue();
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** INVALIDATE MATCH in eu, and REGION MATCH, by which us follows it. */
@@ -168,6 +169,40 @@ class PatternsBetweenRegionsTest {
 
         assertThat(eu.run("exists {a}:r")).isEqualTo(THERE);
         assertThat(us.run("exists {a}:r")).isEqualTo(THERE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hset {a}:r f v, false", "hset {a}:r f v, true", "incr {a}:r, false", "incr {a}:r, true"})
+    void aValueThatBeginsAfterADeleteAndAPatternLivesIfThePatternArrivesFirst(String write, boolean isWalkDone) {
+        us.run(write);
+        us.tell(eu, "{a}:r");
+        eu.run("del {a}:r");
+        eu.commands.advance(10);
+        long asOfMs = invalidate("*");
+        if (isWalkDone) {
+            walk();
+        }
+        eu.run(write);
+
+        follow("*", asOfMs);
+        eu.tell(us, "{a}:r");
+
+        assertThat(us.run("exists {a}:r")).isEqualTo(THERE);
+    }
+
+    @Test
+    void theFirstIncrementsAfterADeleteAndAPatternAddUp() {
+        eu.run("del {a}:r");
+        eu.tell(us, "{a}:r");
+        eu.commands.advance(10);
+        follow("*", invalidate("*"));
+        us.commands.advance(20);
+
+        eu.run("incr {a}:r");
+        us.run("incr {a}:r");
+        eu.tell(us, "{a}:r");
+
+        assertThat(us.run("get {a}:r")).isEqualTo("$1\r\n2\r\n");
     }
 
     @Test

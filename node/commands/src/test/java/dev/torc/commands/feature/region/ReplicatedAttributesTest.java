@@ -29,16 +29,76 @@ class ReplicatedAttributesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            hset eu:k a 1 b 2; hpexpire eu:k 5000 fields 1 a                        | hpttl eu:k fields 2 a b
-            hset eu:k a 1 b 2; hpexpire eu:k 5000 fields 2 a b; hpersist eu:k fields 1 a | hpttl eu:k fields 2 a b
+            hset eu:k a 1 b 2; hpexpire eu:k 5000 fields 1 a                               | hpttl eu:k fields 2 a b
+            hset eu:k a 1 b 2; hpexpire eu:k 5000 fields 2 a b; hpersist eu:k fields 1 a   | hpttl eu:k fields 2 a b
             xadd eu:k 1-1 f v; xgroup create eu:k g 0; xreadgroup group g c streams eu:k > | xinfo stream eu:k full
-            xgroup create eu:k g 0 mkstream                                         | xinfo groups eu:k
-            xadd eu:k 7-1 f v; xdel eu:k 7-1                                        | xinfo stream eu:k
-            rpush eu:k a; pexpire eu:k 5000; rpush eu:k b                           | pttl eu:k
+            xgroup create eu:k g 0 mkstream                                                | xinfo groups eu:k
+            xadd eu:k 7-1 f v; xdel eu:k 7-1                                               | xinfo stream eu:k
+            rpush eu:k a; pexpire eu:k 5000; rpush eu:k b                                  | pttl eu:k
             """)
     void anotherRegionGetsWhatBelongsToAValue(String commands, String read) {
         write(commands);
         assertThat(us.run(read)).isEqualTo(eu.run(read)).doesNotStartWith("-");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            set k old       | del k      | ping              | get k
+            set k old       | del k      | pexpire k 5000    | get k
+            sadd k old      | del k      | sadd k new        | smembers k
+            sadd k old more | srem k old | sadd k new        | sort_ro k alpha
+            hset k f old    | hset k f v | hset k other name | hget k f
+            """)
+    void aTagBringsNothingBackThatAnotherRegionHasEnded(String old, String ending, String unaware, String read) {
+        eu.run(old);
+        eu.tell(us, "k");
+        eu.commands.advance(10);
+        eu.run(ending);
+        us.commands.advance(20);
+        us.run(unaware);
+        assertThat(us.run("tag k t")).isEqualTo(":1\r\n");
+
+        for (int i = 0; i < 2; i++) {
+            us.tell(eu, "k");
+            eu.tell(us, "k");
+        }
+
+        assertThat(us.run(read)).doesNotContain("old").isEqualTo(eu.run(read));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            hset k f 7    | hset k f 8 | hget k f
+            zadd k 7 m    | zadd k 8 m | zscore k m
+            hincrby k f 7 | hset k f 8 | hget k f
+            """)
+    void anEvictedElementIsNotReplacedByAnOlderOne(String older, String newer, String read) {
+        us.run(older);
+        String late = us.event("k");
+        eu.commands.advance(10);
+        eu.run(newer);
+        eu.run("flushall");
+
+        eu.merge("k", late);
+
+        assertThat(eu.run(read)).isEqualTo("$-1\r\n");
+    }
+
+    @Test
+    void aRemovalEndsACountThatBeganBeforeItInANewValue() {
+        us.run("del k");
+        us.run("hincrby k f 7");
+        eu.commands.advance(10);
+        eu.run("hdel k f");
+        us.commands.advance(20);
+        us.run("hincrby k f 1");
+
+        for (int i = 0; i < 2; i++) {
+            us.tell(eu, "k");
+            eu.tell(us, "k");
+        }
+
+        assertThat(eu.run("hget k f") + us.run("hget k f")).isEqualTo("$-1\r\n$-1\r\n");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.FakeProcess;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.InvalidatedTags;
@@ -27,26 +28,37 @@ class TagsBetweenRegionsTest {
 
     /** Invalidates the tag t in eu, and returns the command that a relay makes of it. */
     private String invalidate() {
+        return invalidate("tag");
+    }
+
+    private String invalidate(String what) {
         StringBuilder command = new StringBuilder("region invalidate eu");
         eu.commands.keyspace().sink(change -> {
             if (change.effect() == Change.Effect.INVALIDATE) {
                 command.append(" " + InvalidatedTags.tag(change, 0) + " " + change.number());
             }
         });
-        eu.run("invalidate tag t");
+        eu.run("invalidate " + what + " t");
         eu.commands.keyspace().sink(null);
         return command.toString();
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 0, 5000", "true, 5000, 0", "false, 0, 5000", "false, 5000, 0"})
-    void replicatedValuesEndIfTheyAreOlderAtTheOrigin(boolean isTagFirst, long euAheadMs, long usAheadMs) {
+    @CsvSource({
+        "true, 0, 5000, tag",
+        "true, 5000, 0, tag",
+        "false, 0, 5000, tag",
+        "false, 5000, 0, tag",
+        "true, 0, 5000, family",
+        "false, 0, 5000, family"
+    })
+    void replicatedValuesEndIfTheyAreOlderAtTheOrigin(boolean isTagFirst, long euAheadMs, long usAheadMs, String what) {
         eu.commands.advance(euAheadMs);
         us.commands.advance(usAheadMs);
         us.run("set local v tags 1 t");
         eu.run("set r:old v tags 1 t");
         String old = eu.event("r:old");
-        String invalidation = invalidate();
+        String invalidation = invalidate(what);
         eu.run("set r:new v tags 1 t");
 
         if (isTagFirst) {
@@ -62,6 +74,60 @@ class TagsBetweenRegionsTest {
         assertThat(us.run("exists r:old local")).isEqualTo(GONE);
         assertThat(us.run("exists r:new")).isEqualTo(THERE);
         assertThat(us.run("exists loaded")).isEqualTo(isTagFirst ? THERE : GONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"t", "unused", "earlier"})
+    void aFurtherTagDoesNotSaveAValueFromAnInvalidationOnItsWay(String further) {
+        us.run("set r:k v tags 1 t");
+        us.run("invalidate tag earlier");
+        hearAllInUs(us.commands.nowMs() + 1);
+        eu.commands.advance(10);
+        String invalidation = invalidate();
+        us.commands.advance(20);
+        us.run("invalidate tag other");
+
+        us.run("tag r:k " + further);
+        assertThat(us.run("exists r:k")).isEqualTo(THERE);
+        us.run(invalidation);
+
+        assertThat(us.run("exists r:k")).isEqualTo(GONE);
+    }
+
+    @Test
+    void aValueEndsIfItsFurtherTagWasInvalidatedLaterThanWhatIsOnItsWay() {
+        us.run("set r:k v tags 1 t");
+        us.tell(eu, "r:k");
+        us.commands.advance(20);
+        hearAllInUs(us.commands.nowMs());
+        us.run("invalidate tag further");
+
+        assertThat(us.run("tag r:k further")).isEqualTo(GONE);
+        us.tell(eu, "r:k");
+
+        assertThat(us.run("exists r:k") + eu.run("exists r:k")).isEqualTo(GONE + GONE);
+        assertThat(us.commands.keyspace().invalidations().figures().refusedValues())
+                .isEqualTo(1);
+    }
+
+    private void hearAllInUs(long untilMs) {
+        us.commands.server().process(new FakeProcess());
+        for (String other : new String[] {"eu", "ap"}) {
+            assertThat(us.run("region clock " + other + " 0 1 0 " + untilMs)).startsWith(":");
+        }
+    }
+
+    @Test
+    void aTagThatAValueGetsAfterItsInvalidationEndsItNowhere() {
+        us.run("set r:k v tags 1 first");
+        eu.commands.advance(10);
+        us.run(invalidate());
+        hearAllInUs(eu.commands.nowMs() + 1);
+
+        us.run("tag r:k t");
+        us.tell(eu, "r:k");
+
+        assertThat(us.run("exists r:k") + eu.run("exists r:k")).isEqualTo(THERE + THERE);
     }
 
     @Test

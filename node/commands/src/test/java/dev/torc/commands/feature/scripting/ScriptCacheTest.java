@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
+import dev.torc.protocol.text.Digests;
 import dev.torc.script.value.LuaString;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -87,7 +88,7 @@ class ScriptCacheTest {
     }
 
     private static String digest(int number) {
-        return Sha1.of(LuaString.of("return " + number));
+        return Digests.hex("SHA-1", LuaString.of("return " + number).bytes());
     }
 
     @Test

@@ -134,6 +134,11 @@ public record KeyState(
         return expiry.isOver(nowMs) ? deleted(Math.max(Stamp.of(expiry.atMs(), 0), base + 1)) : this;
     }
 
+    /** Returns the state after the value has replaced itself. */
+    public KeyState withBase(long stamp) {
+        return new KeyState(stamp, type, value, extension, expiry, parts, elements);
+    }
+
     /** Returns the state after the key got another expiry time. */
     public KeyState expiring(long stamp, long atMs) {
         return new KeyState(base, type, value, extension, new Expiry(stamp, atMs), parts, elements);

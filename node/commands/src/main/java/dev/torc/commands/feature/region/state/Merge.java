@@ -58,7 +58,7 @@ public final class Merge {
             if (staying != null
                     && change.count() == null
                     && (staying.isThere() || change.isThere())
-                    && Math.min(stamp, change.stamp()) > Math.max(kept.base(), staying.newest())) {
+                    && Math.min(stamp, change.stamp()) > Math.max(kept.base(), staying.stamp())) {
                 redone.put(name, new Element(stamp, change.isThere(), change.score(), change.value()));
             }
         });

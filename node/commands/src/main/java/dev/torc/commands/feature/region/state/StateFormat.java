@@ -47,10 +47,6 @@ public final class StateFormat {
 
     private StateFormat() {}
 
-    public static byte[] write(KeyState state) {
-        return write(state, false);
-    }
-
     /** @param isPart whether the key has more elements than the state */
     public static byte[] write(KeyState state, boolean isPart) {
         Output out = new Output();

@@ -24,7 +24,7 @@ final class PersistenceSection {
         // Before the cut, all keys are still to be saved.
         long keysTotal = saving && progress.keysTotal() == 0 ? now.totals().keys() : progress.keysTotal();
         out.section("Persistence");
-        out.field("loading", loading == null ? 0 : 1)
+        out.field("loading", loading != null || now.server().replication().isLoading() ? 1 : 0)
                 .field("async_loading", 0)
                 .field("current_cow_peak", progress.bufferBytesMax())
                 .field("current_cow_size", progress.bufferBytesMax())

@@ -42,6 +42,7 @@ final class StatsSection {
                 .field("sync_full", copies.fullCopies())
                 .field("sync_partial_ok", copies.continued())
                 .field("sync_partial_err", copies.refused())
+                .field("unreplicated_replies", copies.unreplicatedReplies())
                 .field("expired_keys", totals.expired())
                 .field("expired_subkeys", totals.expiredFields())
                 .decimal("expired_stale_perc", 0)

@@ -116,7 +116,7 @@ class MergeTest {
 
     @Test
     void bytesThatAreNoStateAreRefused() {
-        byte[] event = StateFormat.write(added(KeyState.stored(7, STRING, "v", "", 5), 1, 2, 3, 4));
+        byte[] event = StateFormat.write(added(KeyState.stored(7, STRING, "v", "", 5), 1, 2, 3, 4), false);
         assertThat(StateFormat.read(event)).isNotNull();
         SplittableRandom random = new SplittableRandom(3);
         for (int length = 0; length < event.length; length++) {

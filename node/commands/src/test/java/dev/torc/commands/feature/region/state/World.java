@@ -158,7 +158,7 @@ final class World {
     }
 
     private void send(Region from, String key) {
-        byte[] state = StateFormat.write(from.state(key));
+        byte[] state = StateFormat.write(from.state(key), false);
         for (Region to : regions) {
             if (to != from && random.nextInt(5) > 0) {
                 underway.add(new Event(to.number, key, state));
@@ -190,7 +190,7 @@ final class World {
         for (int round = 0; round < 2; round++) {
             for (Region from : regions) {
                 for (String key : KEYS) {
-                    byte[] state = StateFormat.write(from.state(key));
+                    byte[] state = StateFormat.write(from.state(key), false);
                     regions.forEach(to -> merge(new Event(to.number, key, state)));
                 }
             }

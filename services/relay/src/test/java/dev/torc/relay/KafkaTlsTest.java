@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's clients load their stores when they are made, so these tests need no broker. */
-class PemStoresTest {
+class KafkaTlsTest {
     @TempDir
     private Path directory;
 

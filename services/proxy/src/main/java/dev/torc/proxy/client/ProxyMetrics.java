@@ -1,9 +1,5 @@
-package dev.torc.proxy;
+package dev.torc.proxy.client;
 
-import dev.torc.proxy.client.ClientLoop;
-import dev.torc.proxy.client.LoopStats;
-import dev.torc.proxy.client.ProxyState;
-import dev.torc.proxy.client.Tenant;
 import dev.torc.proxy.link.NodeStats;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.server.admin.Exposition;
@@ -12,45 +8,44 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /** Writes the page {@code /metrics} of a proxy. */
-final class ProxyMetrics {
+public final class ProxyMetrics {
     private final ProxyState state;
     private final Collection<ClientLoop> loops;
-    private final ToLongFunction<ProxyState> usedBytes;
+    private final LongSupplier usedBytes;
 
-    ProxyMetrics(ProxyState state, Collection<ClientLoop> loops, ToLongFunction<ProxyState> usedBytes) {
+    public ProxyMetrics(ProxyState state, Collection<ClientLoop> loops, LongSupplier usedBytes) {
         this.state = state;
         this.loops = loops;
         this.usedBytes = usedBytes;
     }
 
-    String text() {
+    public String text() {
         Exposition page = new Exposition();
         page.gauge("torc_proxy_clients", "Connections of clients.", state.clients());
         for (Tenant tenant : state.settings().tenants().all()) {
             page.gauge(
                     "torc_proxy_tenant_clients", "Connections by tenant.", tenant.clients(), "tenant", tenant.name());
         }
-        page.gauge(
-                "torc_proxy_memory_bytes",
-                "Memory of requests and replies on their way.",
-                usedBytes.applyAsLong(state));
-        page.gauge("torc_proxy_node_connections", "Connections to nodes.", sumOfLinks());
+        page.gauge("torc_proxy_memory_bytes", "Memory of requests and replies on their way.", usedBytes.getAsLong());
+        long links = loops.stream().mapToLong(ClientLoop::connectionsToNodes).sum();
+        page.gauge("torc_proxy_node_connections", "Connections to nodes.", links);
         page.gauge(
                 "torc_proxy_shards",
                 "Shards that are known.",
                 state.placement().shards().size());
-        page.counter("torc_proxy_requests_total", "Requests answered by nodes.", sum(LoopStats::requests));
+        page.counter("torc_proxy_requests_total", "Requests answered by nodes.", sum(stats -> stats.requests));
         page.counter(
                 "torc_proxy_hot_replies_total", "GETs of hot keys that no node was asked for.", state.hotReplies());
-        page.counter("torc_proxy_repeated_total", "Times that a request was sent again.", sum(LoopStats::repeated));
+        page.counter("torc_proxy_repeated_total", "Times that a request was sent again.", sum(stats -> stats.repeated));
         page.counter(
                 "torc_proxy_uncertain_total",
                 "Writes of which nobody knows whether they were executed.",
-                sum(LoopStats::uncertain));
-        page.counter("torc_proxy_given_up_total", "Requests that were not executed.", sum(LoopStats::notExecuted));
+                sum(stats -> stats.uncertain));
+        page.counter("torc_proxy_given_up_total", "Requests that were not executed.", sum(stats -> stats.notExecuted));
         page.counter(
                 "torc_proxy_slow_requests_total",
                 "Requests that SLOWLOG got.",
@@ -64,22 +59,18 @@ final class ProxyMetrics {
         return loops.stream().map(ClientLoop::stats).mapToLong(value).sum();
     }
 
-    private long sumOfLinks() {
-        return loops.stream().mapToLong(ClientLoop::connectionsToNodes).sum();
-    }
-
     private void addTimes(Exposition page) {
         String name = "torc_proxy_request_seconds";
         String help = "From a request to its reply.";
         long upTo = 0;
         for (int i = 0; i < LoopStats.BUCKETS - 1; i++) {
             int bucket = i;
-            upTo += sum(stats -> stats.inBucket(bucket));
+            upTo += sum(stats -> stats.times[bucket]);
             page.histogram(name, "_bucket", help, upTo, "le", Double.toString((1L << i) / 1e6));
         }
-        long all = upTo + sum(stats -> stats.inBucket(LoopStats.BUCKETS - 1));
+        long all = upTo + sum(stats -> stats.times[LoopStats.BUCKETS - 1]);
         page.histogram(name, "_bucket", help, all, "le", "+Inf");
-        page.histogram(name, "_sum", help, sum(LoopStats::nanoseconds) / 1e9);
+        page.histogram(name, "_sum", help, sum(stats -> stats.nanoseconds) / 1e9);
         page.histogram(name, "_count", help, all);
     }
 
@@ -92,12 +83,8 @@ final class ProxyMetrics {
             }
         }
         byNode.forEach((node, all) -> {
-            page.counter(
-                    "torc_proxy_node_requests_total",
-                    "Requests answered, by node.",
-                    sum(all, NodeStats::requests),
-                    "node",
-                    node);
+            long requests = sum(all, NodeStats::requests);
+            page.counter("torc_proxy_node_requests_total", "Requests answered, by node.", requests, "node", node);
             page.counter(
                     "torc_proxy_node_seconds_total",
                     "Time that nodes had requests, the network's included.",

@@ -1,0 +1,141 @@
+package dev.torc.slots;
+
+import static dev.torc.server.Notices.listening;
+import static dev.torc.server.Notices.notice;
+import static dev.torc.server.Notices.overTls;
+import static dev.torc.server.Notices.tlsLines;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.peers.FreePort;
+import dev.torc.server.TestClient;
+import dev.torc.store.Slots;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A replica tells node-redis where its shard's primary is. That one is only a name here. */
+class HandOverNoticesTest {
+    private static final ClusterView.Node PRIMARY =
+            new ClusterView.Node("9".repeat(40), "127.0.0.1", "", 7000, 7001, "", false);
+
+    @TempDir
+    Path directory;
+
+    private final int tlsPort = FreePort.find();
+    private TwoShards shards;
+
+    @BeforeEach
+    void start() throws IOException {
+        shards = new TwoShards(directory);
+        shards.slots(0).rest();
+        followIn(2);
+    }
+
+    @AfterEach
+    void stop() {
+        shards.close();
+    }
+
+    private void followIn(long epoch) {
+        ClusterView.Node me = new ClusterView.Node("1".repeat(40), "127.0.0.1", "", shards.port(0), tlsPort, "", false);
+        ClusterView.Shard shard = new ClusterView.Shard("first", epoch, PRIMARY, List.of(me), true);
+        shards.slots(0).show(new ClusterView(100 + epoch, me, List.of(shard), List.of(), new short[Slots.COUNT]));
+    }
+
+    private static TestClient named(String library, TestClient client) throws IOException {
+        assertThat(client.ask("client setinfo lib-name " + library)).isEqualTo("+OK");
+        return client;
+    }
+
+    /** Reads SMIGRATING and SMIGRATED, and returns the fields of the latter. */
+    private static String migrated(TestClient client) throws IOException {
+        assertThat(notice(client)).startsWith("SMIGRATING ");
+        String end = notice(client);
+        assertThat(end).startsWith("SMIGRATED ");
+        return end.substring("SMIGRATED ".length());
+    }
+
+    private static String redirect(TestClient client) throws IOException {
+        assertThat(client.ask("incr a")).startsWith("-MOVED");
+        return migrated(client);
+    }
+
+    @Test
+    void onlyNodeRedisIsToldAndOnlyOnce() throws IOException {
+        try (TestClient told = listening(named("node-redis", shards.connect(0)));
+                TestClient other = listening(named("Lettuce", shards.connect(0)));
+                TestClient silent = listening(named("node-redis", shards.connect(0)))) {
+            silent.ask("client maint_notifications off");
+
+            assertThat(redirect(told)).endsWith(" [[127.0.0.1:" + shards.port(0) + " 127.0.0.1:7000 0-16383]]");
+
+            for (TestClient client : List.of(told, other, silent)) {
+                assertThat(client.ask("incr a")).startsWith("-MOVED");
+                assertThat(client.ask("ping")).isEqualTo("+PONG");
+            }
+        }
+    }
+
+    @Test
+    void theTopologyWaitsASecondForAConnectionThatDoesNotLeave() throws IOException {
+        try (TestClient told = listening(named("node-redis", shards.connect(0)));
+                TestClient asking = named("node-redis", shards.connect(0))) {
+            redirect(told);
+
+            long beganNs = System.nanoTime();
+            assertThat(asking.ask("cluster slots")).isEqualTo("*1");
+            assertThat(System.nanoTime() - beganNs).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(900));
+        }
+    }
+
+    @Test
+    void aClientThatReadsFromReplicasHasHadTheNumberOfEachNotice() throws IOException {
+        try (TestClient reader = named("node-redis", shards.connect(0));
+                TestClient first = listening(named("node-redis", shards.connect(0)));
+                TestClient second = listening(named("node-redis", shards.connect(0)))) {
+            reader.ask("readonly");
+            listening(reader);
+            String present = migrated(reader);
+            String next = migrated(reader);
+            assertThat(List.of(present, next)).doesNotHaveDuplicates().allMatch(fields -> fields.matches(":\\d+ \\[]"));
+
+            assertThat(redirect(first)).startsWith(present.replace("[]", "[["));
+            followIn(3);
+            assertThat(redirect(second)).startsWith(next.replace("[]", "[["));
+
+            assertThat(migrated(reader)).isEqualTo(next);
+            assertThat(migrated(reader)).isNotIn(present, next);
+            assertThat(reader.ask("incr a")).startsWith("-MOVED");
+            assertThat(reader.ask("ping")).isEqualTo("+PONG");
+        }
+    }
+
+    @Test
+    void aFormerPrimaryStopsOnlyASecondAfterItsLastRedirect() throws IOException {
+        try (TestClient client = shards.connect(0)) {
+            long beganNs = System.nanoTime();
+            assertThat(client.ask("incr a")).startsWith("-MOVED");
+
+            shards.server(0).close();
+
+            assertThat(System.nanoTime() - beganNs).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(900));
+        }
+    }
+
+    @Test
+    void aClientWithTlsHearsThePortsForTls() throws IOException {
+        try (TestClient operator = shards.connect(0)) {
+            assertThat(operator.ask("config set " + String.join(" ", tlsLines(tlsPort))))
+                    .isEqualTo("+OK");
+        }
+        try (TestClient told = listening(named("node-redis", overTls(tlsPort)))) {
+            assertThat(redirect(told)).endsWith(" [[127.0.0.1:" + tlsPort + " 127.0.0.1:7001 0-16383]]");
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package dev.torc.values;
+
+import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryExhaustedException;
+
+/**
+ * Makes room for entries in a collection's two shapes, the packed block and the trees, and changes one shape into the
+ * other. {@link Collection} describes the shapes, decides what changes, and records it.
+ */
+public abstract class CollectionShapes extends CollectionCursor {
+    boolean changed;
+
+    CollectionShapes(Space space, int seed, Sizes sizes) {
+        super(space, seed, sizes);
+    }
+
+    void writeHeader() {
+        long base = space.base();
+        CollectionHead.write(base, count, isLarge, form);
+        if (isLarge) {
+            tree.writeHeader(base + CollectionHead.TREE);
+            if (kind.isScored()) {
+                names.writeHeader(base + CollectionHead.NAMES);
+            }
+        }
+        changed = true;
+        forgetPositions();
+    }
+
+    /** Returns whether the collection was changed since {@link Collection#open}. */
+    public boolean isChanged() {
+        return changed;
+    }
+
+    /** Updates tree and header after an entry was written. */
+    void finish() {
+        if (isLarge) {
+            tree.balance();
+        }
+        writeHeader();
+    }
+
+    // ---- packed
+
+    /**
+     * Replaces {@code removed} bytes of a packed collection by room for {@code inserted} bytes. Returns the address of
+     * that room, which the caller fills.
+     */
+    long splice(int at, int removed, int inserted) {
+        int before = Math.max(space.length(), CollectionHead.PACKED);
+        int after = before - removed + inserted;
+        int behind = before - at - removed;
+        if (after > before) {
+            space.resize(after);
+            Memory.copy(space.base() + at + removed, space.base() + at + inserted, behind);
+        } else {
+            space.own();
+            if (after < before) {
+                Memory.copy(space.base() + at + removed, space.base() + at + inserted, behind);
+                space.resize(after);
+            }
+        }
+        return space.base() + at;
+    }
+
+    /** Returns the offset of an entry in a packed collection. {@link #count} is the end. */
+    int packedOffset(int position) {
+        return position == count
+                ? Math.max(space.length(), CollectionHead.PACKED)
+                : (int) (entry(position) - space.base());
+    }
+
+    boolean fitsPacked(int moreEntries, long moreBytes) {
+        return sizes.fitsPacked(kind, count + moreEntries, space.length() + moreBytes);
+    }
+
+    // ---- large
+
+    /** @param isSought whether a search has already found the entry's place */
+    void insertInTree(double score, long name, int code, long value, int valueLength, boolean isSought) {
+        long size = kind.form.sizeFor(code, valueLength);
+        long at;
+        if (kind == Kind.STREAM) {
+            if (!isSought) {
+                tree.seek(score, name, code);
+            }
+            at = tree.splice(tree.offsetOfSought(), 0, size, 1);
+        } else if (kind.isScored()) {
+            long hash = tree.hash(name, code);
+            tree.seek(score, name, code);
+            int leaf = tree.leaf();
+            int offset = tree.offsetOfSought();
+            names.add(hash, leaf);
+            try {
+                at = tree.splice(offset, 0, size, 1);
+            } catch (MemoryExhaustedException e) {
+                names.remove(hash, leaf);
+                throw e;
+            }
+        } else {
+            if (!isSought) {
+                tree.seekName(name, code);
+            }
+            at = tree.insertName(size);
+        }
+        kind.form.write(at, score, name, code, value, valueLength);
+        tree.balance();
+    }
+
+    /** Prepares {@link #removeFromTree}, so that it needs no memory. */
+    void ownMember(double score, long name, int code) {
+        if (kind.isScored()) {
+            names.own(tree.hash(name, code));
+            tree.seek(score, name, code);
+        }
+        tree.own(); // without scores, find has led to the entry's leaf already
+    }
+
+    void removeFromTree(double score, long name, int code) {
+        int offset;
+        if (kind == Kind.STREAM) {
+            offset = tree.offsetOfSought();
+        } else if (kind.isScored()) {
+            tree.seek(score, name, code);
+            names.remove(tree.hash(name, code), tree.leaf());
+            offset = tree.offsetOfSought();
+        } else {
+            offset = (int) (tree.findName(name, code) - tree.start());
+        }
+        tree.splice(offset, form.size(tree.start() + offset), 0, -1);
+        tree.balance();
+    }
+
+    void cutTree(int from, int entries) {
+        int left = entries;
+        while (left > 0) {
+            int index = from - tree.seekPosition(from);
+            int n = Math.min(left, tree.count() - index);
+            int start = tree.offsetOf(index);
+            int end = tree.offsetOf(index + n);
+            tree.own();
+            if (kind.isScored()) {
+                tree.forgetNames(start, n);
+            }
+            tree.splice(start, end - start, 0, -n);
+            count -= n;
+            left -= n;
+            tree.balance();
+        }
+    }
+
+    void clear() {
+        space.resize(CollectionHead.PACKED);
+        discardTrees();
+        isLarge = false;
+        count = 0;
+    }
+
+    private void discardTrees() {
+        if (isLarge) {
+            tree.discard();
+            if (kind.isScored()) {
+                names.discard();
+            }
+        }
+    }
+
+    // ---- from one shape to the other
+
+    /** Makes sure that one more entry fits: a packed collection that would be too large becomes a tree. */
+    void prepareInsert(long size) {
+        if (!isLarge && !fitsPacked(1, size)) {
+            enlarge();
+        }
+        if (isLarge) {
+            space.own();
+        }
+    }
+
+    /** Changes a packed collection into a large one. */
+    public void enlarge() {
+        enlarge(seed);
+    }
+
+    void enlarge(int seed) {
+        Nodes nodes = space.nodes();
+        tree.kind(kind, seed);
+        tree.create(nodes);
+        try {
+            if (kind.isScored()) {
+                names.create(nodes);
+            }
+        } catch (MemoryExhaustedException e) {
+            tree.discard();
+            throw e;
+        }
+        isLarge = true;
+        long to;
+        try {
+            long at = space.base() + CollectionHead.PACKED;
+            for (int i = 0; i < count; i++) {
+                plant(at, i);
+                at += form.size(at);
+            }
+            to = space.renew(CollectionHead.bytes(kind));
+        } catch (MemoryExhaustedException e) {
+            discardTrees();
+            isLarge = false;
+            throw e;
+        }
+        form = kind.form;
+        Memory.putInt(to + CollectionHead.SEED, seed);
+        space.settle();
+        writeHeader();
+    }
+
+    /** Copies an entry of the packed collection into the new tree. */
+    private void plant(long entry, int position) {
+        if (kind != Kind.LIST) {
+            double score = kind.scoreBytes > 0 ? score(entry) : 0;
+            long value = kind.hasValue ? value(entry) : 0;
+            int valueLength = kind.hasValue ? valueLength(entry) : 0;
+            insertInTree(score, form.name(entry), form.nameCode(entry), value, valueLength, false);
+            return;
+        }
+        int size = form.size(entry);
+        tree.seekPosition(position);
+        Memory.copy(entry, tree.splice(tree.length(), 0, size, 1), size);
+        tree.balance();
+    }
+
+    /**
+     * Packs a large collection again once it uses at most a quarter of what the packed shape allows. The gap avoids
+     * frequent changes of shape.
+     */
+    void shrinkIfSmall() {
+        if (!isLarge || count == 0 || !sizes.fitsPacked(kind, 4 * count, 4 * tree.entryBytes())) {
+            return;
+        }
+        try {
+            copyPacked(0, count, space.renew(packedLength()));
+        } catch (MemoryExhaustedException e) {
+            return; // the collection stays a tree
+        }
+        discardTrees();
+        space.settle();
+        isLarge = false;
+        writeHeader();
+    }
+}

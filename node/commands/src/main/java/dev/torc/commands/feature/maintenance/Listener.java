@@ -1,0 +1,55 @@
+package dev.torc.commands.feature.maintenance;
+
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.ClientConnection;
+import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.tracking.ClientTracking;
+
+/**
+ * A client that has asked for notices. Libraries ask at the end of their handshake, so a new connection of theirs will
+ * have the same database and user.
+ *
+ * @param endpointType which addresses it wants in MOVING
+ */
+record Listener(Client client, String endpointType, int db, String user) {
+    /** The type of a client that wants no address. */
+    static final String NO_ADDRESS = "none";
+
+    Listener(Client client, String endpointType) {
+        this(client, endpointType, client.db(), client.user());
+    }
+
+    /** Returns this listener without the wish for MOVING. */
+    Listener staying() {
+        return new Listener(client, NO_ADDRESS, db, user);
+    }
+
+    /** Returns whether the client can follow MOVING to this server, and loses nothing by it. */
+    boolean canMove(Destination to) {
+        return client.protocol() == 3 && !client.followsRedirects() && reaches(to) && !hasSession();
+    }
+
+    private boolean reaches(Destination to) {
+        ClientConnection connection = client.connection();
+        boolean ignoresPort = client.libraryName().startsWith("redis-py");
+        return !endpointType.equals(NO_ADDRESS)
+                && Notices.canName(to.host())
+                && !(endpointType.endsWith("fqdn") && to.isNumeric())
+                && !connection.isUnix()
+                && connection.isTls() == to.isTls()
+                && (to.isLoopback() ? connection.isLocal() : to.isAnnounced())
+                && (!ignoresPort || connection.localAddress().endsWith(":" + to.port()));
+    }
+
+    /** Returns whether the connection has state that its library does not bring to the next one. */
+    private boolean hasSession() {
+        boolean repeatsLogin = client.libraryName().startsWith("Lettuce");
+        return client.transaction() != null
+                || WatchedKeys.count(client) > 0
+                || WatchedKeys.areChanged(client)
+                || client.subscribed()
+                || client.monitor()
+                || ClientTracking.of(client) != null
+                || !repeatsLogin && (client.db() != db || !client.user().equals(user));
+    }
+}
