@@ -101,9 +101,9 @@ public final class ClusterObserver implements AutoCloseable {
         Map<String, Lease> leases = new HashMap<>();
         Map<String, Request> requests = new HashMap<>();
         for (Shard shard : topology.shards()) {
-            Versioned lease = read(Paths.lease(shard.id()));
+            Lease lease = lease(shard.id());
             if (lease != null) {
-                leases.put(shard.id(), Lease.decode(lease.value()));
+                leases.put(shard.id(), lease);
             }
             Versioned request = read(Paths.request(shard.id()));
             if (request != null) {
@@ -119,6 +119,12 @@ public final class ClusterObserver implements AutoCloseable {
                 settings.missingServers(),
                 places(topology),
                 size == null ? null : Size.decode(size.value()));
+    }
+
+    /** Returns a shard's lease. Unlike {@link #look}, it asks no node. */
+    public @Nullable Lease lease(String shard) throws IOException {
+        Versioned found = read(Paths.lease(shard));
+        return found == null ? null : Lease.decode(found.value());
     }
 
     /** Returns the places of a topology's processes. A place never changes, so each is read once. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -175,26 +176,40 @@ class RegionFaultsTest {
     /** A primary dies shortly after its link has broken, so its replica takes over without the last changes. */
     private void killedPrimary(Confirmed confirmed) throws Exception {
         TestCluster us = regions.cluster("us");
-        List<Integer> members = us.members(random.nextInt(2));
-        int node = members.getFirst();
-        TorcJvm replica = us.node(members.getLast());
+        int index = random.nextInt(2);
+        String shard = us.topology().shards().get(index).id();
         regions.confirm(confirmed);
         rule.fill("us");
         long safeMs = regions.nowMs();
         us.awaitEqualData();
+        us.awaitComplete(); // a replica lags while it computes its digest
+        List<Integer> members = us.members(index);
+        int node = members.getFirst();
+        TorcJvm replica = us.node(members.getLast());
         rule.valuesMayGo();
         rule.note("node " + node + " of us loses its replica, and is killed");
         replica.pause();
         try (RespConnection operator = us.connect(node)) {
             operator.expect("CLIENT", "KILL", "TYPE", "replica");
         }
-        CompletableFuture<?> killed = CompletableFuture.runAsync(
-                () -> kill(us.node(node), replica), CompletableFuture.delayedExecutor(ALONE_MS, TimeUnit.MILLISECONDS));
+        boolean wasListed = us.listsReplica(shard);
+        FutureTask<Boolean> isStillListed = new FutureTask<>(() -> {
+            us.node(node).kill();
+            boolean isListed = us.listsReplica(shard);
+            replica.resume();
+            return isListed;
+        });
+        CompletableFuture.delayedExecutor(ALONE_MS, TimeUnit.MILLISECONDS).execute(isStillListed);
         for (long endMs = regions.nowMs() + ALONE_MS; regions.nowMs() < endMs; ) {
             rule.change("us");
         }
-        killed.join();
-        rule.failedOver("us", safeMs);
+        if (isStillListed.get() && wasListed) {
+            rule.failedOver("us", safeMs);
+        } else {
+            // On a busy machine the replica may lag for so long that no reply waits for it.
+            rule.note("the replica did not keep up");
+            rule.mayHaveLost("us", safeMs);
+        }
         regions.confirm(Confirmed.INVALIDATIONS);
         us.startNode(node);
         TestCluster.await("us is whole").pollInSameThread().until(() -> {
@@ -202,15 +217,6 @@ class RegionFaultsTest {
             return us.report().isComplete();
         });
         steps();
-    }
-
-    private static void kill(TorcJvm primary, TorcJvm pausedReplica) {
-        primary.kill();
-        try {
-            pausedReplica.resume();
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** The node comes back with the files that it had earlier, as after a restore of its disk. */

@@ -449,6 +449,11 @@ final class TestCluster implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns whether a shard's lease lists a replica, so that invalidations wait for it. Nodes may stand still. */
+    boolean listsReplica(String shard) throws IOException {
+        return !observer.lease(shard).inSync().isEmpty();
+    }
+
     /** Grows whenever a node of the first shard is made primary. */
     long epoch() throws IOException {
         return topology().shards().getFirst().epoch();
