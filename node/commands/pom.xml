@@ -4,7 +4,7 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-commands</artifactId>
   <name>Torc commands</name>
-  <properties><torc.test.compiler>4</torc.test.compiler></properties>
+  <properties><torc.test.jvms>2</torc.test.jvms><torc.test.compiler>4</torc.test.compiler></properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-settings</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-files</artifactId><version>${project.version}</version></dependency>

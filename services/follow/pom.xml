@@ -4,6 +4,7 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-follow</artifactId>
   <name>Torc follow</name>
+  <properties><torc.test.jvms>2</torc.test.jvms></properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-relay</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-server</artifactId><version>${project.version}</version></dependency>

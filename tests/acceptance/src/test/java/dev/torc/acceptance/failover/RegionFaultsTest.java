@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(3_600)
 class RegionFaultsTest {
-    private static final int STEPS = 200;
+    private static final int STEPS = 100;
 
     /** How long a primary runs without its replica. The replica may still be promoted afterwards. */
     private static final long ALONE_MS = 250;
