@@ -55,7 +55,7 @@
          calls, no Unsafe warnings from libraries, TLS. -->
     <torc.jvm.flags>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Djdk.tls.rejectClientInitiatedRenegotiation=true -Djdk.tls.maxHandshakeMessageSize=16384</torc.jvm.flags>
     <!-- JVMs that run a module's test classes side by side: 2 where tests mostly wait, for servers, disks and
-         time-outs, and where all other modules wait for this one. -->
+         time-outs, and where later modules wait for this one. -->
     <torc.test.jvms>1</torc.test.jvms>
     <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
          modules of a request's path take 4: their tests compute much, and some count allocations. -->
