@@ -1,5 +1,6 @@
 package dev.torc.coordination;
 
+import dev.torc.storage.WholeFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -8,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -160,7 +162,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             }
             Path owner = directory.resolve("myid"); // ZooKeeper expects this name
             if (!Files.exists(owner)) {
-                Files.writeString(owner, Integer.toString(id));
+                WholeFile.write(owner, Integer.toString(id).getBytes(StandardCharsets.US_ASCII));
             }
             String found = Files.readString(owner).strip();
             if (!found.equals(Integer.toString(id))) {

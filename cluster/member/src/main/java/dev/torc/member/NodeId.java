@@ -1,13 +1,11 @@
 package dev.torc.member;
 
 import dev.torc.server.NodeFolder;
+import dev.torc.storage.WholeFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
@@ -29,7 +27,7 @@ final class NodeId {
         if (!Files.exists(file)) {
             String id = String.format("%016x%016x", random.getAsLong(), random.getAsLong())
                     + String.format("%016x", random.getAsLong()).substring(0, 8);
-            write(file, id);
+            WholeFile.write(file, (id + "\n").getBytes(StandardCharsets.US_ASCII));
             return id;
         }
         String id = Files.readString(file, StandardCharsets.US_ASCII).strip();
@@ -37,14 +35,5 @@ final class NodeId {
             throw new IOException(file + " (expected: 40 hexadecimal digits; delete it to join as a new node)");
         }
         return id;
-    }
-
-    private static void write(Path file, String id) throws IOException {
-        Path draft = file.resolveSibling(FILE + ".new");
-        Files.writeString(draft, id + "\n", StandardCharsets.US_ASCII);
-        try (FileChannel written = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-            written.force(true);
-        }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

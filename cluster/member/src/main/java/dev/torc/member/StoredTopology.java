@@ -1,12 +1,12 @@
 package dev.torc.member;
 
+import dev.torc.storage.WholeFile;
 import dev.torc.topology.MalformedException;
 import dev.torc.topology.Topology;
 import dev.torc.topology.TopologyFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -57,10 +57,8 @@ final class StoredTopology implements AutoCloseable {
     }
 
     private void writeNow(Topology topology) {
-        Path draft = file.resolveSibling(FILE + ".new");
         try {
-            Files.write(draft, TopologyFormat.encode(topology));
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.write(file, TopologyFormat.encode(topology));
             failed = false;
         } catch (IOException e) {
             if (!failed) {

@@ -3,11 +3,11 @@ package dev.torc.replication;
 import dev.torc.journal.Epoch;
 import dev.torc.replication.primary.Follower;
 import dev.torc.storage.FileNames;
+import dev.torc.storage.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +33,7 @@ final class KnownReplicas {
     private final String name;
     private Epoch epoch = Epoch.NONE;
     private final Set<Address> addresses = new LinkedHashSet<>();
+    private boolean isUnwritten;
 
     /** @param port port of this server, because servers without a journal may share a directory */
     KnownReplicas(String directory, int port) {
@@ -75,7 +76,7 @@ final class KnownReplicas {
 
     /**
      * Stores the replicas that follow in this epoch. Replicas that have left since the epoch began stay in the list.
-     * The file is written only after a change.
+     * The file is written only after a change, or after a write has failed.
      */
     void update(Epoch now, List<Follower> followers) throws IOException {
         boolean changed = !now.equals(epoch);
@@ -92,9 +93,11 @@ final class KnownReplicas {
             addresses.addAll(before); // no replica has come yet that knows the new epoch
             return;
         }
-        if (changed || addresses.size() != before.size()) {
+        isUnwritten |= changed || addresses.size() != before.size();
+        if (isUnwritten) {
             epoch = now;
             write();
+            isUnwritten = false;
         }
     }
 
@@ -104,10 +107,7 @@ final class KnownReplicas {
         for (Address address : addresses) {
             lines.add("replica " + address.host + " " + address.port);
         }
-        Path file = file();
-        Path next = file.resolveSibling(name + ".tmp");
-        Files.write(next, lines, StandardCharsets.UTF_8);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        WholeFile.write(file(), (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Deletes the list, because this server has become a replica. */

@@ -333,6 +333,22 @@ class FollowTest {
     }
 
     @Test
+    void aListOfReplicasThatCouldNotBeWrittenIsWrittenLater() throws IOException {
+        Node primary = node();
+        Node replica = node();
+        Path list = primary.home.resolve("replicas-" + primary.port);
+        Path obstacle = Files.createDirectories(Path.of(list + ".part", "obstacle"));
+        replica.follow(primary);
+        awaitTrue(replica::isLinked);
+        assertThat(list).doesNotExist();
+
+        Files.delete(obstacle);
+
+        awaitTrue(() -> Files.exists(list));
+        assertThat(list).content().contains("replica 127.0.0.1 " + replica.port);
+    }
+
+    @Test
     void anEmptyPrimaryDoesNotEmptyItsReplica() throws IOException {
         Node primary = node();
         Node replica = node();

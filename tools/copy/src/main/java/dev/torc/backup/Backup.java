@@ -10,6 +10,7 @@ import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.text.Digests;
+import dev.torc.storage.WholeFile;
 import dev.torc.store.SlotSet;
 import dev.torc.store.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
@@ -115,8 +116,7 @@ public final class Backup {
 
     /** A dump also has keys that are moving, so a restore must know which slot each key belongs to. */
     private void noteWholeDatabases(NodeClient client) throws IOException {
-        client.send(NodeClient.words("CLUSTER", "SLOTS"));
-        RespValue reply = client.receive();
+        RespValue reply = client.attempt("CLUSTER", "SLOTS");
         WholeDatabases told = reply.isError() ? WholeDatabases.NONE : SlotMap.wholeDatabases(reply);
         if (told.count() > 0) {
             whole = told;
@@ -138,7 +138,7 @@ public final class Backup {
         }
     }
 
-    private Manifest.Entry save(Source source, String ending, ObjectStore.Content content) throws IOException {
+    private Manifest.Entry save(Source source, String ending, WholeFile.Content content) throws IOException {
         String name = source.shard() + ending;
         MessageDigest digest = Digests.named("SHA-256");
         AtomicLong bytes = new AtomicLong();

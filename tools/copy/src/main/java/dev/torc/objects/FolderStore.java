@@ -1,27 +1,19 @@
 package dev.torc.objects;
 
+import dev.torc.storage.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Objects as files in a folder and the folders in it. Only its owner may read a file. */
 public final class FolderStore implements ObjectStore {
-    /** Ends the names of files that are being written, or were when the process died. */
-    public static final String UNFINISHED = ".part";
 
     private final Path folder;
 
@@ -62,29 +54,10 @@ public final class FolderStore implements ObjectStore {
     }
 
     @Override
-    public void write(String name, Content content) throws IOException {
+    public void write(String name, WholeFile.Content content) throws IOException {
         Path file = folder.resolve(name);
-        Path parent = folder.resolve(name).toAbsolutePath().getParent();
-        Files.createDirectories(parent);
-        Path draft = folder.resolve(name + UNFINISHED);
-        Files.deleteIfExists(draft);
-        try (FileChannel channel =
-                FileChannel.open(draft, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), ownerOnly())) {
-            content.writeTo(Channels.newOutputStream(channel));
-            channel.force(true);
-        }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel names = FileChannel.open(parent, StandardOpenOption.READ)) {
-            names.force(true); // else the new name may be lost with the machine's power
-        }
-    }
-
-    private FileAttribute<?>[] ownerOnly() {
-        return folder.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        WholeFile.writePrivate(file, content);
     }
 
     @Override

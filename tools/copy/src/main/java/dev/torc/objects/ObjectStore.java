@@ -1,8 +1,8 @@
 package dev.torc.objects;
 
+import dev.torc.storage.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -15,12 +15,6 @@ public interface ObjectStore extends AutoCloseable {
 
     /** An object that is there, whole. */
     record Item(String name, long bytes) {}
-
-    /** Writes an object's bytes, and leaves the stream open. */
-    @FunctionalInterface
-    interface Content {
-        void writeTo(OutputStream out) throws IOException;
-    }
 
     /**
      * Opens a folder, or a folder in a bucket. Neither has to exist yet, but the bucket does.
@@ -43,7 +37,7 @@ public interface ObjectStore extends AutoCloseable {
     List<Item> list() throws IOException;
 
     /** Writes an object. It appears under its name when it is whole and on the disk, and never if the content fails. */
-    void write(String name, Content content) throws IOException;
+    void write(String name, WholeFile.Content content) throws IOException;
 
     /** @throws java.nio.file.NoSuchFileException if there is no such object */
     InputStream read(String name) throws IOException;

@@ -1,5 +1,6 @@
 package dev.torc.objects;
 
+import dev.torc.storage.WholeFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,7 +108,7 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
-    public void write(String name, Content content) throws IOException {
+    public void write(String name, WholeFile.Content content) throws IOException {
         Upload upload = new Upload(name);
         try {
             content.writeTo(upload);

@@ -210,8 +210,8 @@ public final class ClusterClient implements AutoCloseable {
     public BitSet leavingSlots(NodeClient primary) throws IOException {
         BitSet slots = new BitSet();
         if (cluster.map().isCluster()) {
-            primary.send(NodeClient.words("CLUSTER", "NODES"));
-            Matcher leaving = LEAVING.matcher(primary.receive().text()); // an error names no slots
+            Matcher leaving =
+                    LEAVING.matcher(primary.attempt("CLUSTER", "NODES").text()); // an error names no slots
             leaving.results().forEach(slot -> slots.set(Integer.parseInt(slot.group(1))));
         }
         return slots;

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -191,8 +193,34 @@ public final class NodeClient implements AutoCloseable {
      * @throws RefusedException if the reply is an error
      */
     public RespValue ask(Object... words) throws IOException {
+        return RefusedException.check(address, attempt(words));
+    }
+
+    /** Runs a command like {@link #ask}, but returns an error as it does any other reply. */
+    public RespValue attempt(Object... words) throws IOException {
         send(words(words));
-        return answer();
+        return receive();
+    }
+
+    /** Sends commands together and returns their replies, which may be errors. They must fit the sockets' buffers. */
+    public List<RespValue> attemptAll(List<byte[][]> commands) throws IOException {
+        for (byte[][] command : commands) {
+            send(command);
+        }
+        List<RespValue> replies = new ArrayList<>(commands.size());
+        while (replies.size() < commands.size()) {
+            replies.add(receive());
+        }
+        return replies;
+    }
+
+    /** Runs commands like {@link #attemptAll}, and throws the first error as a {@link RefusedException}. */
+    public List<RespValue> askAll(List<byte[][]> commands) throws IOException {
+        List<RespValue> replies = attemptAll(commands);
+        for (RespValue reply : replies) {
+            RefusedException.check(address, reply);
+        }
+        return replies;
     }
 
     /** Switches the connection to another database. */

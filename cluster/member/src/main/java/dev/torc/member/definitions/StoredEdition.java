@@ -1,17 +1,14 @@
 package dev.torc.member.definitions;
 
 import dev.torc.commands.call.environment.Definitions.Subject;
+import dev.torc.storage.WholeFile;
 import dev.torc.topology.MalformedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.zip.CRC32C;
@@ -105,23 +102,9 @@ final class StoredEdition {
 
     private void writeFile(String name, int version, byte[] content) throws IOException {
         ByteBuffer file = ByteBuffer.allocate(HEADER + content.length);
-        file.putInt(version).putInt(0).put(content).flip();
+        file.putInt(version).putInt(0).put(content);
         file.putInt(Integer.BYTES, checksum(file.array()));
-        Path draft = directory.resolve(FILE + "-new");
-        try (FileChannel out = FileChannel.open(
-                draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            if (draft.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------")); // passwords' hashes
-            }
-            while (file.hasRemaining()) {
-                out.write(file);
-            }
-            out.force(true);
-        }
-        Files.move(draft, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel names = FileChannel.open(directory)) {
-            names.force(true);
-        }
+        WholeFile.writePrivate(directory.resolve(name), out -> out.write(file.array())); // it has passwords' hashes
     }
 
     private void deleteBasesBut(String kept) throws IOException {
