@@ -66,7 +66,8 @@ public final class Restore {
     /**
      * Writes keys, functions and users. Call it once.
      *
-     * @throws IOException before anything is written if a file is missing or damaged, or the target is not empty
+     * @throws IOException before anything is written if a file is missing or damaged, or the target is not empty or
+     *     lacks a database
      */
     public Result into(Cluster target, RestoreOptions options) throws IOException {
         long there = options.replaces ? 0 : target.access().keys(target.now().primaries());
@@ -82,6 +83,10 @@ public final class Restore {
                     file.entry(), _ -> new LaterChanges(manifest.files().size()));
             return file.check(changes::add, passed);
         });
+        String problem = Copier.missingDatabase(target, ShardNotes.databases(notes), false);
+        if (!problem.isEmpty()) {
+            throw new IOException(problem);
+        }
         List<String> remarks = new ArrayList<>();
         return Watch.repeat(Watch.COPIES_MAX, remarks::add, _ -> write(notes, target, options, remarks));
     }

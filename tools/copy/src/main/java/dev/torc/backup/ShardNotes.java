@@ -14,15 +14,20 @@ import dev.torc.store.SlotSet;
 import dev.torc.store.SparedKeys;
 import dev.torc.store.SparedNotes;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Gathers the {@link Notes} that a shard had at the end of its file: functions, users and unfinished work. */
+/**
+ * Gathers the {@link Notes} that a shard had at the end of its file: functions, users and unfinished work. It also
+ * finds the databases in use.
+ */
 final class ShardNotes implements RdbWalk.Visitor {
     /** A note in a dump: database, number and text. */
     private static final Pattern FIELD = Pattern.compile("(?s)([0-9]{1,9}) ([0-9]{1,18}) (.*)");
@@ -30,11 +35,27 @@ final class ShardNotes implements RdbWalk.Visitor {
     private final Set<Notes.Note> notes = new LinkedHashSet<>();
     private final Map<String, Long> past = new TreeMap<>();
     private final SparedNotes patterns = new SparedNotes();
+    private final BitSet databases = new BitSet();
+    private final long nowMs = System.currentTimeMillis();
     private long dumpedKeys;
 
     void add(Change effect) {
-        if (effect.effect() == Change.Effect.NOTE) {
-            add(effect.db(), latin1(effect.valueToArray()), effect.number());
+        switch (effect.effect()) {
+            case NOTE -> add(effect.db(), latin1(effect.valueToArray()), effect.number());
+            case SET -> addKey(effect.db(), effect.expireAtMs());
+            case FLUSH -> databases.clear(effect.db());
+            case SWAP -> {
+                boolean wasUsed = databases.get(effect.db());
+                databases.set(effect.db(), databases.get(effect.offset()));
+                databases.set(effect.offset(), wasUsed);
+            }
+            default -> {}
+        }
+    }
+
+    private void addKey(int db, long expireAtMs) {
+        if (expireAtMs < 0 || expireAtMs > nowMs) {
+            databases.set(db);
         }
     }
 
@@ -53,6 +74,7 @@ final class ShardNotes implements RdbWalk.Visitor {
     @Override
     public void entry(RdbReader reader) {
         dumpedKeys++;
+        addKey(reader.db(), reader.expireAtMs());
     }
 
     @Override
@@ -133,5 +155,12 @@ final class ShardNotes implements RdbWalk.Visitor {
     /** Returns the number of a dump's keys, or 0 for a file of entries. */
     long dumpedKeys() {
         return dumpedKeys;
+    }
+
+    /** Returns the databases with keys that have not expired. A key that was deleted during the backup counts too. */
+    static Set<Integer> databases(List<ShardNotes> shards) {
+        Set<Integer> all = new TreeSet<>();
+        shards.forEach(shard -> shard.databases.stream().forEach(all::add));
+        return all;
     }
 }

@@ -58,8 +58,12 @@ public final class Copier implements AutoCloseable {
         this.values = new ValueWriter(client, replaces, stale != null, losses, commands);
     }
 
-    /** Returns a message if a target lacks one of a source's databases, or else an empty text. */
-    public static String missingDatabase(Cluster target, Set<Integer> databases) throws IOException {
+    /**
+     * Returns a message if a target lacks one of a source's databases, or else an empty text.
+     *
+     * @param canChoose whether the command has the option {@code --db}
+     */
+    public static String missingDatabase(Cluster target, Set<Integer> databases, boolean canChoose) throws IOException {
         int last = databases.isEmpty() ? 0 : Collections.max(databases);
         try (ClusterClient client = new ClusterClient(target, PATIENCE)) {
             client.select(last);
@@ -70,7 +74,8 @@ public final class Copier implements AutoCloseable {
                 throw e;
             }
             return "the source has keys in databases " + databases + ", and the target has no database " + last
-                    + " (--db N copies one; " + (target.map().isCluster() ? "cluster-databases" : "databases")
+                    + (canChoose ? " (--db N copies one; " : " (")
+                    + (target.map().isCluster() ? "cluster-databases" : "databases")
                     + " in the target's configuration says how many there are)";
         }
     }

@@ -112,7 +112,7 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         }
         String problem = targetVersion.matches("redis [0-4]\\..*") // its RESTORE takes no absolute expiry time
                 ? "the target is " + targetVersion + " (expected: 5.0 or later)"
-                : Copier.missingDatabase(to, databases.keySet());
+                : Copier.missingDatabase(to, databases.keySet(), true);
         if (problem.isEmpty() && targetKeys > 0 && !mayHaveKeys) {
             problem = "the target is not empty. --into-data overwrites its keys that have the source's names, and keeps"
                     + " all others";
@@ -135,8 +135,7 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
 
     private static Set<String> modules(NodeClient client) throws IOException {
         Set<String> names = new TreeSet<>();
-        client.send(NodeClient.words("MODULE", "LIST"));
-        RespValue modules = client.receive(); // a server that refuses it loads no modules
+        RespValue modules = client.attempt("MODULE", "LIST"); // a server that refuses it loads no modules
         for (RespValue module : modules.isError() ? List.<RespValue>of() : modules.items()) {
             RespValue name = module.get("name");
             if (name != null) {

@@ -114,7 +114,7 @@ public final class WarmCommand extends TerminalCommand {
             StateFile file = new StateFile(state, job, LINE, "an address and a cursor");
             return Watch.repeat(Watch.COPIES_MAX, terminal::fail, _ -> {
                 SortedMap<Integer, Long> databases = filter.databases(source);
-                String problem = Copier.missingDatabase(target, databases.keySet());
+                String problem = Copier.missingDatabase(target, databases.keySet(), true);
                 if (!problem.isEmpty()) {
                     throw new IOException(problem);
                 }

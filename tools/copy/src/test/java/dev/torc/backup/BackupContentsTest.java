@@ -98,6 +98,20 @@ class BackupContentsTest {
         assertThat(ask(target, "EXISTS", "page", "cart")).isEqualTo("0");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--keep=1d", "--dump"})
+    void aTargetThatLacksADatabaseGetsNothing(String option) throws IOException {
+        run(source, "SET a 1; SELECT 5; SET b 2");
+        backUp(option);
+        target = servers.start("databases 4");
+
+        CommandRunner restore = restore();
+
+        assertThat(restore.exitCode()).isOne();
+        assertThat(restore.err()).contains("the target has no database 5 (databases in the target's configuration");
+        assertThat(ask(target, "DBSIZE")).isEqualTo("0");
+    }
+
     @Test
     void usersComeAlongButReplaceNone() throws IOException {
         run(source, "ACL SETUSER shop on >secret ~shop:* +get; ACL SETUSER both on >old ~* +@all");
