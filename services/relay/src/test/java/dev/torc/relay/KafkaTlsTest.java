@@ -2,9 +2,12 @@ package dev.torc.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.transport.TestCertificates;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +16,8 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Base64;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.apache.kafka.clients.admin.Admin;
@@ -69,5 +74,53 @@ class KafkaTlsTest {
         Path empty = Files.writeString(directory.resolve("empty.pem"), "no certificate");
         assertThatThrownBy(() -> client("truststore", missing)).hasMessageContaining("missing.pem");
         assertThatThrownBy(() -> client("keystore", empty)).hasMessageContaining("empty.pem");
+    }
+
+    @Test
+    void aRunningClientShowsItsRenewedCertificate() throws IOException {
+        TestCertificates certificates = TestCertificates.shared();
+        Path properties = Files.writeString(directory.resolve("kafka"), """
+                security.protocol=SSL
+                ssl.keystore.type=PEM
+                ssl.keystore.location=%s
+                ssl.truststore.type=PEM
+                ssl.truststore.location=%s
+                """.formatted(
+                store(certificates.get("client")), certificates.get("ca").certificateFile()));
+        try (SSLServerSocket broker = (SSLServerSocket) certificates
+                .client("server")
+                .getServerSocketFactory()
+                .createServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            broker.setNeedClientAuth(true);
+            broker.setSoTimeout(60_000);
+            Admin admin = KafkaAccess.of("127.0.0.1:" + broker.getLocalPort(), properties)
+                    .admin();
+            try {
+                assertThat(nextVisitor(broker)).isEqualTo("CN=client");
+
+                store(certificates.get("renewed"));
+
+                await().atMost(Duration.ofMinutes(1)).until(() -> nextVisitor(broker), "CN=renewed"::equals);
+            } finally {
+                admin.close(Duration.ZERO);
+            }
+        }
+    }
+
+    private Path store(TestCertificates.Identity own) throws IOException {
+        return Files.writeString(
+                directory.resolve("own.pem"),
+                Files.readString(own.keyFile()) + Files.readString(own.certificateFile()));
+    }
+
+    /** Returns the name in the next connection's certificate. It hangs up, so that the client connects again. */
+    private static String nextVisitor(SSLServerSocket broker) throws IOException {
+        try (SSLSocket visitor = (SSLSocket) broker.accept()) {
+            visitor.setSoTimeout(60_000);
+            assertThat(visitor.getInputStream().read())
+                    .as("a request's first byte")
+                    .isNotNegative();
+            return visitor.getSession().getPeerPrincipal().getName();
+        }
     }
 }

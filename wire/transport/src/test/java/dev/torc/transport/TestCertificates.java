@@ -143,7 +143,7 @@ public final class TestCertificates {
     }
 
     /** A client that trusts the authority, and shows the certificate of {@code name} if that is not null. */
-    SSLContext client(@Nullable String name) throws IOException {
+    public SSLContext client(@Nullable String name) throws IOException {
         try {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
