@@ -95,14 +95,29 @@ final class InSyncReplicas implements Successors {
     public boolean have(long position) {
         List<String> processes = listed;
         if (processes != null) {
-            return processes.stream().allMatch(process -> has(process, position));
+            for (int i = 0; i < processes.size(); i++) {
+                if (!has(processes.get(i), position)) {
+                    return false;
+                }
+            }
+            return true;
         }
-        return followers.all().stream().map(Follower::applied).allMatch(at -> at >= position || at < overdue);
+        for (Follower follower : followers.all()) {
+            long applied = follower.applied();
+            if (applied < position && applied >= overdue) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean has(String process, long position) {
-        return followers.all().stream()
-                .anyMatch(follower -> follower.process().equals(process) && follower.applied() >= position);
+        for (Follower follower : followers.all()) {
+            if (follower.process().equals(process) && follower.applied() >= position) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
