@@ -84,8 +84,7 @@ final class TryShop implements AutoCloseable {
     }
 
     private void lease(Value value, Map<String, String> leases) throws IOException {
-        cache.send(NodeClient.words("FETCH", value.key, "WAIT", 0));
-        RespValue reply = cache.receive();
+        RespValue reply = cache.attempt("FETCH", value.key, "WAIT", 0);
         if (reply.isError() || !reply.item(0).isNull()) { // the user may have stored another type there
             cached.put(value.key, value);
         } else if (!reply.item(1).isNull()) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
-import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
@@ -117,8 +116,7 @@ public final class ScriptCommand extends TerminalCommand {
             return client.at(
                     node,
                     connection -> { // only once, since a script may do harm if it runs twice
-                        connection.send(NodeClient.words(request.toArray()));
-                        return connection.receive();
+                        return connection.attempt(request.toArray());
                     });
         }
     }

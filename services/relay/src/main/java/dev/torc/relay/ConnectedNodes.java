@@ -1,7 +1,6 @@
 package dev.torc.relay;
 
 import dev.torc.nodes.ClusterClient;
-import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
@@ -39,10 +38,7 @@ final class ConnectedNodes implements Nodes, AutoCloseable {
     @Override
     public RespValue callAt(Node node, Object... words) throws IOException {
         try {
-            return client.at(node, connection -> {
-                connection.send(NodeClient.words(words));
-                return connection.receive();
-            });
+            return client.at(node, connection -> connection.attempt(words));
         } catch (IOException e) {
             client.cluster().forget(); // the node may have a successor
             throw e;

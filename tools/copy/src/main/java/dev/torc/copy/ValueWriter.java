@@ -77,8 +77,7 @@ final class ValueWriter implements AutoCloseable {
     }
 
     private static boolean hasEntry(NodeClient node) throws IOException {
-        node.send(NodeClient.words("COMMAND", "INFO", "ENTRY"));
-        RespValue reply = node.receive();
+        RespValue reply = node.attempt("COMMAND", "INFO", "ENTRY");
         return !reply.isError() && !reply.item(0).isNull();
     }
 

@@ -70,8 +70,7 @@ final class ReplicaLink implements AutoCloseable {
         try {
             client.call("REPLCONF", "capa", "eof", "capa", "psync2");
             // Valkey sends hashes whose fields expire only to replicas of this version. Redis answers with an error.
-            client.send(NodeClient.words("REPLCONF", "version", "9.0.0"));
-            client.receive();
+            client.attempt("REPLCONF", "version", "9.0.0");
             boolean isNew = since.equals(Position.NONE);
             client.send(NodeClient.words("PSYNC", isNew ? "?" : since.history(), isNew ? -1 : since.offset() + 1));
             return client.line();

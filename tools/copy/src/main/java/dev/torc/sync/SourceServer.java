@@ -86,8 +86,7 @@ final class SourceServer {
         NodeClient client = access.connect(node);
         try {
             if (isReplica()) {
-                client.send(NodeClient.words("READONLY"));
-                client.receive(); // outside a cluster this is an error, and reads work without it
+                client.attempt("READONLY"); // outside a cluster this is an error, and reads work without it
             }
             return client;
         } catch (IOException e) {

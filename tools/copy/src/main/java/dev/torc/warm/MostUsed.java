@@ -31,8 +31,8 @@ final class MostUsed {
 
     void look(NodeClient from, List<DatabaseKey> keys) throws IOException {
         if (best.isEmpty() && !keys.isEmpty()) {
-            from.send(NodeClient.words("OBJECT", "FREQ", keys.getFirst().bytes()));
-            countsUses = !from.receive().isError(); // the reply is an error if the server's policy does not count uses
+            countsUses = !from.attempt("OBJECT", "FREQ", keys.getFirst().bytes())
+                    .isError(); // the reply is an error if the server's policy does not count uses
         }
         for (DatabaseKey key : keys) {
             from.send(NodeClient.words("OBJECT", countsUses ? "FREQ" : "IDLETIME", key.bytes()));

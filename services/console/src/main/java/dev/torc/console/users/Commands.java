@@ -120,11 +120,11 @@ public final class Commands {
                 key,
                 primary -> on(primary, false, client -> {
                     // If MULTI is refused, commands that were sent with it would run one by one.
-                    List<RespValue> begun = exchange(client, first);
+                    List<RespValue> begun = client.attemptAll(first);
                     if (begun.stream().anyMatch(RespValue::isError)) {
                         return begun;
                     }
-                    return exchange(client, isNew && begun.get(1).integer() > 0 ? List.of() : all);
+                    return client.attemptAll(isNew && begun.get(1).integer() > 0 ? List.of() : all);
                 }));
     }
 
@@ -134,10 +134,10 @@ public final class Commands {
      */
     List<RespValue> queued(List<byte[][]> commands) throws IOException {
         return anywhere(node -> on(node, false, client -> {
-            List<RespValue> replies = exchange(client, List.of(words("INFO", "server"), words("MULTI")));
+            List<RespValue> replies = client.attemptAll(List.of(words("INFO", "server"), words("MULTI")));
             boolean isProxy = replies.removeFirst().text().contains("torc_role:proxy");
             if (!isProxy && !replies.getFirst().isError()) {
-                replies.addAll(exchange(client, commands));
+                replies.addAll(client.attemptAll(commands));
             }
             return replies;
         }));
@@ -194,12 +194,12 @@ public final class Commands {
 
     /** Runs commands at a node, and returns their replies, which may be errors. */
     public List<RespValue> at(Node node, List<byte[][]> commands) throws IOException {
-        return on(node, true, client -> exchange(client, commands));
+        return on(node, true, client -> client.attemptAll(commands));
     }
 
     /** Runs a command on a connection of its own, since it may change the connection's state. */
     public RespValue alone(Node node, byte[][] command) throws IOException {
-        return on(node, false, client -> exchange(client, List.<byte[][]>of(command)))
+        return on(node, false, client -> client.attemptAll(List.<byte[][]>of(command)))
                 .getFirst();
     }
 
@@ -227,17 +227,6 @@ public final class Commands {
                 client.close();
             }
         }
-    }
-
-    private static List<RespValue> exchange(NodeClient client, List<byte[][]> commands) throws IOException {
-        for (byte[][] command : commands) {
-            client.send(command);
-        }
-        List<RespValue> replies = new ArrayList<>(commands.size());
-        for (int i = 0; i < commands.size(); i++) {
-            replies.add(client.receive());
-        }
-        return replies;
     }
 
     /** Runs commands at any node that answers, also while the cluster lacks a primary. */

@@ -60,8 +60,7 @@ final class Connections implements AutoCloseable {
     /** Asks by HELLO, which needs no right and does not count against the user's max-requests. */
     private static boolean answers(NodeClient client) {
         try {
-            client.send(NodeClient.words("HELLO", "2"));
-            client.receive();
+            client.attempt("HELLO", "2");
             return true;
         } catch (IOException e) {
             client.close();

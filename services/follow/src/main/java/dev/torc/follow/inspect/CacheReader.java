@@ -56,8 +56,7 @@ final class CacheReader implements AutoCloseable {
     }
 
     private static boolean isAccepted(NodeClient node, Object... words) throws IOException {
-        node.send(NodeClient.words(words));
-        return !node.receive().isError();
+        return !node.attempt(words).isError();
     }
 
     private void pushed(RespValue push) {

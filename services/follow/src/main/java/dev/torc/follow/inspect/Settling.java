@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.torc.nodes.ClusterClient;
-import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.Work;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
@@ -80,8 +79,7 @@ final class Settling {
     /** Returns 0 if no shard's figure is older than an age, and otherwise the age of the oldest. */
     private long behindMs(String name, long ageMs) throws IOException {
         return Collections.max(client.atAll(node -> {
-            node.send(NodeClient.words("REGION", "FRESH", ageMs, name));
-            RespValue reply = node.receive();
+            RespValue reply = node.attempt("REGION", "FRESH", ageMs, name);
             if (!reply.isError()) {
                 return 0L;
             }

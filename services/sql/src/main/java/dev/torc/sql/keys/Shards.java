@@ -8,7 +8,6 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,16 +51,7 @@ public final class Shards implements AutoCloseable {
 
     /** Runs commands in one pipeline at the shard of a primary. Throws if any reply is an error. */
     List<RespValue> run(Node primary, List<byte[][]> commands) throws IOException {
-        return client.at(primary, node -> {
-            for (byte[][] command : commands) {
-                node.send(command);
-            }
-            List<RespValue> replies = new ArrayList<>(commands.size());
-            while (replies.size() < commands.size()) {
-                replies.add(node.answer());
-            }
-            return replies;
-        });
+        return client.at(primary, node -> node.askAll(commands));
     }
 
     private NodeClient connect(Node primary) throws IOException {
@@ -79,8 +69,7 @@ public final class Shards implements AutoCloseable {
         NodeClient opened = cluster.access().connect(node, ANSWER_MS, REPLY_BYTES_MAX);
         try {
             // A query must not save keys from eviction. Servers that refuse NO-TOUCH are read all the same.
-            opened.send(NodeClient.words("CLIENT", "NO-TOUCH", "ON"));
-            opened.receive();
+            opened.attempt("CLIENT", "NO-TOUCH", "ON");
             if (isReplica) {
                 opened.call("READONLY");
             }

@@ -87,8 +87,7 @@ public final class KeyFetch implements AutoCloseable {
     }
 
     private static boolean allows(NodeClient source, Object... words) throws IOException {
-        source.send(NodeClient.words(words));
-        RespValue reply = source.receive();
+        RespValue reply = source.attempt(words);
         return !reply.isError()
                 || !reply.text().matches("(?s)(ERR|NOPERM) .*")
                 || reply.text().matches("(?s).*access.*key.*");
