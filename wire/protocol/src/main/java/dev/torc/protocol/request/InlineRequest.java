@@ -2,6 +2,7 @@ package dev.torc.protocol.request;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import java.util.HexFormat;
 
 /**
  * Parses commands typed as a line of words, the way telnet and netcat send them. Words without quotes stay where they
@@ -103,9 +104,9 @@ final class InlineRequest {
             } else if (c == '\\'
                     && quote == '"'
                     && at(p + 1, end) == 'x'
-                    && hex(at(p + 2, end)) >= 0
-                    && hex(at(p + 3, end)) >= 0) {
-                Memory.putByte(to++, hex(at(p + 2, end)) << 4 | hex(at(p + 3, end)));
+                    && HexFormat.isHexDigit(at(p + 2, end))
+                    && HexFormat.isHexDigit(at(p + 3, end))) {
+                Memory.putByte(to++, HexFormat.fromHexDigit(at(p + 2, end)) << 4 | HexFormat.fromHexDigit(at(p + 3, end)));
                 p += 4;
             } else if (c == '\\' && quote == '"' && at(p + 1, end) >= 0) {
                 Memory.putByte(to++, escaped(at(p + 1, end)));
@@ -143,14 +144,6 @@ final class InlineRequest {
             case 'a' -> 7;
             default -> c;
         };
-    }
-
-    private static int hex(int c) {
-        if (c >= '0' && c <= '9') {
-            return c - '0';
-        }
-        int lower = c | 0x20;
-        return lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
     }
 
     private static boolean isQuote(byte c) {
