@@ -19,19 +19,18 @@ final class Encoder {
 
     /** Begins a command of {@code words} words behind the commands already encoded. */
     Encoder command(int words) {
-        header('*', words);
+        complete &= Replies.writeLine(bytes, '*', words);
         return this;
     }
 
     Encoder word(String word) {
         byte[] encoded = word.getBytes(StandardCharsets.ISO_8859_1);
-        header('$', encoded.length);
-        complete &= bytes.append(encoded);
-        return lineEnd();
+        complete &= Replies.writeLine(bytes, '$', encoded.length);
+        return bytes(encoded).lineEnd();
     }
 
     Encoder word(long address, int length) {
-        header('$', length);
+        complete &= Replies.writeLine(bytes, '$', length);
         complete &= bytes.append(address, length);
         return lineEnd();
     }
@@ -68,10 +67,6 @@ final class Encoder {
     boolean appendCopy(long address, int length) {
         complete &= bytes.append(address, length);
         return complete;
-    }
-
-    private void header(int type, int number) {
-        complete &= bytes.append(((char) type + Integer.toString(number) + "\r\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     private Encoder lineEnd() {
