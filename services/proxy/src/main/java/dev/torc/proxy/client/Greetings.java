@@ -1,25 +1,20 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.feature.connection.Hello;
 import dev.torc.protocol.reply.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Runs HELLO and AUTH, which set a client's user and protocol. */
+/** Logs clients in, for AUTH and HELLO. */
 final class Greetings {
     /** Whoever has a user at servers that do not tell their users would look for the mistake in the password. */
     private static final String NOT_OF_THE_NODES = " The proxy has users of its own (tenant), not those of the nodes.";
 
-    private final ClientLoop loop;
-
-    Greetings(ClientLoop loop) {
-        this.loop = loop;
-    }
+    private Greetings() {}
 
     /**
      * Whether AUTH or HELLO can be answered now. If not, the client waits: for earlier replies, as the requests of
      * another user go on other connections, or until the users of the nodes are known.
      */
-    boolean isReady(Client client, CommandWords words) {
+    static boolean isReady(Client client, CommandWords words) {
         String user = words.is(0, "auth") ? words.count() == 3 ? words.text(1) : Tenant.DEFAULT : userOfHello(words);
         if (user == null) {
             return true;
@@ -27,7 +22,7 @@ final class Greetings {
         if (client.mustWaitForAll()) {
             return false;
         }
-        boolean isOwn = user.equals(Tenant.DEFAULT) || loop.settings().tenants().get(user) != null;
+        boolean isOwn = user.equals(Tenant.DEFAULT) || client.loop().settings().tenants().get(user) != null;
         return isOwn || client.knowsUsers();
     }
 
@@ -42,11 +37,11 @@ final class Greetings {
         return user;
     }
 
-    byte[] auth(Client client, CommandWords words) {
+    static byte[] auth(Client client, CommandWords words) {
         if (words.count() > 3) {
             return Answer.error(Errors.SYNTAX);
         }
-        Tenant open = loop.settings().tenants().get(Tenant.DEFAULT);
+        Tenant open = client.loop().settings().tenants().get(Tenant.DEFAULT);
         if (open != null && !open.needsPassword() && words.count() == 2) {
             return Answer.error(Errors.NO_PASSWORD_SET);
         }
@@ -79,9 +74,5 @@ final class Greetings {
             client.tracking().restart();
         }
         return null;
-    }
-
-    byte[] hello(Client client, CommandWords words) {
-        return ProxyCall.run(client, words, Hello::run);
     }
 }

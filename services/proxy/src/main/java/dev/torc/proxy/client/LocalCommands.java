@@ -4,6 +4,7 @@ import dev.torc.commands.call.HelpText;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.connection.ClientOptions;
 import dev.torc.commands.feature.connection.ConnectionCall;
+import dev.torc.commands.feature.connection.Hello;
 import dev.torc.protocol.reply.Errors;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -30,7 +31,6 @@ final class LocalCommands {
 
     LocalCommands(ClientLoop loop) {
         this.loop = loop;
-        Greetings greetings = new Greetings(loop);
         ClientCommand ofClient = new ClientCommand(loop);
         InfoText info = new InfoText(loop);
         answers("ping", (client, words) -> switch (words.count()) {
@@ -39,8 +39,8 @@ final class LocalCommands {
             default -> Answer.error(WRONG_PING);
         });
         answers("echo", (client, words) -> text(client, words.text(1)));
-        answersAlone("hello", greetings::isReady, greetings::hello);
-        answersAlone("auth", greetings::isReady, greetings::auth);
+        answersAlone("hello", Greetings::isReady, (client, words) -> ProxyCall.run(client, words, Hello::run));
+        answersAlone("auth", Greetings::isReady, Greetings::auth);
         handlers.put("client", (client, words) -> {
             if (words.is(1, "tracking")) {
                 return client.tracking().turn(words);
