@@ -123,7 +123,7 @@ final class Merges {
         boolean written = writeLine(output, (char) Memory.getByte(replies.address(0)), count);
         for (int i = 0; i < replies.parts(); i++) {
             long from = firstElement(replies.address(i));
-            written &= output.append(from, (int) (replies.address(i) + replies.length(i) - from));
+            written &= output.append(from, (int) (replies.end(i) - from));
         }
         return written;
     }
@@ -139,17 +139,13 @@ final class Merges {
             return replies.writePart(replies.firstError(), output);
         }
         long[] at = new long[replies.parts()];
-        long[] end = new long[replies.parts()];
-        long start = replies.address(0);
         for (int i = 0; i < at.length; i++) {
-            at[i] = firstElement(start);
-            start += replies.length(i);
-            end[i] = start;
+            at[i] = firstElement(replies.address(i));
         }
         boolean written = writeLine(output, '*', (long) width * partOfKey.length);
         for (int part : partOfKey) {
             for (int i = 0; i < width; i++) {
-                int length = lengthOf(at[part], end[part]);
+                int length = lengthOf(at[part], replies.end(part));
                 written &= output.append(at[part], length);
                 at[part] += length;
             }

@@ -61,6 +61,10 @@ final class Replies implements Merge {
         return bytes.first() + starts[part];
     }
 
+    long end(int part) {
+        return bytes.first() + starts[part + 1];
+    }
+
     int length(int part) {
         return starts[part + 1] - starts[part];
     }

@@ -27,8 +27,7 @@ final class SubscriberMerges {
     private static boolean names(Replies replies, Bytes output) {
         Set<String> names = new LinkedHashSet<>();
         for (int i = 0; i < replies.parts(); i++) {
-            long end = replies.address(i) + replies.length(i);
-            for (long at = firstElement(replies.address(i)); at < end; at = Replies.next(at)) {
+            for (long at = firstElement(replies.address(i)); at < replies.end(i); at = Replies.next(at)) {
                 names.add(Replies.text(at));
             }
         }
@@ -46,7 +45,7 @@ final class SubscriberMerges {
         }
         boolean written = writeLine(output, '*', elements);
         for (long n = 0; n < elements; n += 2) {
-            int name = lengthOf(at[0], replies.address(0) + replies.length(0));
+            int name = lengthOf(at[0], replies.end(0));
             written &= output.append(at[0], name);
             long sum = 0;
             for (int i = 0; i < at.length; i++) {
