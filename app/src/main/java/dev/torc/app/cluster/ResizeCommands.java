@@ -38,6 +38,10 @@ final class ResizeCommands {
         }
     }
 
+    static int mostReplicas(List<Shard> shards) {
+        return shards.stream().mapToInt(shard -> shard.replicas().size()).max().orElse(0);
+    }
+
     /** A command after which slots move. */
     abstract static class Moving extends ClusterCommand.Looking {
         @Option(names = "--dry-run", description = "only print which slots would move")
@@ -154,12 +158,7 @@ final class ResizeCommands {
         static Growth growth(ClusterObserver observer, ClusterReport report, int count, int replicas, long maxRate)
                 throws IOException {
             Topology topology = report.topology();
-            int each = replicas >= 0
-                    ? replicas
-                    : topology.shards().stream()
-                            .mapToInt(shard -> shard.replicas().size())
-                            .max()
-                            .orElse(0);
+            int each = replicas >= 0 ? replicas : mostReplicas(topology.shards());
             List<Node> spares = report.idleSpares();
             long journalEpoch = report.pulses().values().stream()
                     .mapToLong(Pulse::journalEpoch)

@@ -108,12 +108,7 @@ final class SizeCommand extends ClusterCommand.Looking {
         }
         Size last = report.size();
         int shardsNow = last != null && last.isWanted() ? last.shards() : staying.size();
-        int replicasNow = last != null
-                ? last.replicas()
-                : staying.stream()
-                        .mapToInt(shard -> shard.replicas().size())
-                        .max()
-                        .orElse(0);
+        int replicasNow = last != null ? last.replicas() : ResizeCommands.mostReplicas(staying);
         return new Size(
                 shards == null ? shardsNow : shards,
                 replicas == null ? replicasNow : replicas,
