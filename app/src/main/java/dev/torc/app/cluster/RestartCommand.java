@@ -49,7 +49,7 @@ final class RestartCommand extends ClusterCommand.Looking {
 
     @Override
     int run(ClusterObserver observer, ClusterReport report) throws IOException {
-        List<Node> left = new ArrayList<>(order(report));
+        List<Node> left = order(report);
         if (!chosen.isEmpty()) {
             List<Node> wanted = new ArrayList<>();
             for (String name : chosen) {

@@ -31,13 +31,13 @@ final class PrepareCommand extends TerminalCommand {
 
     @Override
     protected int work() throws IOException {
-        Files.writeString(to.resolve("users.conf"), settings(users), ISO_8859_1);
+        Files.writeString(to.resolve("users.conf"), settings(), ISO_8859_1);
         return ExitCode.OK;
     }
 
-    private String settings(Path file) throws IOException {
+    private String settings() throws IOException {
         StringBuilder settings = new StringBuilder();
-        for (TextFile.Line line : TextFile.read(file).lines()) {
+        for (TextFile.Line line : TextFile.read(users).lines()) {
             String[] words = line.latin1().split(" ", 2);
             if (words.length < 2) {
                 throw line.problem("a user without rules (expected: NAME RULES)");

@@ -44,8 +44,7 @@ final class ProxyFile {
             }
         }
         all.addAll(arguments);
-        ProxyCommand command = parse(all);
-        return command.options();
+        return parse(all).options();
     }
 
     /** Throws an exception that names the line if an option is wrong. */

@@ -113,11 +113,8 @@ public final class ScriptCommand extends TerminalCommand {
                                 cluster.database(),
                                 keys.isEmpty() ? 0 : Slots.of(keys.getFirst().getBytes(UTF_8)));
         try (ClusterClient client = new ClusterClient(cluster, Duration.ZERO)) {
-            return client.at(
-                    node,
-                    connection -> { // only once, since a script may do harm if it runs twice
-                        return connection.attempt(request.toArray());
-                    });
+            // Sent only once, since a script may do harm if it runs twice.
+            return client.at(node, connection -> connection.attempt(request.toArray()));
         }
     }
 }

@@ -228,7 +228,7 @@ final class LoadLoop {
         outstanding--;
         if (kind == ReplyKind.ERROR) {
             String error = scanned.lastError();
-            tally.errorText(error);
+            tally.errorTexts().add(error);
             ClusterSlots slots = scanned.client.slots();
             if (slots != null && error.startsWith("MOVED ")) {
                 slots.moved(error);

@@ -42,10 +42,6 @@ final class Tally {
         }
     }
 
-    void errorText(String text) {
-        errorTexts.add(text);
-    }
-
     void add(Tally other) {
         for (int i = 0; i < rows.size(); i++) {
             rows.get(i).add(other.rows.get(i));
