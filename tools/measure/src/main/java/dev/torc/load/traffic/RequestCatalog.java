@@ -2,7 +2,6 @@ package dev.torc.load.traffic;
 
 import dev.torc.load.wire.Protocol;
 import dev.torc.protocol.text.QuotedWords;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -56,8 +55,8 @@ final class RequestCatalog {
         if (many.matches()) {
             int keys = many.group(2) == null ? DEFAULT_MANY_KEYS : Integer.parseInt(many.group(2));
             return many.group(1).equals("mget")
-                    ? "MGET" + String.join("", Collections.nCopies(keys, " __key__"))
-                    : "MSET" + String.join("", Collections.nCopies(keys, " __key__ __value__"));
+                    ? "MGET" + " __key__".repeat(keys)
+                    : "MSET" + " __key__ __value__".repeat(keys);
         }
         return switch (name) {
             case "get" -> "GET __key__";
@@ -79,7 +78,7 @@ final class RequestCatalog {
         Matcher many = MANY_KEYS.matcher(name);
         if (many.matches() && many.group(1).equals("mget")) {
             int keys = many.group(2) == null ? DEFAULT_MANY_KEYS : Integer.parseInt(many.group(2));
-            return "get" + String.join("", Collections.nCopies(keys, " __key__")) + "\r\n";
+            return "get" + " __key__".repeat(keys) + "\r\n";
         }
         return switch (name) {
             case "get" -> "get __key__\r\n";
