@@ -6,6 +6,8 @@ import dev.torc.nodes.Work;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Terminal;
 import dev.torc.topology.Move;
+import dev.torc.topology.Pulse;
+import dev.torc.topology.Shard;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -68,14 +70,10 @@ record Waiting(ClusterObserver observer, Terminal terminal, String howToStop) {
 
     /** Returns the part of a move that its source has sent, from 0 to 1. A source reports only its current move. */
     private static double sent(ClusterReport report, Move move) {
-        return report.topology().shards().stream()
-                .filter(shard -> shard.id().equals(move.from()))
-                .map(shard ->
-                        report.pulses().get(report.members(shard).getFirst().id()))
-                .filter(pulse -> pulse != null && pulse.leaving().totalBytes() > 0)
-                .mapToDouble(pulse ->
-                        (double) pulse.leaving().bytes() / pulse.leaving().totalBytes())
-                .findFirst()
-                .orElse(0);
+        Shard source = report.shard(move.from());
+        Pulse pulse = source == null ? null : report.pulses().get(source.primary());
+        return pulse != null && pulse.leaving().totalBytes() > 0
+                ? (double) pulse.leaving().bytes() / pulse.leaving().totalBytes()
+                : 0;
     }
 }
