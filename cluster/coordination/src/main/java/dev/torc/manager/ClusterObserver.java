@@ -37,6 +37,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,26 +106,19 @@ public final class ClusterObserver implements AutoCloseable {
             if (lease != null) {
                 leases.put(shard.id(), lease);
             }
-            Versioned request = read(Paths.request(shard.id()));
+            Request request = read(Paths.request(shard.id()), Request::decode);
             if (request != null) {
-                requests.put(shard.id(), Request.decode(request.value()));
+                requests.put(shard.id(), request);
             }
         }
-        Versioned size = read(Paths.SIZE);
+        Size size = read(Paths.SIZE, Size::decode);
         return new ClusterReport(
-                topology,
-                leases,
-                pulses(topology),
-                requests,
-                settings.missingServers(),
-                places(topology),
-                size == null ? null : Size.decode(size.value()));
+                topology, leases, pulses(topology), requests, settings.missingServers(), places(topology), size);
     }
 
     /** Returns a shard's lease. Unlike {@link #look}, it asks no node. */
     public @Nullable Lease lease(String shard) throws IOException {
-        Versioned found = read(Paths.lease(shard));
-        return found == null ? null : Lease.decode(found.value());
+        return read(Paths.lease(shard), Lease::decode);
     }
 
     /** Returns the places of a topology's processes. A place never changes, so each is read once. */
@@ -132,9 +126,8 @@ public final class ClusterObserver implements AutoCloseable {
         Map<String, Place> current = new HashMap<>();
         for (Node node : topology.nodes()) {
             Place known = places.get(node.process());
-            Versioned found = known == null ? read(Paths.place(node.process())) : null;
-            current.put(
-                    node.process(), found != null ? Place.decode(found.value()) : known != null ? known : Place.NONE);
+            Place place = known != null ? known : read(Paths.place(node.process()), Place::decode);
+            current.put(node.process(), place != null ? place : Place.NONE);
         }
         places = current;
         return node -> current.getOrDefault(node.process(), Place.NONE);
@@ -142,8 +135,7 @@ public final class ClusterObserver implements AutoCloseable {
 
     /** Returns the nodes' format levels, or null if the managers are too old to tell them. */
     public @Nullable NodeFormats formats() throws IOException {
-        Versioned found = read(Paths.FORMATS);
-        return found == null ? null : NodeFormats.decode(found.value());
+        return read(Paths.FORMATS, NodeFormats::decode);
     }
 
     /**
@@ -302,10 +294,8 @@ public final class ClusterObserver implements AutoCloseable {
 
     /** Returns the cluster's node timeout in milliseconds. */
     public long nodeTimeout() throws IOException {
-        Versioned found = read(Paths.SETTINGS);
-        return found == null
-                ? SharedSettings.DEFAULT_TIMEOUT_MILLIS
-                : SharedSettings.decode(found.value()).nodeTimeoutMillis();
+        SharedSettings shared = read(Paths.SETTINGS, SharedSettings::decode);
+        return shared == null ? SharedSettings.DEFAULT_TIMEOUT_MILLIS : shared.nodeTimeoutMillis();
     }
 
     /**
@@ -330,6 +320,11 @@ public final class ClusterObserver implements AutoCloseable {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
         tree.commit(changes, reply::complete);
         return await(reply, System.nanoTime() + patienceNs);
+    }
+
+    private <T> @Nullable T read(String path, Function<byte[], T> decoder) throws IOException {
+        Versioned found = read(path);
+        return found == null ? null : decoder.apply(found.value());
     }
 
     private @Nullable Versioned read(String path) throws IOException {
