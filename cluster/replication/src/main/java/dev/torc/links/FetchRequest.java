@@ -36,16 +36,7 @@ public record FetchRequest(
     public record Rest(long hash, long position) {}
 
     public List<String> arguments() {
-        List<String> arguments = new ArrayList<>(always());
-        if (rest != null) {
-            arguments.addAll(List.of("place", Long.toString(rest.hash)));
-            arguments.addAll(List.of("position", Long.toString(rest.position)));
-        }
-        return arguments;
-    }
-
-    private List<String> always() {
-        return List.of(
+        List<String> arguments = new ArrayList<>(List.of(
                 "version",
                 Integer.toString(FollowRequest.VERSION),
                 "move",
@@ -59,7 +50,11 @@ public record FetchRequest(
                 "max-rate",
                 Long.toString(maxRate),
                 "formats",
-                Integer.toString(formats));
+                Integer.toString(formats)));
+        if (rest != null) {
+            arguments.addAll(List.of("place", Long.toString(rest.hash), "position", Long.toString(rest.position)));
+        }
+        return arguments;
     }
 
     /** @throws LinkException if something is missing or wrong, or comes from another version */

@@ -73,12 +73,7 @@ public final class Login {
         if (password.isEmpty()) {
             return;
         }
-        List<String> auth = new ArrayList<>(List.of("AUTH"));
-        if (!user.isEmpty()) {
-            auth.add(user);
-        }
-        auth.add(password);
-        out.write(command(auth));
+        out.write(command(user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password)));
         String answer = line(in);
         if (!answer.startsWith("+")) {
             throw new IOException("it refuses masteruser and masterauth: " + answer.substring(1));
