@@ -307,14 +307,10 @@ public final class ReplicationNode implements ServerReplication {
     private void advanceFailover() {
         Follower next = failover.look();
         if (next != null) {
-            changePlaces(next);
+            server.log().info("Failover: replica {} takes over", next);
+            long epoch = epochs().newest().number();
+            role.follow(new Target(next.host(), next.port(), epoch, true));
         }
-    }
-
-    private void changePlaces(Follower next) {
-        server.log().info("Failover: replica {} takes over", next);
-        long epoch = epochs().newest().number();
-        role.follow(new Target(next.host(), next.port(), epoch, true));
     }
 
     @Override
