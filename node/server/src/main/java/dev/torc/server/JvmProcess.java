@@ -45,15 +45,11 @@ abstract class JvmProcess implements ServerProcess {
 
     @Override
     public long residentBytes() {
-        try {
-            for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
-                if (line.startsWith("VmRSS:")) {
-                    String digits = line.replaceAll("[^0-9]", "");
-                    return digits.isEmpty() ? 0 : Long.parseLong(digits) * 1024;
-                }
+        for (String line : ControlGroups.lines(Path.of("/proc/self/status"))) {
+            if (line.startsWith("VmRSS:")) {
+                String digits = line.replaceAll("[^0-9]", "");
+                return digits.isEmpty() ? 0 : Long.parseLong(digits) * 1024;
             }
-        } catch (IOException e) {
-            // Not Linux.
         }
         return Runtime.getRuntime().totalMemory();
     }
