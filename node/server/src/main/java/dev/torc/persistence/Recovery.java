@@ -53,7 +53,7 @@ final class Recovery {
     void loadSnapshot(Storage directory, long nowMs) throws IOException {
         String name = FileNames.text(settings.snapshotFile.value());
         if (directory.list().contains(name)) {
-            loadSnapshot(directory, name, nowMs);
+            loadSnapshot(directory, name, false, nowMs, nowMs);
         }
     }
 
@@ -156,10 +156,6 @@ final class Recovery {
             throw new IOException(what + " (aof-load-truncated yes cuts them off)");
         }
         log.warn("The {}. They are cut off", what);
-    }
-
-    void loadSnapshot(Storage storage, String name, long nowMs) throws IOException {
-        loadSnapshot(storage, name, false, nowMs, nowMs);
     }
 
     /**
