@@ -50,11 +50,6 @@ public final class Hasher {
         return hash(Record.keyAddress(record, layout), Record.keyLength(layout));
     }
 
-    /** Returns the lowest hash of a hash slot. */
-    static long firstOfSlot(int slot) {
-        return (long) slot << (64 - Slots.BITS);
-    }
-
     /** Returns the hash slot of a hash. */
     public static int slot(long hash) {
         return (int) (hash >>> (64 - Slots.BITS));

@@ -138,8 +138,8 @@ public final class KeyspaceWalks {
             }
             return;
         }
-        long from = Hasher.firstOfSlot(slot);
-        long end = Hasher.firstOfSlot(slot + 1);
+        long from = SlotSet.firstHash(slot);
+        long end = SlotSet.firstHash(slot + 1);
         Visitor inSlot = record -> {
             long layout = Record.layout(record);
             if (Slots.of(Record.keyAddress(record, layout), Record.keyLength(layout)) == slot) {

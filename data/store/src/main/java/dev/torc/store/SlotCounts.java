@@ -31,8 +31,8 @@ public final class SlotCounts {
                 slots.counts[WholeDatabases.homeOf(db)] += keyspace.size(db);
                 continue;
             }
-            int end = keyspace.partitionOf(Hasher.firstOfSlot(last)).number();
-            for (int i = keyspace.partitionOf(Hasher.firstOfSlot(first)).number(); i <= end; i++) {
+            int end = keyspace.partitionOf(SlotSet.firstHash(last)).number();
+            for (int i = keyspace.partitionOf(SlotSet.firstHash(first)).number(); i <= end; i++) {
                 if (keyspace.partition(i).size(db) > 0) {
                     slots.addPartition(keyspace.partition(i), db);
                 }
@@ -43,7 +43,7 @@ public final class SlotCounts {
 
     private void addPartition(Partition partition, int db) {
         long start = partition.firstHash();
-        long hash = Hasher.slot(start) < first ? Hasher.firstOfSlot(first) : start;
+        long hash = Hasher.slot(start) < first ? SlotSet.firstHash(first) : start;
         partition.lock();
         try {
             for (int segments = 1; ; segments++) {
