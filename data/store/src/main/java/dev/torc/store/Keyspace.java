@@ -256,7 +256,8 @@ public final class Keyspace {
         });
     }
 
-    private void forEachPartition(Consumer<Partition> action) {
+    /** Runs an action on one partition after the other, each under its lock. */
+    void forEachPartition(Consumer<Partition> action) {
         for (Partition partition : partitions) {
             partition.lock();
             try {

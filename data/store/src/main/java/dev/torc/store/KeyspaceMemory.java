@@ -136,15 +136,10 @@ public final class KeyspaceMemory {
                 ? PUBLISH_STEP_MAX
                 : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * partitions.length));
         maxmemory = bytes;
-        for (Partition partition : partitions) {
-            partition.lock();
-            try {
-                partition.memory().publishNow();
-                partition.evictor().budget(bytes / partitions.length);
-            } finally {
-                partition.unlock();
-            }
-        }
+        keyspace.forEachPartition(partition -> {
+            partition.memory().publishNow();
+            partition.evictor().budget(bytes / partitions.length);
+        });
         keyspace.curve().settingsChanged();
     }
 
@@ -156,18 +151,13 @@ public final class KeyspaceMemory {
      * @param lfuDecayMinutes {@code lfu-decay-time}
      */
     public void evictionPolicy(EvictionPolicy policy, int samples, int lfuLogFactor, int lfuDecayMinutes, long nowMs) {
-        for (Partition partition : partitions) {
-            partition.lock();
-            try {
-                boolean sameBits = partition.evictor().policy().readsBitsLike(policy);
-                partition.evictor().configure(policy, samples, lfuLogFactor, lfuDecayMinutes);
-                if (!sameBits) {
-                    partition.sweeper().neutralise(nowMs);
-                }
-            } finally {
-                partition.unlock();
+        keyspace.forEachPartition(partition -> {
+            boolean sameBits = partition.evictor().policy().readsBitsLike(policy);
+            partition.evictor().configure(policy, samples, lfuLogFactor, lfuDecayMinutes);
+            if (!sameBits) {
+                partition.sweeper().neutralise(nowMs);
             }
-        }
+        });
         evictionPolicy = policy;
         keyspace.curve().policy(policy, samples, lfuLogFactor, lfuDecayMinutes);
     }
