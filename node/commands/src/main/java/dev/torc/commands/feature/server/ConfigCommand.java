@@ -6,7 +6,6 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** CONFIG: reads and changes settings of the running server. */
 final class ConfigCommand {
@@ -29,7 +28,7 @@ final class ConfigCommand {
             }
         }
         boolean local = call.client().connection().isLocal();
-        okOrError(call, call.server().settings().set(words(call), local));
+        ServerErrors.okOrError(call, call.server().settings().set(words(call), local));
     }
 
     static void resetStatistics(Call call) {
@@ -38,15 +37,7 @@ final class ConfigCommand {
     }
 
     static void rewrite(Call call) {
-        okOrError(call, call.server().process().rewriteConfig());
-    }
-
-    private static void okOrError(Call call, @Nullable String error) {
-        if (error == null) {
-            call.reply().ok();
-        } else {
-            call.reply().error(error);
-        }
+        ServerErrors.okOrError(call, call.server().process().rewriteConfig());
     }
 
     /** Returns the arguments behind the subcommand. */

@@ -16,7 +16,6 @@ import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import java.util.EnumSet;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** DEBUG: commands for tests of servers. {@code enable-debug-command} allows them. */
 final class DebugCommand {
@@ -50,7 +49,7 @@ final class DebugCommand {
             case "digest" -> digest(call);
             case "digest-value" -> call.reply().array(0);
             case "reload" -> reload(call);
-            case "loadaof" -> orError(call, call.server().persistence().reloadJournal());
+            case "loadaof" -> ServerErrors.okOrError(call, call.server().persistence().reloadJournal());
             case "change-repl-id", "jmap", "config-rewrite-force-all" ->
                 call.reply().ok();
             default -> {
@@ -138,15 +137,7 @@ final class DebugCommand {
         for (int i = 2; i < call.count(); i++) {
             options.add(Options.oneOf(call, i, ReloadOption.values(), BAD_RELOAD_OPTION));
         }
-        orError(call, call.server().persistence().reload(options));
-    }
-
-    private static void orError(Call call, @Nullable String error) {
-        if (error == null) {
-            call.reply().ok();
-        } else {
-            call.reply().error(error);
-        }
+        ServerErrors.okOrError(call, call.server().persistence().reload(options));
     }
 
     private static void digest(Call call) {

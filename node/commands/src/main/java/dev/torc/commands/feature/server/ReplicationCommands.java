@@ -74,15 +74,7 @@ public final class ReplicationCommands {
             call.reply().simple("OK Already connected to specified master");
             return;
         }
-        answer(call, replication.follow(host, port));
-    }
-
-    static void answer(Call call, @Nullable String error) {
-        if (error == null) {
-            call.reply().ok();
-        } else {
-            call.reply().error(error);
-        }
+        ServerErrors.okOrError(call, replication.follow(host, port));
     }
 
     private static void role(Call call) {
