@@ -83,11 +83,7 @@ public final class Totals {
 
     /** Returns the calls of all commands. */
     public long calls() {
-        long sum = 0;
-        for (CommandSpec spec : commandsUsed()) {
-            sum += calls(spec);
-        }
-        return sum;
+        return commandsUsed().stream().mapToLong(this::calls).sum();
     }
 
     /** Returns the microseconds spent in all commands. */
@@ -97,11 +93,7 @@ public final class Totals {
 
     /** Returns how many commands were refused before they ran. */
     public long rejected() {
-        long sum = 0;
-        for (CommandSpec spec : commandsUsed()) {
-            sum += rejected(spec);
-        }
-        return sum;
+        return commandsUsed().stream().mapToLong(this::rejected).sum();
     }
 
     /** Returns a command's latencies in nanoseconds; empty if none was recorded. */
