@@ -3,9 +3,7 @@ package dev.torc.commands.feature.memcached;
 import static dev.torc.commands.feature.memcached.TextRequests.line;
 
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.MetaFlags;
-import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Extension;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
@@ -249,7 +247,7 @@ final class MetaRequests {
                 return;
             }
             sum = flags.initial();
-            x.store(x.call().scratch(), putDigits(x, sum), 0, flags.vivify());
+            x.store(x.call().scratch(), TextRequests.putDigits(x, sum), 0, flags.vivify());
             x.record = x.call().find(x.key(), Access.PEEK);
             left = x.record == 0 ? 0 : x.secondsLeft();
         } else if (x.valueLength() > 0 && flags.has('C') && flags.unique() != 0 && !x.has(flags.unique())) {
@@ -277,7 +275,7 @@ final class MetaRequests {
         }
         long unique = flags.has('c') ? x.unique() : 0;
         long left = before;
-        int digits = putDigits(x, sum);
+        int digits = TextRequests.putDigits(x, sum);
         if (flags.has('v')) {
             x.answer.text("VA ").number(digits);
         } else {
@@ -297,19 +295,6 @@ final class MetaRequests {
         } else {
             x.answer.send();
         }
-    }
-
-    /** Writes an unsigned number to scratch memory. Returns its length. */
-    private static int putDigits(Exchange x, long number) {
-        long to = x.call().scratch();
-        if (number >= 0) {
-            return Numbers.putLong(to, number);
-        }
-        String text = Long.toUnsignedString(number);
-        for (int i = 0; i < text.length(); i++) {
-            Memory.putByte(to + i, text.charAt(i));
-        }
-        return text.length();
     }
 
     // ---- me

@@ -125,14 +125,7 @@ final class TextRequests {
         x.count(up ? Counter.INCR_HITS : Counter.DECR_HITS);
         long sum = up ? value + by : Long.compareUnsigned(value, by) < 0 ? 0 : value - by;
         long digits = x.call().scratch();
-        int length;
-        if (sum < 0) {
-            byte[] text = Long.toUnsignedString(sum).getBytes(StandardCharsets.US_ASCII);
-            Memory.copy(text, 0, digits, text.length);
-            length = text.length;
-        } else {
-            length = Numbers.putLong(digits, sum);
-        }
+        int length = putDigits(x, sum);
         int before = x.valueLength();
         if (before > length && before <= Call.SCRATCH_BYTES) {
             Memory.fill(digits + length, before - length, ' ');
@@ -140,6 +133,19 @@ final class TextRequests {
         }
         x.replaceValue(digits, length);
         return sum;
+    }
+
+    /** Writes an unsigned number to scratch memory. Returns its length. */
+    static int putDigits(Exchange x, long number) {
+        long to = x.call().scratch();
+        if (number >= 0) {
+            return Numbers.putLong(to, number);
+        }
+        String text = Long.toUnsignedString(number);
+        for (int i = 0; i < text.length(); i++) {
+            Memory.putByte(to + i, text.charAt(i));
+        }
+        return text.length();
     }
 
     private static void touch(Exchange x) {
