@@ -75,12 +75,7 @@ final class TorcCommand {
         reply.array(hottest.size());
         for (HotKeys.Entry entry : hottest) {
             reply.map(5);
-            reply.bulk("key");
-            reply.bulk(entry.key());
-            reply.bulk("db");
-            reply.integer(entry.db());
-            reply.bulk("slot");
-            reply.integer(slot(entry.key()));
+            keyFields(reply, entry.key(), entry.db());
             reply.bulk("uses-per-second");
             reply.integer(Math.round(entry.perSecond()));
             reply.bulk("uses-per-second-at-least");
@@ -88,8 +83,13 @@ final class TorcCommand {
         }
     }
 
-    private static int slot(String key) {
-        return Slots.of(key.getBytes(StandardCharsets.ISO_8859_1));
+    private static void keyFields(Reply reply, String key, int db) {
+        reply.bulk("key");
+        reply.bulk(key);
+        reply.bulk("db");
+        reply.integer(db);
+        reply.bulk("slot");
+        reply.integer(Slots.of(key.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     // ---- BIGKEYS
@@ -120,12 +120,7 @@ final class TorcCommand {
         reply.array(largest.size());
         for (BigKeys.Entry entry : largest) {
             reply.map(4);
-            reply.bulk("key");
-            reply.bulk(entry.key());
-            reply.bulk("db");
-            reply.integer(entry.db());
-            reply.bulk("slot");
-            reply.integer(slot(entry.key()));
+            keyFields(reply, entry.key(), entry.db());
             reply.bulk("bytes");
             reply.integer(entry.bytes());
         }
