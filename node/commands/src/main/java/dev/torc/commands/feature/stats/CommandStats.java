@@ -23,19 +23,26 @@ public final class CommandStats implements ErrorListener {
         private final long[] failed;
         private final long[] rejected;
         private final long[] nanos;
-        private long errors;
-        private long inputBytes;
-        private long outputBytes;
-        private long reads;
-        private long writes;
-        private long turns;
-        private long busyNs;
+        private final long errors;
+        private final long inputBytes;
+        private final long outputBytes;
+        private final long reads;
+        private final long writes;
+        private final long turns;
+        private final long busyNs;
 
-        Baseline(long[] calls, long[] failed, long[] rejected, long[] nanos) {
-            this.calls = calls;
-            this.failed = failed;
-            this.rejected = rejected;
-            this.nanos = nanos;
+        Baseline(CommandStats stats) {
+            this.calls = stats.calls.clone();
+            this.failed = stats.failed.clone();
+            this.rejected = stats.rejected.clone();
+            this.nanos = stats.nanos.clone();
+            this.errors = stats.errorReplies;
+            this.inputBytes = stats.traffic.inputBytes();
+            this.outputBytes = stats.traffic.outputBytes();
+            this.reads = stats.traffic.reads();
+            this.writes = stats.traffic.writes();
+            this.turns = stats.traffic.turns();
+            this.busyNs = stats.traffic.busyNs();
         }
     }
 
@@ -80,7 +87,7 @@ public final class CommandStats implements ErrorListener {
         this.timings = new CommandTimings(indexLimit);
         this.tracking = tracking;
         this.keys = keys;
-        this.baseline = new Baseline(calls.clone(), failed.clone(), rejected.clone(), nanos.clone());
+        this.baseline = new Baseline(this);
     }
 
     // ---- written by the loop
@@ -286,15 +293,7 @@ public final class CommandStats implements ErrorListener {
 
     /** Resets what readers see (CONFIG RESETSTAT); from any thread. */
     public void reset() {
-        Baseline now = new Baseline(calls.clone(), failed.clone(), rejected.clone(), nanos.clone());
-        now.errors = errorReplies;
-        now.inputBytes = traffic.inputBytes();
-        now.outputBytes = traffic.outputBytes();
-        now.reads = traffic.reads();
-        now.writes = traffic.writes();
-        now.turns = traffic.turns();
-        now.busyNs = traffic.busyNs();
-        baseline = now;
+        baseline = new Baseline(this);
         errorsByCode.clear();
         timings.reset();
         slots.reset();
