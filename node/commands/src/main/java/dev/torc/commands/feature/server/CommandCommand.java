@@ -10,6 +10,7 @@ import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.feature.users.LaterArguments;
 import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
@@ -138,7 +139,7 @@ public final class CommandCommand {
 
     /** COMMAND GETKEYS and COMMAND GETKEYSANDFLAGS. */
     public static void getKeys(CommandTable<?> table, Arguments args, boolean withFlags, Reply reply) {
-        Arguments inner = new From(args, 2);
+        Arguments inner = new LaterArguments(args, 2);
         CommandSpec spec = table.resolve(inner);
         if (spec == null) {
             reply.error(INVALID_COMMAND);
@@ -172,23 +173,5 @@ public final class CommandCommand {
 
     private static String text(Arguments args, int i) {
         return new MemoryRange().set(args.address(i), args.length(i)).toLatin1();
-    }
-
-    /** The arguments from {@code start} on. */
-    private record From(Arguments all, int start) implements Arguments {
-        @Override
-        public int count() {
-            return all.count() - start;
-        }
-
-        @Override
-        public long address(int i) {
-            return all.address(start + i);
-        }
-
-        @Override
-        public int length(int i) {
-            return all.length(start + i);
-        }
     }
 }

@@ -3,7 +3,7 @@ package dev.torc.commands.feature.users;
 import dev.torc.commands.call.spec.Arguments;
 
 /** The arguments from a certain one on, as a command of their own. */
-record LaterArguments(Arguments all, int first) implements Arguments {
+public record LaterArguments(Arguments all, int first) implements Arguments {
     @Override
     public int count() {
         return all.count() - first;
