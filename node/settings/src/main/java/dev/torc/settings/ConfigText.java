@@ -1,9 +1,9 @@
 package dev.torc.settings;
 
 import dev.torc.protocol.text.QuotedWords;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads and writes the lines and values of redis.conf. */
 final class ConfigText {
@@ -12,14 +12,7 @@ final class ConfigText {
 
     /** Returns the lines of a text, without the blanks around each. */
     static List<String> lines(String text) {
-        List<String> lines = new ArrayList<>();
-        int start = 0;
-        for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-            lines.add(trim(text.substring(start, end)));
-            start = end + 1;
-        }
-        lines.add(trim(text.substring(start)));
-        return lines;
+        return Stream.of(text.split("\n", -1)).map(ConfigText::trim).toList();
     }
 
     static boolean isBlankOrComment(String line) {
@@ -50,17 +43,7 @@ final class ConfigText {
      * between.
      */
     static List<String> splitAtSpaces(String text) {
-        List<String> words = new ArrayList<>();
-        if (text.isEmpty()) {
-            return words;
-        }
-        int start = 0;
-        for (int end = text.indexOf(' '); end >= 0; end = text.indexOf(' ', start)) {
-            words.add(text.substring(start, end));
-            start = end + 1;
-        }
-        words.add(text.substring(start));
-        return words;
+        return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
     }
 
     /** Turns ASCII letters into lower case, as the C locale does. */
