@@ -8,8 +8,6 @@ public final class ReplicaOfSetting extends WordsSetting<ReplicaOfSetting.Primar
         static final Primary NONE = new Primary("", 0);
     }
 
-    private static final int LARGEST_PORT = 65535;
-
     ReplicaOfSetting(Spec spec) {
         super(spec, Primary.NONE);
     }
@@ -33,7 +31,7 @@ public final class ReplicaOfSetting extends WordsSetting<ReplicaOfSetting.Primar
             return Primary.NONE;
         }
         Long port = CText.integer(words.get(1), 10, true);
-        if (port == null || port < 0 || port > LARGEST_PORT) {
+        if (port == null || port < 0 || port > SettingGroup.LARGEST_PORT) {
             throw new InvalidValueException("Invalid master port (expected: 0 to 65535)");
         }
         return words.get(0).isEmpty() ? Primary.NONE : new Primary(words.get(0), port.intValue());

@@ -43,7 +43,7 @@ public abstract class Setting<V> {
     }
 
     public final @Nullable String alias() {
-        return spec.aliasOrNull();
+        return spec.alias().isEmpty() ? null : spec.alias();
     }
 
     public final Use use() {

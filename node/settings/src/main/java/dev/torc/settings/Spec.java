@@ -1,7 +1,5 @@
 package dev.torc.settings;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * What all settings have: names, and who may change them when.
  *
@@ -66,9 +64,5 @@ record Spec(
 
     Spec asReread() {
         return new Spec(name, alias, use, meaning, immutable, secured, sensitive, hidden, true);
-    }
-
-    @Nullable String aliasOrNull() {
-        return alias.isEmpty() ? null : alias;
     }
 }

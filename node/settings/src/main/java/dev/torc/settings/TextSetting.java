@@ -85,13 +85,8 @@ public final class TextSetting extends Setting<String> {
         if (text.length() >= HOST_NAME_LIMIT) {
             throw new InvalidValueException("Hostnames must be less than " + HOST_NAME_LIMIT + " characters");
         }
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            boolean fits =
-                    (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '.';
-            if (!fits) {
-                throw new InvalidValueException("Hostnames may only contain alphanumeric characters, hyphens or dots");
-            }
+        if (!text.matches("[A-Za-z0-9.-]*")) {
+            throw new InvalidValueException("Hostnames may only contain alphanumeric characters, hyphens or dots");
         }
     }
 
