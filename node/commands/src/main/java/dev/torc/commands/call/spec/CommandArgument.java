@@ -59,11 +59,7 @@ public record CommandArgument(
             }
         }
         List<CommandArgument> inside = new ArrayList<>();
-        while (lines.advance()) {
-            if (lines.level() <= level) {
-                lines.pushBack();
-                break;
-            }
+        while (lines.advanceInside(level)) {
             inside.add(read(lines));
         }
         return new CommandArgument(

@@ -58,11 +58,7 @@ public record CommandDocs(
         Map<String, String> fields = new HashMap<>();
         List<Change> history = new ArrayList<>();
         List<CommandArgument> arguments = new ArrayList<>();
-        while (lines.advance()) {
-            if (lines.level() <= level) {
-                lines.pushBack();
-                break;
-            }
+        while (lines.advanceInside(level)) {
             switch (lines.keyword()) {
                 case "history" -> history.add(new Change(firstWord(lines.rest()), afterFirstWord(lines.rest())));
                 case "argument" -> arguments.add(CommandArgument.read(lines));

@@ -55,9 +55,14 @@ final class SpecLines {
         return true;
     }
 
-    /** Makes {@link #advance} return the same line again. */
-    void pushBack() {
-        next = text.lastIndexOf('\n', next - 1) + 1;
+    /** Goes to the next line if it is indented beyond {@code outerLevel}. Otherwise that line stays the next one. */
+    boolean advanceInside(int outerLevel) {
+        int before = next;
+        if (advance() && level > outerLevel) {
+            return true;
+        }
+        next = before;
+        return false;
     }
 
     /** Skips the rest of the block, which ends with an empty line. */
