@@ -178,20 +178,19 @@ final class JsonReader {
     }
 
     private boolean takes(String word) {
-        if (!matches(word, next, false)) {
+        if (!matches(word, next)) {
             return false;
         }
         next += word.length();
         return true;
     }
 
-    private boolean matches(String word, int at, boolean anyCase) {
+    private boolean matches(String word, int at) {
         if (json.length() - at < word.length()) {
             return false;
         }
         for (int i = 0; i < word.length(); i++) {
-            int octet = json.at(at + i);
-            if ((anyCase ? Character.toLowerCase(octet) : octet) != word.charAt(i)) {
+            if (json.at(at + i) != word.charAt(i)) {
                 return false;
             }
         }
@@ -211,9 +210,9 @@ final class JsonReader {
         int at = json.at(next) == '-' ? next + 1 : next;
         if (at < json.length() && json.at(at) == '0') {
             int second = at + 1 < json.length() ? json.at(at + 1) : 0;
-            return (second | 0x20) == 'x' || isDigit(second);
+            return (second | 0x20) == 'x' || NumberScan.isDigit(second);
         }
-        return matches("inf", at, true) || matches("nan", at, true);
+        return NumberScan.startsWith(json, at, "inf") || NumberScan.startsWith(json, at, "nan");
     }
 
     private void number() {
@@ -230,10 +229,6 @@ final class JsonReader {
         token = Token.NUMBER;
         value = number;
         next = end;
-    }
-
-    private static boolean isDigit(int octet) {
-        return octet >= '0' && octet <= '9';
     }
 
     // ---- strings
@@ -302,7 +297,7 @@ final class JsonReader {
         int character = hexAt(next + 2);
         int length = 6;
         if (character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE) {
-            int low = matches("\\u", next + 6, false) ? hexAt(next + 8) : -1;
+            int low = matches("\\u", next + 6) ? hexAt(next + 8) : -1;
             boolean pair =
                     Character.isHighSurrogate((char) character) && low >= 0 && Character.isLowSurrogate((char) low);
             character = pair ? Character.toCodePoint((char) character, (char) low) : -1;

@@ -59,7 +59,12 @@ final class NumberScan {
         return at;
     }
 
-    private static boolean startsWith(LuaString text, int start, String word) {
+    static boolean isDigit(int octet) {
+        return octet >= '0' && octet <= '9';
+    }
+
+    /** Whether the text has a lower-case word at {@code start}, in any case. */
+    static boolean startsWith(LuaString text, int start, String word) {
         for (int i = 0; i < word.length(); i++) {
             if (start + i >= text.length() || Character.toLowerCase(text.at(start + i)) != word.charAt(i)) {
                 return false;

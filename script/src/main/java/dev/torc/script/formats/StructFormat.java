@@ -80,21 +80,17 @@ final class StructFormat {
     }
 
     private int number(int otherwise) {
-        if (next >= format.length() || !isDigit(format.at(next))) {
+        if (next >= format.length() || !NumberScan.isDigit(format.at(next))) {
             return otherwise;
         }
         long value = 0;
-        while (next < format.length() && isDigit(format.at(next))) {
+        while (next < format.length() && NumberScan.isDigit(format.at(next))) {
             value = 10 * value + format.at(next++) - '0';
             if (value > Integer.MAX_VALUE) {
                 throw new LuaError("integral size overflow");
             }
         }
         return (int) value;
-    }
-
-    private static boolean isDigit(int octet) {
-        return octet >= '0' && octet <= '9';
     }
 
     char option() {
