@@ -106,8 +106,8 @@ record Format(String flags, int width, int precision) {
         };
     }
 
-    private static String upToNul(int conversion) {
-        return conversion == 0 ? "" : String.valueOf((char) conversion);
+    private static String upToNul(int code) {
+        return code == 0 ? "" : String.valueOf((char) code);
     }
 
     /** Converts a double to an unsigned long as C does. */
@@ -121,7 +121,7 @@ record Format(String flags, int width, int precision) {
 
     private LuaString character(int code) {
         // Lua treats the result as a C string, which ends at a zero byte.
-        String text = code == 0 ? "" : String.valueOf((char) code);
+        String text = upToNul(code);
         int missing = Math.max(0, width - 1);
         return flags.contains("-")
                 ? LuaString.of(code == 0 ? "" : text + " ".repeat(missing))
