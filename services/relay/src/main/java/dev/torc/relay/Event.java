@@ -100,16 +100,8 @@ sealed interface Event {
         @Override
         public byte[] recordValue() {
             StringBuilder text = new StringBuilder("partitions " + partitions + "\n");
-            shards.forEach((name, timeMs) -> text.append("shard ")
-                    .append(name)
-                    .append(' ')
-                    .append(timeMs)
-                    .append('\n'));
-            heard.forEach((name, timeMs) -> text.append("heard ")
-                    .append(name)
-                    .append(' ')
-                    .append(timeMs)
-                    .append('\n'));
+            shards.forEach((name, timeMs) -> text.append("shard " + name + " " + timeMs + "\n"));
+            heard.forEach((name, timeMs) -> text.append("heard " + name + " " + timeMs + "\n"));
             return concat(TYPE, text.toString().getBytes(StandardCharsets.UTF_8));
         }
 
