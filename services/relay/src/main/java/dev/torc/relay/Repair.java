@@ -76,21 +76,14 @@ final class Repair extends Worker {
         this.keyEvents = new KeyEvents(calls, topic, traffic);
     }
 
-    /** Compares the replicated keys of these slots with all other regions, later. */
-    void compare(int firstSlot, int lastSlot) {
-        synchronized (toDo) {
-            for (int slot = firstSlot; slot <= lastSlot; slot++) {
-                toDo[slot] = (byte) (toDo[slot] & SEND | 1 + Event.ROUNDS);
-            }
-        }
-    }
-
     /**
      * Sends all replicated keys of these slots, and compares them with the other regions afterwards. Returns at once.
      */
     void resend(int firstSlot, int lastSlot) {
         synchronized (toDo) {
-            compare(firstSlot, lastSlot);
+            for (int slot = firstSlot; slot <= lastSlot; slot++) {
+                toDo[slot] = (byte) (toDo[slot] & SEND | 1 + Event.ROUNDS);
+            }
             gaps++;
             owed.set(firstSlot, lastSlot + 1);
         }
