@@ -22,7 +22,8 @@ final class Greetings {
         if (client.mustWaitForAll()) {
             return false;
         }
-        boolean isOwn = user.equals(Tenant.DEFAULT) || client.loop().settings().tenants().get(user) != null;
+        boolean isOwn = user.equals(Tenant.DEFAULT)
+                || client.loop().settings().tenants().get(user) != null;
         return isOwn || client.knowsUsers();
     }
 

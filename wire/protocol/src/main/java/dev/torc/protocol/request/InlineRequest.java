@@ -106,7 +106,8 @@ final class InlineRequest {
                     && at(p + 1, end) == 'x'
                     && HexFormat.isHexDigit(at(p + 2, end))
                     && HexFormat.isHexDigit(at(p + 3, end))) {
-                Memory.putByte(to++, HexFormat.fromHexDigit(at(p + 2, end)) << 4 | HexFormat.fromHexDigit(at(p + 3, end)));
+                Memory.putByte(
+                        to++, HexFormat.fromHexDigit(at(p + 2, end)) << 4 | HexFormat.fromHexDigit(at(p + 3, end)));
                 p += 4;
             } else if (c == '\\' && quote == '"' && at(p + 1, end) >= 0) {
                 Memory.putByte(to++, escaped(at(p + 1, end)));

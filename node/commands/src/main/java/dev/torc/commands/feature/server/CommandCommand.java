@@ -10,7 +10,7 @@ import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
-import dev.torc.commands.feature.users.LaterArguments;
+import dev.torc.commands.call.spec.LaterArguments;
 import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;

@@ -49,7 +49,8 @@ final class DebugCommand {
             case "digest" -> digest(call);
             case "digest-value" -> call.reply().array(0);
             case "reload" -> reload(call);
-            case "loadaof" -> ServerErrors.okOrError(call, call.server().persistence().reloadJournal());
+            case "loadaof" ->
+                ServerErrors.okOrError(call, call.server().persistence().reloadJournal());
             case "change-repl-id", "jmap", "config-rewrite-force-all" ->
                 call.reply().ok();
             default -> {

@@ -10,6 +10,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.LaterArguments;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import java.io.IOException;

@@ -1,6 +1,4 @@
-package dev.torc.commands.feature.users;
-
-import dev.torc.commands.call.spec.Arguments;
+package dev.torc.commands.call.spec;
 
 /** The arguments from a certain one on, as a command of their own. */
 public record LaterArguments(Arguments all, int first) implements Arguments {
