@@ -19,20 +19,19 @@ import picocli.CommandLine.Parameters;
 final class NodeCommands {
     private NodeCommands() {}
 
-    /** Takes a node out of its shard and waits until that is done. */
-    static int drain(ClusterObserver observer, ClusterReport report, Terminal terminal, Node node) throws IOException {
+    /** Has the managers take a node out of its shard, unless they do so already. */
+    static void drain(ClusterObserver observer, ClusterReport report, Node node) throws IOException {
         if (!report.topology().drained().contains(node.id())) {
             observer.change(now -> new Growth(Draining.drain(now.topology(), node.id())));
         }
-        return awaitDrained(observer, terminal, node);
     }
 
-    private static int awaitDrained(ClusterObserver observer, Terminal terminal, Node node) throws IOException {
+    /** Waits until a node is in no shard, and returns a sentence that says so. */
+    static String awaitDrained(ClusterObserver observer, Terminal terminal, Node node) throws IOException {
         String address = node.address();
         new Waiting(observer, terminal, "torc cluster drain --undo " + address + " ends it.")
                 .until(report -> report.topology().shardOf(node.id()) == null, report -> state(report, node));
-        terminal.println(address + " is in no shard any more: its process can be stopped.");
-        return ExitCode.OK;
+        return address + " is in no shard any more: its process can be stopped.";
     }
 
     private static String state(ClusterReport report, Node node) {
@@ -68,7 +67,9 @@ final class NodeCommands {
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
             Node wanted = ClusterText.node(report, node);
             if (!isUndone) {
-                return drain(observer, report, terminal, wanted);
+                drain(observer, report, wanted);
+                terminal.println(awaitDrained(observer, terminal, wanted));
+                return ExitCode.OK;
             }
             observer.change(now -> new Growth(Draining.use(now.topology(), wanted.id())));
             terminal.println(wanted.address() + " is used again.");
@@ -94,7 +95,8 @@ final class NodeCommands {
             if (!report.topology().drained().contains(leaving.id())) {
                 observer.change(now -> new Growth(Draining.replace(now.topology(), leaving.id(), coming.id())));
             }
-            return awaitDrained(observer, terminal, leaving);
+            terminal.println(awaitDrained(observer, terminal, leaving));
+            return ExitCode.OK;
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
+import dev.torc.topology.operator.Draining;
 import dev.torc.topology.operator.Resizing;
 import dev.torc.topology.operator.Resizing.Growth;
 import java.io.IOException;
@@ -45,13 +46,13 @@ final class ResizeCommands {
     /** A command after which slots move. */
     abstract static class Moving extends ClusterCommand.Looking {
         @Option(names = "--dry-run", description = "only print which slots would move")
-        private boolean isDryRun;
+        boolean isDryRun;
 
         @Option(names = "--json", description = "for programs: print the slots to move as JSON")
-        private boolean json;
+        boolean json;
 
         @Option(names = "--no-wait", description = "do not wait until the slots have moved")
-        private boolean isImpatient;
+        boolean isImpatient;
 
         @Option(
                 names = "--max-rate",
@@ -293,7 +294,24 @@ final class ResizeCommands {
             if (what.startsWith("shard-")) {
                 Resizing.find(report.topology(), what); // fails with a list of the shards if there is no such one
             }
-            return NodeCommands.drain(observer, report, terminal, ClusterText.node(report, what));
+            return removeNode(observer, report, ClusterText.node(report, what));
+        }
+
+        private int removeNode(ClusterObserver observer, ClusterReport report, Node node) throws IOException {
+            boolean goesOn = report.topology().drained().contains(node.id());
+            if (!isDryRun) {
+                NodeCommands.drain(observer, report, node);
+            } else if (!goesOn) {
+                Draining.drain(report.topology(), node.id()); // fails if its shard cannot do without the node
+            }
+            boolean waits = !isDryRun && !isImpatient;
+            String result = waits
+                    ? NodeCommands.awaitDrained(observer, terminal, node)
+                    : node.address() + (isDryRun ? " would be drained. Nothing was changed." : " is being drained.");
+            Json data =
+                    new Json().put("dryRun", isDryRun).put("underWay", goesOn).put("node", node.id());
+            terminal.println(json ? Json.indented(data.put("moves", List.of())) : result);
+            return ExitCode.OK;
         }
 
         @Override

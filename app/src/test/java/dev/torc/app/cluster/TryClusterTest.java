@@ -93,7 +93,24 @@ class TryClusterTest {
             assertThat(primary.port()).isBetween(moved.port(), moved.port() + 1);
             assertThat(ask(primary, "GET", "user:42")).isEqualTo("$3");
             asAnotherUser(moved, primary);
+            removeTheReplica(moved, observer);
         }
+    }
+
+    private static void removeTheReplica(TryPlan plan, ClusterObserver observer) throws IOException {
+        String managers = "--managers=" + plan.managers().connectString();
+        String replica =
+                observer.look().topology().shards().getFirst().replicas().getFirst();
+
+        assertThat(run("remove", replica, "--dry-run", managers)).contains("Nothing was changed.");
+        assertThat(run("remove", replica, "--dry-run", "--json", managers))
+                .startsWith("{")
+                .contains("\"dryRun\": true");
+        assertThat(observer.look().topology().drained()).isEmpty();
+
+        assertThat(run("remove", replica, "--no-wait", managers)).contains("is being drained");
+        assertThat(run("remove", replica, managers)).contains("is in no shard any more");
+        assertThat(observer.look().topology().shardOf(replica)).isNull();
     }
 
     private void asAnotherUser(TryPlan plan, Node primary) throws IOException {
