@@ -9,6 +9,7 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.text.QuotedWords;
 import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 
 /** Formats replies as redis-cli does. */
 final class ReplyText {
@@ -61,9 +62,9 @@ final class ReplyText {
         if (!reply.type().hasItems()) {
             return new String(Objects.requireNonNull(reply.bytes()), UTF_8) + (reply.isError() ? "\n" : "");
         }
-        StringBuilder text = new StringBuilder();
+        StringJoiner text = new StringJoiner("\n");
         for (RespValue item : reply.items()) {
-            text.append(text.isEmpty() ? "" : "\n").append(raw(item));
+            text.add(raw(item));
         }
         return text.toString();
     }

@@ -114,6 +114,7 @@ class ScriptCommandTest {
         Programs.require("redis-cli", "redis-tools");
         for (String script : List.of(
                 "return {1, 'a\\n\\\"\\0\\200', {}, {2, {3, false}}, redis.status_reply('fine'), '', 7, 8, 9, {10, 11}}",
+                "return {'', false, 'a'}",
                 "return 5",
                 "return false",
                 "return {}",
