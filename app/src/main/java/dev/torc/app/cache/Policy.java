@@ -67,7 +67,11 @@ record Policy(
         if (!parts.matches() || Long.parseLong(parts.group(1)) == 0) {
             throw new IllegalArgumentException("'" + time + "' is no time (expected: 500ms, 30s, 10m, 8h or 7d)");
         }
-        return Long.parseLong(parts.group(1)) * MILLIS.getOrDefault(parts.group(2), 1L);
+        try {
+            return Math.multiplyExact(Long.parseLong(parts.group(1)), MILLIS.getOrDefault(parts.group(2), 1L));
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException("'" + time + "' is too long (expected: below 2^63 ms)", e);
+        }
     }
 
     /** Returns the policy's fields as JSON output shows them, with times in milliseconds. */

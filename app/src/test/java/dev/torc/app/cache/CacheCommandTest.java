@@ -88,6 +88,9 @@ class CacheCommandTest {
         assertThat(execute(new StringWriter(), "policy", "prices", "--ttl", "ten"))
                 .isEqualTo(CommandLine.ExitCode.USAGE);
         assertThat(errors.toString()).contains("'ten' is no time (expected: 500ms, 30s, 10m, 8h or 7d)");
+        assertThat(execute(new StringWriter(), "policy", "prices", "--ttl", "999999999999d"))
+                .isEqualTo(CommandLine.ExitCode.USAGE);
+        assertThat(errors.toString()).contains("'999999999999d' is too long");
         assertThat(execute(new StringWriter(), "policy", "prices:17", "--near", "1"))
                 .isEqualTo(CommandLine.ExitCode.USAGE);
         run("policy", "prices", "--ttl", "10m");

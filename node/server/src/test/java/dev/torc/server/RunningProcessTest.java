@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.server.TorcServer.Surroundings;
+import dev.torc.settings.SaveSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,5 +69,15 @@ class RunningProcessTest {
         assertThat(file).hasContent("port 7001\n");
         assertThat(Files.readAttributes(file, BasicFileAttributes.class).fileKey())
                 .isNotEqualTo(same);
+    }
+
+    @Test
+    void aHugeNumberOfChangesDoesNotTurnNegative() throws IOException {
+        try (RunningServer server = new RunningServer(directory, new Surroundings() {});
+                TestClient client = server.connect()) {
+            assertThat(client.ask("CONFIG SET save \"60 2147483648\"")).isEqualTo("+OK");
+            assertThat(server.server().state().settings().persistence.save.value())
+                    .containsExactly(new SaveSetting.Point(60, Integer.MAX_VALUE));
+        }
     }
 }

@@ -32,7 +32,7 @@ public final class SaveSetting extends Setting<List<SaveSetting.Point>> {
             if (seconds == null || changes == null || seconds < 1 || changes < 0) {
                 throw invalid();
             }
-            points.add(new Point(seconds, changes.intValue()));
+            points.add(new Point(seconds, (int) Math.min(changes, Integer.MAX_VALUE)));
         }
         return List.copyOf(points);
     }
