@@ -88,6 +88,9 @@ final class TryCommand extends TerminalCommand {
         Path used = kept == null ? Files.createTempDirectory("torc-cluster-") : Files.createDirectories(kept);
         TryPlan plan = TryPlan.of(shards, replicas, spares, port, used.toAbsolutePath());
         if (port < 1 || plan.lastPort() > PORT_MAX) {
+            if (kept == null) {
+                Files.delete(used);
+            }
             throw terminal.wrongOption(
                     "--port " + port + " (expected: 1 to " + (PORT_MAX - plan.lastPort() + port) + ")");
         }
