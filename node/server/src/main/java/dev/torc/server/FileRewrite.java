@@ -1,5 +1,6 @@
 package dev.torc.server;
 
+import dev.torc.storage.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -39,6 +40,7 @@ final class FileRewrite {
                 write(channel, text.getBytes(StandardCharsets.ISO_8859_1), text.length());
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.syncName(file);
         } catch (FileSystemException e) {
             Files.deleteIfExists(temporary);
             if (!Files.isRegularFile(file) || !Files.isWritable(file)) {
