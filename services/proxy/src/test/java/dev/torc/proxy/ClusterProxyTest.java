@@ -133,6 +133,18 @@ class ClusterProxyTest {
     }
 
     @Test
+    void aRefusedDiscardKeepsKeysWatched() {
+        try (TestClient other = new TestClient(proxy.port())) {
+            client.say("WATCH w");
+            assertThat(client.say("DISCARD")).isEqualTo("-ERR DISCARD without MULTI ");
+            other.say("SET w 1");
+            client.say("MULTI");
+            client.say("SET w 2");
+            assertThat(client.say("EXEC")).isEqualTo("*-1 ");
+        }
+    }
+
+    @Test
     void noticesChangesOfWatchedKeys() {
         try (TestClient other = new TestClient(proxy.port())) {
             assertThat(client.say("WATCH w")).isEqualTo("+OK ");

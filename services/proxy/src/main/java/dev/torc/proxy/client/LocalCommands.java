@@ -88,9 +88,11 @@ final class LocalCommands {
         });
         handlers.put("exec", (client, words) -> client.transaction().execute());
         answers("discard", (client, words) -> {
-            boolean open = client.transaction().isOpen();
+            if (!client.transaction().isOpen()) {
+                return Answer.error(Errors.DISCARD_WITHOUT_MULTI);
+            }
             client.transaction().discard();
-            return open ? Answer.OK : Answer.error(Errors.DISCARD_WITHOUT_MULTI);
+            return Answer.OK;
         });
         answers("unwatch", (client, words) -> {
             client.transaction().unwatch();
