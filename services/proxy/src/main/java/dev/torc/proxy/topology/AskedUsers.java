@@ -97,12 +97,12 @@ public final class AskedUsers implements AutoCloseable {
             return List.of();
         }
         String problem = "";
-        List<Shard> shards = now.shards();
-        for (int i = 0; i < Math.min(shards.size(), TRIED_MAX); i++) {
-            // the node that answered last comes first
-            NodeAddress node = i == 0 && open != null && isPrimary(open.node, shards)
-                    ? open.node
-                    : shards.get(i).primary();
+        List<NodeAddress> primaries =
+                new ArrayList<>(now.shards().stream().map(Shard::primary).toList());
+        if (open != null && primaries.remove(open.node)) {
+            primaries.addFirst(open.node); // it has answered last
+        }
+        for (NodeAddress node : primaries.subList(0, Math.min(primaries.size(), TRIED_MAX))) {
             try {
                 List<String> lines = new ArrayList<>();
                 for (RespValue line : connect(node).call("ACL", "LIST").items()) {
@@ -128,10 +128,6 @@ public final class AskedUsers implements AutoCloseable {
         }
         tell("No node tells its users: " + problem);
         return null;
-    }
-
-    private static boolean isPrimary(NodeAddress node, List<Shard> shards) {
-        return shards.stream().anyMatch(shard -> shard.primary().equals(node));
     }
 
     private void tell(String problem) {
