@@ -35,7 +35,7 @@ final class Monitor {
     }
 
     private void watch(Shard shard, Encoder command) {
-        NodeLink link = client.links().open(shard.primary(), client.linkKind());
+        NodeLink link = command.isComplete() ? client.links().open(shard.primary(), client.linkKind()) : null;
         if (link == null || !link.tell(command.address(), command.length())) {
             client.breakOff("a node that it monitors cannot be reached");
             return;

@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.memory.Memory;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,10 +93,9 @@ final class Tracking {
 
     /** Turns tracking on. The nodes check the options: one node's refusal is the reply. */
     private void turnOn(CommandWords words) {
-        Encoder encoder = new Encoder(loop.memory().pool());
-        encoder.all(words);
-        byte[] command = Memory.toArray(encoder.address(), encoder.length());
-        encoder.clear();
+        byte[] command = RespClient.encode(IntStream.range(0, words.count())
+                .mapToObj(i -> Memory.toArray(words.address(i), words.length(i)))
+                .toList());
         List<String> more = new ArrayList<>();
         List<String> morePrefixes = new ArrayList<>();
         for (int i = 3; i < words.count(); i++) {
