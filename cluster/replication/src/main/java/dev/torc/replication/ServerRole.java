@@ -14,7 +14,6 @@ import dev.torc.server.TorcServer;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +50,8 @@ final class ServerRole {
     /** Whether a link to {@link #target} must still be opened. */
     private boolean linkDue;
 
-    private final AtomicLong divergedBefore = new AtomicLong();
-    private final AtomicLong receivedBefore = new AtomicLong();
+    private long divergedBefore;
+    private long receivedBefore;
 
     /**
      * @param processName name of this run of the server
@@ -165,7 +164,7 @@ final class ServerRole {
         PrimaryLink before = link;
         boolean isPartial = before != null && before.isCopying();
         PrimaryLink next = new PrimaryLink(wanted, processName, isPartial, server, log, connector, progress);
-        link = next;
+        replaceLink(next);
         linked = wanted;
         next.start();
     }
@@ -198,7 +197,7 @@ final class ServerRole {
         linkDue = false;
         log.lead(epoch);
         preparation.run();
-        link = null;
+        replaceLink(null);
         gate.reset();
         server.keyspace().hold(Keyspace.Hold.REPLICA, false);
         server.settings().replication.replicaOf.now("", 0);
@@ -214,20 +213,25 @@ final class ServerRole {
         PrimaryLink current = link;
         if (current != null) {
             current.stop();
-            divergedBefore.addAndGet(current.divergedWrites());
-            receivedBefore.addAndGet(current.receivedBytes());
         }
+    }
+
+    /** Adds the old link's counts to the totals. A link may be stopped several times, but is replaced only once. */
+    private synchronized void replaceLink(@Nullable PrimaryLink next) {
+        divergedBefore = divergedWrites();
+        receivedBefore = receivedBytes();
+        link = next;
     }
 
     // ---- of all links since the start
 
-    long divergedWrites() {
+    synchronized long divergedWrites() {
         PrimaryLink current = link;
-        return divergedBefore.get() + (current == null ? 0 : current.divergedWrites());
+        return divergedBefore + (current == null ? 0 : current.divergedWrites());
     }
 
-    long receivedBytes() {
+    synchronized long receivedBytes() {
         PrimaryLink current = link;
-        return receivedBefore.get() + (current == null ? 0 : current.receivedBytes());
+        return receivedBefore + (current == null ? 0 : current.receivedBytes());
     }
 }
