@@ -526,6 +526,7 @@ public final class Collection extends CollectionShapes {
         }
         long at;
         if (isLarge) {
+            space.own();
             int first = tree.seekPosition(position);
             at = tree.splice(tree.offsetOf(position - first), before, after, 0);
         } else {

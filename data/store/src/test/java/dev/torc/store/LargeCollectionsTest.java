@@ -387,4 +387,22 @@ class LargeCollectionsTest {
         }
         return texts;
     }
+
+    /** The head names the root, which a longer element may replace by one that the snapshot cannot see. */
+    @Test
+    void replacingAnElementLeavesASnapshotItsHeadOfTheList() {
+        fill("list", Record.LIST, 1_000);
+        byte[] name = StoreFixture.bytes("list");
+        long record = store.locked(name, (p, k) -> p.findDeadOrAlive(0, k));
+        byte[] head = Record.valueToArray(record);
+        store.keyspace.lockAll();
+        Cut cut = new Cut(store.keyspace);
+        store.keyspace.unlockAll();
+
+        edit("list", Record.LIST, list -> list.replace(500, store.put(new byte[2_000]), 2_000));
+
+        assertThat(Record.valueToArray(record)).isEqualTo(head);
+        cut.abandon();
+        store.keyspace.check();
+    }
 }
