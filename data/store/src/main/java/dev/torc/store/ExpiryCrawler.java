@@ -2,8 +2,9 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.Change.Cause;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Frees expired keys that no command asks for. Each segment has a lower bound of its earliest expiry time. The crawler
@@ -35,8 +36,11 @@ final class ExpiryCrawler {
     private long hash;
     private boolean inRound;
 
-    /** Records of hashes that the walk of a segment found to have fields that are due. */
-    private final List<Long> hashes = new ArrayList<>();
+    /**
+     * Records of hashes that the walk of a segment found to have fields that are due. The walk may meet one twice: a
+     * removal in the last bucket brings back an entry that has spilled into the first.
+     */
+    private final Set<Long> hashes = new LinkedHashSet<>();
 
     /** Whether this round has met expired keys that must not be deleted. */
     private boolean hasKept;

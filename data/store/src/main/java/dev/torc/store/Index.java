@@ -142,8 +142,9 @@ final class Index {
     void copyTo(Index other) {
         forEachSlot(slot -> {
             long value = Memory.getLong(slot);
-            long record = record(value);
-            other.insert(hashOf(record), record, state(value), Record.expireAtMs(record, Record.layout(record)));
+            long hash = hashOf(record(value));
+            // Only the segment's bound covers the fields of hashes too.
+            other.insert(hash, record(value), state(value), Segment.earliestExpiryMs(segmentAt(hash)));
         });
     }
 
@@ -152,7 +153,8 @@ final class Index {
         forEachSegment(segment -> heap.free(segment, Heap.INDEX));
     }
 
-    @Nullable IndexCut cut() {
+    @Nullable
+    IndexCut cut() {
         return cut;
     }
 

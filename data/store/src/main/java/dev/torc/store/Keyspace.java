@@ -354,7 +354,8 @@ public final class Keyspace {
     }
 
     /** Returns the patterns that wait, or null if none does. */
-    @Nullable WaitingPatterns patterns() {
+    @Nullable
+    WaitingPatterns patterns() {
         return notes.hasPatterns() ? patterns : null;
     }
 
@@ -503,7 +504,8 @@ public final class Keyspace {
         }
     }
 
-    @Nullable ChangeSink sink() {
+    @Nullable
+    ChangeSink sink() {
         return sink;
     }
 
@@ -607,7 +609,8 @@ public final class Keyspace {
         }
         p.lock();
         try {
-            boolean more = p.crawler().run(nowMs, budget) >= budget;
+            // A hold may have begun during the wait for the lock.
+            boolean more = mayDelete() && p.crawler().run(nowMs, budget) >= budget;
             p.memory().publishNow();
             return more;
         } finally {

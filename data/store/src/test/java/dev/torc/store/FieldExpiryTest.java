@@ -171,4 +171,47 @@ class FieldExpiryTest {
         assertThat(replica.size(0)).isEqualTo(1);
         replica.check();
     }
+
+    @Test
+    void areFreedOnceWhileExpiredKeysLeaveTheSameSegment() {
+        for (int i = 0; i < 3_000; i++) {
+            store.set(0, StoreFixture.bytes("string" + i), new byte[1], NOW, NOW);
+        }
+        for (int i = 0; i < 3_000; i++) {
+            make("hash" + i, 1, 0);
+        }
+        crawl(NOW + 1);
+        assertThat(store.keyspace.size(0)).isZero();
+        store.keyspace.check();
+    }
+
+    @Test
+    void areFreedAfterALoadThatExpectedMoreKeys() {
+        store.keyspace.beginBulk();
+        store.keyspace.expect(0, 1_000);
+        make("hash", 3, 0);
+        store.keyspace.endBulk();
+        crawl(NOW + 3);
+        assertThat(store.keyspace.size(0)).isZero();
+    }
+
+    @Test
+    void stayIfAHoldBeginsWhileTheCrawlerWaitsForTheLock() {
+        make("hash", 1, 0);
+        Partition partition = store.keyspace.partitionOf(store.key(StoreFixture.bytes("hash")));
+        store.keyspace.longWait(new LongWait() {
+            @Override
+            public boolean begins() {
+                store.keyspace.hold(Keyspace.Hold.HANDOVER, true);
+                partition.unlock();
+                return true;
+            }
+
+            @Override
+            public void ends() {}
+        });
+        partition.lock();
+        store.keyspace.expireSome(partition.number(), NOW + 1, 1_000);
+        assertThat(store.keyspace.size(0)).isEqualTo(1);
+    }
 }
