@@ -142,4 +142,21 @@ class MaxmemoryTest {
         }
         return most;
     }
+
+    @Test
+    void evictsKeysThatAllHaveOneHashTag() {
+        SplittableRandom random = new SplittableRandom(1);
+        try (StoreFixture store = new StoreFixture(1)) {
+            KeyspaceMemory memory = store.keyspace.memory();
+            memory.maxmemory(256 << 10);
+            memory.evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW_MS);
+            for (int i = 0; i < 5_000; i++) {
+                assertThat(memory.makeRoom(100, NOW_MS, random::nextLong))
+                        .as("room for key %d", i)
+                        .isTrue();
+                store.set(0, StoreFixture.bytes("{app}:" + i), new byte[100], Record.NEVER, NOW_MS);
+            }
+            assertThat(store.keyspace.size(0)).isBetween(1_500L, 2_500L);
+        }
+    }
 }
