@@ -133,7 +133,7 @@ final class TinyLfu {
     private double logPressure;
     private double usesWeight;
 
-    private int mainVictims;
+    private long mainVictims;
     private double mainVictimAge;
     private double mainVictimTicks = MAIN_VICTIM_AGE;
 
