@@ -73,7 +73,11 @@ public final class SparedKeys {
 
     /** Returns the number of single keys. */
     int size() {
-        return parts.values().stream().mapToInt(part -> part.hashes.size()).sum();
+        int size = 0;
+        for (Part part : parts.values()) {
+            size += part.hashes.size();
+        }
+        return size;
     }
 
     /** Returns the texts that carry everything to a pattern that spares nothing yet. */

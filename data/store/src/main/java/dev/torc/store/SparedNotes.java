@@ -50,7 +50,11 @@ public final class SparedNotes {
 
     /** Returns how many more single keys may be spared. */
     public int room() {
-        return KEYS_MAX - byPattern.values().stream().mapToInt(SparedKeys::size).sum();
+        int room = KEYS_MAX;
+        for (SparedKeys spared : byPattern.values()) {
+            room -= spared.size();
+        }
+        return room;
     }
 
     /** Returns the notes that carry all spared keys to a copy, which has the patterns' own notes already. */
