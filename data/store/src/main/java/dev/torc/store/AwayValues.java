@@ -1,9 +1,8 @@
 package dev.torc.store;
 
 import dev.torc.memory.Heap;
-import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
-import dev.torc.store.Change.Cause;
+import dev.torc.store.SsdTier.Place;
 import dev.torc.tier.ValueLog;
 
 /**
@@ -41,22 +40,18 @@ final class AwayValues {
         return recordBytes;
     }
 
-    private void count(long record, int sign) {
-        keys += sign;
-        valueBytes += (long) sign * Record.stringLength(record);
-        recordBytes += sign * heap.capacity(record);
+    /** Counts a record that comes (1) or goes (-1), if its value is away. */
+    void count(long record, int sign) {
+        if (Record.isAway(record)) {
+            keys += sign;
+            valueBytes += (long) sign * Record.stringLength(record);
+            recordBytes += sign * heap.capacity(record);
+        }
     }
 
     /** Returns whether a key must not be deleted now, for example on a replica or while its slot arrives. */
     boolean mustStay(int db, long record) {
         return !keyspace.mayDelete() || !keyspace.mayDelete(db, record);
-    }
-
-    /** Notes that a record is given up. */
-    void discard(long record) {
-        if (Record.isAway(record)) {
-            count(record, -1);
-        }
     }
 
     /**
@@ -65,8 +60,8 @@ final class AwayValues {
      * @param isProven whether the entry was used since it came
      * @return whether the value is away
      */
-    boolean leave(SsdTier tier, int db, Index index, long slot, long hash, boolean isProven) {
-        long record = Index.record(Memory.getLong(slot));
+    boolean leave(SsdTier tier, int db, long slot, long hash, boolean isProven) {
+        long record = Index.recordAt(slot);
         long layout = Record.layout(record);
         int length = Record.valueLength(layout);
         ValueLog log = tier.log();
@@ -80,9 +75,8 @@ final class AwayValues {
         if (position == ValueLog.NONE) {
             return false;
         }
-        long expireAtMs = Record.expireAtMs(record, layout);
         try {
-            count(replace(index, slot, 0, length, position, isThere, expireAtMs, 0), 1);
+            replace(db, slot, 0, position, isThere, Record.expireAtMs(record, layout), 0);
             return true;
         } catch (MemoryExhaustedException e) {
             return false;
@@ -90,56 +84,58 @@ final class AwayValues {
     }
 
     /** Lets a value leave that has come back from this position and was not changed. Returns whether it has left. */
-    boolean leaveAgain(SsdTier tier, int db, Index index, long hash, long position) {
-        long slot = find(index, hash, position, false);
+    boolean leaveAgain(SsdTier tier, Place from) {
+        int db = keyspace.inner(from.db());
+        long slot = find(db, from.hash(), from.position(), false);
         boolean left = slot != 0
-                && !tier.log().isOver(position)
-                && keyspace.memory().mayChoose(Index.record(Memory.getLong(slot)))
-                && leave(tier, db, index, slot, hash, true);
+                && !tier.log().isOver(from.position())
+                && keyspace.memory().mayChoose(Index.recordAt(slot))
+                && leave(tier, db, slot, from.hash(), true);
         partition.memory().publishNow();
         return left;
     }
 
     /**
-     * Brings a value back to memory.
+     * Ends a read: brings the value back to memory, or evicts the key if the value is lost.
      *
-     * @param value address of its bytes
-     * @return the key's new record
+     * @param value address of its bytes, or 0 if it is lost
+     * @return the key's new record, or 0
      */
-    long bringBack(Index index, long slot, long value) {
-        long record = Index.record(Memory.getLong(slot));
-        int length = Record.stringLength(record);
-        long position = Record.ssdPosition(record);
-        long expireAtMs = Record.expireAtMs(record, Record.layout(record));
-        return replace(index, slot, value, length, position, true, expireAtMs, 0);
+    long endRead(int db, long slot, long hash, long value) {
+        long record = Index.recordAt(slot);
+        if (value != 0) {
+            long expireAtMs = Record.expireAtMs(record, Record.layout(record));
+            return replace(db, slot, value, Record.ssdPosition(record), true, expireAtMs, 0);
+        }
+        Record.lose(record);
+        if (!mustStay(db, record)) {
+            partition.evict(db, hash, slot);
+        }
+        return 0;
     }
 
     /** Copies a record whose value is away, with another expiry time and surplus bytes for an extension. */
-    long rewrite(Index index, long hash, long record, long expireAtMs, int room) {
-        long slot = index.locateRecord(hash, record);
-        int length = Record.stringLength(record);
-        long position = Record.ssdPosition(record);
-        boolean wasRead = Record.wasReadSince(record);
-        long target = replace(index, slot, 0, length, position, wasRead, expireAtMs, room);
-        count(target, 1);
-        return target;
+    long rewrite(int db, long hash, long record, long expireAtMs, int room) {
+        long slot = partition.databases().indexForWriting(db).locateRecord(hash, record);
+        return replace(db, slot, 0, Record.ssdPosition(record), Record.wasReadSince(record), expireAtMs, room);
     }
 
     /** Writes an entry's record anew, with the value or with 0 for one that is away. */
-    private long replace(
-            Index index, long slot, long value, int length, long position, boolean wasRead, long expireAtMs, int room) {
-        long record = Index.record(Memory.getLong(slot));
+    private long replace(int db, long slot, long value, long position, boolean wasRead, long expireAtMs, int room) {
+        long record = Index.recordAt(slot);
         long layout = Record.layout(record);
         long key = Record.keyAddress(record, layout);
         int keyLength = Record.keyLength(layout);
+        int length = Record.stringLength(record);
         long extension = Record.extension(record, layout);
         long size = Record.sizeOnSsd(keyLength, length, value == 0, expireAtMs) + Extension.length(extension);
         long target = heap.allocate(size + room, Heap.RECORDS);
         Record.writeOnSsd(
                 target, Record.encoding(record), key, keyLength, value, length, expireAtMs, position, wasRead);
         Record.extend(target, Record.layout(target), extension);
-        discard(record);
-        index.replaceRecord(slot, target);
+        count(record, -1);
+        count(target, 1);
+        partition.databases().indexForWriting(db).replaceRecord(slot, target);
         partition.memory().publish();
         return target;
     }
@@ -149,14 +145,18 @@ final class AwayValues {
      *
      * @param hash hash of the entry's key
      */
-    long find(Index index, long hash, long position) {
-        return find(index, hash, position, true);
+    long find(int db, long hash, long position) {
+        return find(db, hash, position, true);
     }
 
-    private long find(Index index, long hash, long position, boolean isAway) {
+    private long find(int db, long hash, long position, boolean isAway) {
+        Index index = partition.index(db);
+        if (index == null) {
+            return 0;
+        }
         long[] found = new long[1];
         index.scanBucket(hash, slot -> {
-            long record = Index.record(Memory.getLong(slot));
+            long record = Index.recordAt(slot);
             if (Record.isOnSsd(record)
                     && Record.isAway(record) == isAway
                     && Record.ssdPosition(record) == position
@@ -174,7 +174,7 @@ final class AwayValues {
      * @return false if the value must stay where it is
      */
     boolean overwriting(SsdTier tier, int db, long slot, long hash, long value, int length) {
-        long record = Index.record(Memory.getLong(slot));
+        long record = Index.recordAt(slot);
         boolean mayEvict = keyspace.memory().mayEvict(db, record);
         if (!keyspace.mayDelete() && tier.isCrowded()) {
             return false; // writing everything again would wear the drive and gain no room
@@ -187,19 +187,8 @@ final class AwayValues {
             }
         }
         if (mayEvict) {
-            evict(db, slot, hash);
+            partition.evict(db, hash, slot);
         }
         return mayEvict;
-    }
-
-    /** Evicts an entry whose value is away or lost. */
-    void evict(int db, long slot, long hash) {
-        long record = Index.record(Memory.getLong(slot));
-        PartitionStats stats = partition.stats();
-        if (Record.hasExpiry(record)) {
-            stats.volatileKeys[db]--;
-        }
-        partition.remove(db, hash, record, slot, Cause.EVICTED);
-        stats.evicted++;
     }
 }

@@ -83,7 +83,8 @@ public final class CollectionEditor implements AutoCloseable {
         if (collection.isEmpty()) {
             if (record != 0) {
                 partition.sampled().removed(db, key.hash(), 0, cause);
-                partition.removeUnreported(db, key, record);
+                partition.collections().discard(record);
+                partition.removeUnreported(db, key, record); // the edit implies it
             }
         } else {
             updateEncoding(record);

@@ -223,7 +223,7 @@ final class ExpiryCrawler {
      * Removes an entry whose tag was invalidated. The journal need not record this, because it has the invalidation.
      */
     void removeDead(int db, Index index, long slot) {
-        long record = Index.record(Memory.getLong(slot));
+        long record = Index.recordAt(slot);
         long hash = index.hashOf(record);
         reporter.invalidated(db, hash, record);
         free(db, index, hash, slot);

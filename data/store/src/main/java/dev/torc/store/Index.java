@@ -301,6 +301,11 @@ final class Index {
         return PageHeap.BASE + ((slotValue & Segment.ADDRESS_MASK) << 2);
     }
 
+    /** Returns the record of the entry in a slot. */
+    static long recordAt(long slot) {
+        return record(Memory.getLong(slot));
+    }
+
     static int state(long slotValue) {
         return (int) (slotValue >>> Segment.STATE_SHIFT) & Segment.STATE_MASK;
     }

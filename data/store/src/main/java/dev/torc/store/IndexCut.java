@@ -141,7 +141,7 @@ final class IndexCut {
     private void touch(long bucket) {
         int sum = 0;
         for (long slot = bucket; slot < bucket + Segment.BUCKET_BYTES; slot += 8) {
-            sum += Memory.getByte(Index.record(Memory.getLong(slot)));
+            sum += Memory.getByte(Index.recordAt(slot));
         }
         touched = sum;
     }

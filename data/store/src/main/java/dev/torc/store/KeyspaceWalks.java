@@ -1,6 +1,5 @@
 package dev.torc.store;
 
-import dev.torc.memory.Memory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -97,7 +96,7 @@ public final class KeyspaceWalks {
 
         @Override
         public void visit(long slot) {
-            long record = Index.record(Memory.getLong(slot));
+            long record = Index.recordAt(slot);
             visited++;
             if (keyspace.isGone(record, nowMs)) {
                 expired.add(record);
@@ -170,7 +169,7 @@ public final class KeyspaceWalks {
      */
     private void walk(int db, long from, long end, long nowMs, Visitor visitor, BooleanSupplier enough) {
         Index.SlotVisitor alive = slot -> {
-            long record = Index.record(Memory.getLong(slot));
+            long record = Index.recordAt(slot);
             if (!keyspace.isGone(record, nowMs)) {
                 visitor.visit(record);
             }
@@ -222,7 +221,7 @@ public final class KeyspaceWalks {
                     long hash = partition.firstHash() | drawn >>> keyspace.partitionBits();
                     long slot = index.slotAt(hash, (int) drawn & Segment.SLOTS - 1);
                     if (slot != 0) {
-                        long record = Index.record(Memory.getLong(slot));
+                        long record = Index.recordAt(slot);
                         if (!keyspace.isGone(record, nowMs)) {
                             visitor.visit(record);
                             return true;

@@ -81,7 +81,8 @@ final class LargeCollectionWriter {
             moved = placeHead(toDb, to, type, encoding, head, length, expireAtMs, extension, nowMs);
             reporter.setLarge(toDb, to, moved, packed.address(), packed.length());
         }
-        partition.removeMoved(db, from, record);
+        reporter.delete(db, from.hash(), record, Change.Cause.COMMAND);
+        partition.removeUnreported(db, from, record);
         return moved;
     }
 

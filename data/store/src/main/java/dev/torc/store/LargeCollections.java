@@ -51,8 +51,8 @@ final class LargeCollections {
         if (isLarge(record)) {
             CollectionHead.discard(
                     Kind.of(Record.type(record)), Record.valueAddress(record, Record.layout(record)), nodes);
-        } else if (Record.isOnSsd(record)) {
-            away.discard(record);
+        } else {
+            away.count(record, -1);
         }
     }
 

@@ -240,7 +240,8 @@ public final class Partition extends PartitionLock {
         return keyspace.inner(db);
     }
 
-    @Nullable Index index(int db) {
+    @Nullable
+    Index index(int db) {
         return databases.index(db);
     }
 
@@ -277,7 +278,7 @@ public final class Partition extends PartitionLock {
      */
     public long findDeadOrAlive(int db, Key key) {
         long slot = observe(db, key);
-        long record = slot == 0 ? 0 : Index.record(Memory.getLong(slot));
+        long record = slot == 0 ? 0 : Index.recordAt(slot);
         return record == 0 || isInvalidated(record) ? 0 : record;
     }
 
@@ -378,13 +379,12 @@ public final class Partition extends PartitionLock {
         }
         SsdTier tier = keyspace.ssd();
         if (tier != null && tier.isLost(record)) {
-            if (keyspace.mayDelete() && keyspace.mayDelete(db, record)) {
-                away.evict(db, slot, key.hash());
+            if (!away.mustStay(db, record)) {
+                evict(db, key.hash(), slot);
             }
         } else if (keyspace.mayDelete()) {
             stats.expired++;
-            stats.volatileKeys[db] -= Record.hasExpiry(record) ? 1 : 0;
-            remove(db, key.hash(), record, slot, Cause.EXPIRED);
+            remove(db, key.hash(), slot, Cause.EXPIRED);
         }
     }
 
@@ -579,7 +579,7 @@ public final class Partition extends PartitionLock {
      */
     long rewrite(int db, Key key, long record, int valueLength, long expireAtMs, int room) {
         if (Record.isAway(record)) {
-            return away.rewrite(databases.indexForWriting(db), key.hash(), record, expireAtMs, room);
+            return away.rewrite(db, key.hash(), record, expireAtMs, room);
         }
         long layout = Record.layout(record);
         int type = Record.type(record);
@@ -702,44 +702,27 @@ public final class Partition extends PartitionLock {
 
     private boolean delete(int db, Key key, Cause cause) {
         long slot = locate(db, key);
-        if (slot == 0) {
-            return false;
+        if (slot != 0) {
+            remove(db, key.hash(), slot, cause);
         }
-        long record = Index.record(Memory.getLong(slot));
-        if (Record.hasExpiry(record)) {
-            stats.volatileKeys[db]--;
-        }
-        remove(db, key.hash(), record, slot, cause);
-        return true;
+        return slot != 0;
+    }
+
+    void evict(int db, long hash, long slot) {
+        remove(db, hash, slot, Cause.EVICTED);
+        stats.evicted++;
     }
 
     /** Reports a key's removal, removes it from the index and frees its record. */
-    void remove(int db, long hash, long record, long slot, Cause cause) {
+    private void remove(int db, long hash, long slot, Cause cause) {
+        long record = Index.recordAt(slot);
         reporter.delete(db, hash, record, cause);
-        remove(db, hash, slot);
-    }
-
-    /** Removes a key without a report, because an effect that was already reported implies it. */
-    void removeUnreported(int db, Key key, long record) {
-        if (Record.hasExpiry(record)) {
-            stats.volatileKeys[db]--;
-        }
-        remove(db, key.hash(), databases.indexForWriting(db).locateRecord(key.hash(), record));
-    }
-
-    private void remove(int db, long hash, long slot) {
-        collections.discard(Index.record(Memory.getLong(slot)));
+        collections.discard(record);
         takeOut(db, hash, slot);
     }
 
-    /**
-     * Removes a key whose value another key has taken over. This is reported as a deletion, and the value's nodes stay.
-     */
-    void removeMoved(int db, Key key, long record) {
-        if (Record.hasExpiry(record)) {
-            stats.volatileKeys[db]--;
-        }
-        reporter.delete(db, key.hash(), record, Cause.COMMAND);
+    /** Removes a key without a report, and leaves the nodes of its value alone. */
+    void removeUnreported(int db, Key key, long record) {
         takeOut(db, key.hash(), databases.indexForWriting(db).locateRecord(key.hash(), record));
     }
 
@@ -747,6 +730,7 @@ public final class Partition extends PartitionLock {
     private void takeOut(int db, long hash, long slot) {
         Index index = databases.indexForWriting(db);
         long value = Memory.getLong(slot);
+        stats.volatileKeys[db] -= Record.hasExpiry(Index.record(value)) ? 1 : 0;
         index.remove(hash, slot);
         index.release(value);
         memory.publish();
@@ -829,7 +813,8 @@ public final class Partition extends PartitionLock {
     }
 
     /** Returns the part of a snapshot's cut that is not saved yet, or null. */
-    @Nullable PartitionCut cut() {
+    @Nullable
+    PartitionCut cut() {
         return cut;
     }
 

@@ -95,9 +95,7 @@ final class PassingValues {
         Partition partition = keyspace.partitionOf(passed.hash());
         partition.lock();
         try {
-            int db = partition.inner(passed.db());
-            Index index = partition.index(db);
-            return index != null && partition.away().leaveAgain(tier, db, index, passed.hash(), passed.position());
+            return partition.away().leaveAgain(tier, passed);
         } finally {
             partition.unlock();
         }

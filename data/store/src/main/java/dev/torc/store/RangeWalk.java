@@ -1,6 +1,5 @@
 package dev.torc.store;
 
-import dev.torc.memory.Memory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +74,7 @@ public final class RangeWalk {
 
         @Override
         public void visit(long slot) {
-            long record = Index.record(Memory.getLong(slot));
+            long record = Index.recordAt(slot);
             long away = Record.isAway(record) ? Record.stringLength(record) : 0;
             long size = Record.size(Record.layout(record)) + away + LargeCollections.nodeBytes(record);
             bytes += Math.min(size, largest);
@@ -114,7 +113,7 @@ public final class RangeWalk {
         long next = from;
         do {
             next = index.scanBucket(next, slot -> {
-                long record = Index.record(Memory.getLong(slot));
+                long record = Index.recordAt(slot);
                 long hash = keyspace.hasher().hashOf(record);
                 // A slice may begin and end in the middle of this index's bucket.
                 if (Long.compareUnsigned(hash, from) >= 0

@@ -173,10 +173,9 @@ public final class SsdTier {
         try {
             // SWAPDB may have moved the key to another database.
             for (int db = 0; db < partition.databases().count(); db++) {
-                Index index = partition.index(db);
-                long slot = index == null ? 0 : partition.away().find(index, lost.hash, lost.position);
-                if (index != null && slot != 0) {
-                    settle(partition, db, index, slot, lost.hash, 0);
+                long slot = partition.away().find(db, lost.hash, lost.position);
+                if (slot != 0) {
+                    partition.away().endRead(db, slot, lost.hash, 0);
                     return mayLeaveOut();
                 }
             }
@@ -244,10 +243,9 @@ public final class SsdTier {
         Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();
         try {
-            Index index = partition.index(partition.inner(from.db));
-            long slot = index == null ? 0 : partition.away().find(index, from.hash, from.position);
-            if (index != null && slot != 0) {
-                settle(partition, partition.inner(from.db), index, slot, from.hash, value);
+            long slot = partition.away().find(keyspace.inner(from.db), from.hash, from.position);
+            if (slot != 0) {
+                partition.away().endRead(keyspace.inner(from.db), slot, from.hash, value);
             }
         } finally {
             partition.unlock();
@@ -259,8 +257,7 @@ public final class SsdTier {
         Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();
         try {
-            Index index = partition.index(partition.inner(from.db));
-            return index != null && partition.away().find(index, from.hash, from.position) != 0;
+            return partition.away().find(keyspace.inner(from.db), from.hash, from.position) != 0;
         } finally {
             partition.unlock();
         }
@@ -274,27 +271,13 @@ public final class SsdTier {
      */
     public long fetchNow(Partition partition, int db, Key key, long record) {
         blockingReads.increment();
-        Index index = partition.databases().indexForWriting(db);
-        long slot = index.locateRecord(key.hash(), record);
+        long slot = partition.databases().indexForWriting(db).locateRecord(key.hash(), record);
         ReadBuffer buffer = take();
         try {
-            long value = log.read(Record.ssdPosition(record), key.hash(), Record.stringLength(record), buffer);
-            return settle(partition, db, index, slot, key.hash(), value);
+            return partition.away().endRead(db, slot, key.hash(), read(place(db, key.hash(), record), buffer));
         } finally {
-            buffers.add(buffer);
+            give(buffer);
         }
-    }
-
-    /** Ends a read: stores the value, or deletes the key if there is none. Returns the key's record, or 0. */
-    private long settle(Partition partition, int db, Index index, long slot, long hash, long value) {
-        if (value != 0) {
-            return partition.away().bringBack(index, slot, value);
-        }
-        Record.lose(Index.record(Memory.getLong(slot)));
-        if (keyspace.mayDelete() && keyspace.mayDelete(db, Index.record(Memory.getLong(slot)))) {
-            partition.away().evict(db, slot, hash);
-        }
-        return 0;
     }
 
     /**
@@ -419,8 +402,7 @@ public final class SsdTier {
         partition.lock();
         try {
             for (int db = 0; db < partition.databases().count(); db++) {
-                Index index = partition.index(db);
-                long slot = index == null ? 0 : partition.away().find(index, hash, position);
+                long slot = partition.away().find(db, hash, position);
                 if (slot != 0) {
                     return partition.away().overwriting(this, db, slot, hash, value, length);
                 }

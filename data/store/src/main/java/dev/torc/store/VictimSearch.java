@@ -2,7 +2,6 @@ package dev.torc.store;
 
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
-import dev.torc.store.Change.Cause;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.eviction.Evictor;
 import org.jspecify.annotations.Nullable;
@@ -84,15 +83,7 @@ final class VictimSearch {
         boolean leaves = tier != null
                 && wantsLeaving
                 && lost == 0
-                && partition
-                        .away()
-                        .leave(
-                                tier,
-                                db,
-                                databases.indexForWriting(db),
-                                slot,
-                                hash,
-                                evictor.isProven(Index.state(value)));
+                && partition.away().leave(tier, db, slot, hash, evictor.isProven(Index.state(value)));
         if (!leaves && partition.away().mustStay(db, record)) {
             return 0;
         }
@@ -101,11 +92,7 @@ final class VictimSearch {
             evictor.onEvict(hash, Index.state(value), bytes);
         }
         if (!leaves) {
-            if (Record.hasExpiry(record)) {
-                stats.volatileKeys[db]--;
-            }
-            partition.remove(db, hash, record, slot, Cause.EVICTED);
-            stats.evicted++;
+            partition.evict(db, hash, slot);
         }
         return usedBefore - memory.chunkBytes();
     }

@@ -44,7 +44,7 @@ class LoopFetcherTest {
             boolean left = store.locked(name(i), (partition, key) -> {
                 Index index = partition.databases().indexForWriting(0);
                 long slot = index.locateRecord(key.hash(), partition.findDeadOrAlive(0, key));
-                return partition.away().leave(tier, 0, index, slot, key.hash(), true);
+                return partition.away().leave(tier, 0, slot, key.hash(), true);
             });
             assertThat(left).isTrue();
             while (tier.work()) {}
