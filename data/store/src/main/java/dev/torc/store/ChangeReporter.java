@@ -56,7 +56,8 @@ final class ChangeReporter {
         return cause == Cause.COMMAND ? by : cause;
     }
 
-    @Nullable KeyListener listener() {
+    @Nullable
+    KeyListener listener() {
         return listener;
     }
 
@@ -153,12 +154,6 @@ final class ChangeReporter {
         if (toAll != null) {
             toAll.changed(db, hash, key, length, cause);
         }
-    }
-
-    /** Reports that a command stored this record, whose value is complete. */
-    void set(int db, Key key, long record) {
-        long layout = Record.layout(record);
-        set(db, key, record, Record.valueAddress(record, layout), Record.valueLength(layout));
     }
 
     /**

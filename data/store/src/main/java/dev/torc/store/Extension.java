@@ -73,14 +73,8 @@ public final class Extension {
         }
         has = Memory.getUnsignedByte(from + 1);
         freshUntilMs = freshUntil(from);
-        long at = from + HEAD + ((has & FRESH) != 0 ? 8 : 0);
-        if ((has & FLAGS) != 0) {
-            flags = Memory.getInt(at);
-            at += 4;
-        }
-        if ((has & UNIQUE) != 0) {
-            unique = Memory.getLong(at);
-        }
+        flags = flagsOf(from);
+        unique = uniqueOf(from);
         if ((has & TAGS) != 0) {
             tagged = tagged(from);
             tagCount = readTags(from, tags);

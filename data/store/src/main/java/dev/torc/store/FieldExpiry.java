@@ -1,6 +1,5 @@
 package dev.torc.store;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
@@ -53,12 +52,8 @@ final class FieldExpiry {
      * @return the hash's record as it is now; 0: no living field is left, and it is gone or counts as absent
      */
     long remove(int db, long record, long nowMs) {
-        long layout = Record.layout(record);
-        int length = Record.keyLength(layout);
-        try (NativeBuffer buffer = NativeBuffer.confined(length)) {
-            long name = buffer.address(); // the record may be replaced
-            Memory.copy(Record.keyAddress(record, layout), name, length);
-            key.set(name, length, partition.hasher());
+        try (NativeBuffer name = NativeBuffer.copyOf(Record.keyToArray(record))) { // the record may be replaced
+            key.set(name.address(), (int) name.size(), partition.hasher());
             remove(db, key, record, nowMs);
             long left = partition.findDeadOrAlive(db, key);
             return left != 0 && hasLiving(left, nowMs) ? left : 0;

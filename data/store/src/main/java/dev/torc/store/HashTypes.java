@@ -1,6 +1,5 @@
 package dev.torc.store;
 
-import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.values.Collection;
 
@@ -21,21 +20,11 @@ final class HashTypes {
         long layout = Record.layout(record);
         long extension = Record.extension(record, layout);
         try (CollectionBuffer buffer = new CollectionBuffer(partition.keyspace());
-                NativeBuffer copy = NativeBuffer.confined(extension == 0 ? 0 : Extension.length(extension))) {
+                NativeBuffer copy = NativeBuffer.copyOf(Extension.toArray(extension))) {
             Collection from = new CollectionView().open(partition, record);
             Collection to = buffer.begin(type);
-            if (type == Record.EXPIRING_HASH) {
-                to.putAll(from);
-            } else {
-                for (int i = 0; i < from.count(); i++) {
-                    long entry = from.entry(i);
-                    to.put(from.name(entry), from.nameLength(entry), from.value(entry), from.valueLength(entry));
-                }
-            }
-            if (extension != 0) {
-                Memory.copy(extension, copy.address(), copy.size()); // the record is about to go
-                extension = copy.address();
-            }
+            to.putAll(from);
+            extension = extension == 0 ? 0 : copy.address(); // the record is about to go
             long expireAtMs = Record.expireAtMs(record, layout);
             partition.setCollection(db, key, type, Record.encoding(record), to, expireAtMs, extension, nowMs);
         }

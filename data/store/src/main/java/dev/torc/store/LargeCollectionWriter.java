@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.store.LargeCollections.Made;
 import dev.torc.values.Collection;
 
 /**
@@ -35,15 +36,8 @@ final class LargeCollectionWriter {
             long expireAtMs,
             long extension,
             long nowMs) {
-        try (LargeCollections.Made made =
-                collections.make(type, keyspace.hasher().valueSeed(), value, valueLength)) {
-            long record;
-            try {
-                record = placeHead(db, key, type, encoding, made.base(), made.length(), expireAtMs, extension, nowMs);
-            } catch (MemoryExhaustedException e) {
-                made.discard(type);
-                throw e;
-            }
+        try (Made made = collections.make(type, keyspace.hasher().valueSeed(), value, valueLength)) {
+            long record = placeMade(db, key, type, encoding, made, expireAtMs, extension, nowMs);
             reporter.setLarge(db, key, record, value, valueLength);
             return record;
         }
@@ -52,14 +46,8 @@ final class LargeCollectionWriter {
     /** Stores a copy of a large collection. Its nodes are copied as a whole. */
     void copy(int db, Key key, int type, int encoding, Collection value, long expireAtMs, long extension, long nowMs) {
         try (PackedValue packed = packedForSink(value);
-                LargeCollections.Made made = collections.copy(value)) {
-            long record;
-            try {
-                record = placeHead(db, key, type, encoding, made.base(), made.length(), expireAtMs, extension, nowMs);
-            } catch (MemoryExhaustedException e) {
-                made.discard(type);
-                throw e;
-            }
+                Made made = collections.copy(value)) {
+            long record = placeMade(db, key, type, encoding, made, expireAtMs, extension, nowMs);
             reporter.setLarge(db, key, record, packed.address(), packed.length());
         }
     }
@@ -84,6 +72,16 @@ final class LargeCollectionWriter {
         reporter.delete(db, from.hash(), record, Change.Cause.COMMAND);
         partition.removeUnreported(db, from, record);
         return moved;
+    }
+
+    private long placeMade(
+            int db, Key key, int type, int encoding, Made made, long expireAtMs, long extension, long nowMs) {
+        try {
+            return placeHead(db, key, type, encoding, made.base(), made.length(), expireAtMs, extension, nowMs);
+        } catch (MemoryExhaustedException e) {
+            made.discard(type);
+            throw e;
+        }
     }
 
     private long placeHead(

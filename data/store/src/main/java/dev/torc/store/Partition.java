@@ -506,28 +506,24 @@ public final class Partition extends PartitionLock {
      * Creates the key's new record, or reuses the old one if its memory has the right size. The caller writes the
      * value's bytes.
      */
-    long place(int db, Key key, int type, int encoding, int valueLength, long expireAtMs, long nowMs) {
-        return place(db, key, type, encoding, valueLength, expireAtMs, 0, nowMs);
-    }
-
-    /** Creates the key's new record like the other method of this name, with an {@link Extension}. */
     long place(int db, Key key, int type, int encoding, int valueLength, long expireAtMs, long extension, long nowMs) {
         tags.add(key, extension);
         Index index = databases.indexForWriting(db);
         long slot = locate(db, key);
         long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
+        boolean hasExpiry = expireAtMs != Record.NEVER;
         long record;
         if (slot == 0) {
             record = heap.allocate(size, Heap.RECORDS);
             Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
-            int state = evictor.onInsert(db, key.hash(), Heap.roundUp(size), nowMs, expireAtMs != Record.NEVER);
+            int state = evictor.onInsert(db, key.hash(), Heap.roundUp(size), nowMs, hasExpiry);
             try {
                 index.insert(key.hash(), record, state, expireAtMs);
             } catch (RuntimeException | Error e) {
                 heap.free(record, Heap.RECORDS);
                 throw e;
             }
-            if (expireAtMs != Record.NEVER) {
+            if (hasExpiry) {
                 stats.volatileKeys[db]++;
                 crawler.noteExpiry(expireAtMs);
             }
@@ -536,7 +532,6 @@ public final class Partition extends PartitionLock {
             long value = Memory.getLong(slot);
             long old = Index.record(value);
             boolean hadExpiry = Record.hasExpiry(old);
-            boolean hasExpiry = expireAtMs != Record.NEVER;
             if (Record.isExpired(old, nowMs)) {
                 stats.expired++;
             }
@@ -582,18 +577,24 @@ public final class Partition extends PartitionLock {
             return away.rewrite(db, key.hash(), record, expireAtMs, room);
         }
         long layout = Record.layout(record);
-        int type = Record.type(record);
-        int encoding = Record.encoding(record);
-        long extension = Record.extension(record, layout);
-        long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
-        long target = heap.allocate(size + room, Heap.RECORDS);
-        long targetLayout = Record.write(target, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
+        long target = allocateLike(key, record, valueLength, expireAtMs, room);
         Memory.copy(
                 Record.valueAddress(record, layout),
-                Record.valueAddress(target, targetLayout),
+                Record.valueAddress(target, Record.layout(target)),
                 Record.valueLength(layout));
-        Record.extend(target, targetLayout, extension);
         replace(db, key, record, target);
+        return target;
+    }
+
+    /** Returns a new record with the type, encoding and extension of another. The caller writes the value's bytes. */
+    long allocateLike(Key key, long record, int valueLength, long expireAtMs, int room) {
+        long extension = Record.extension(record, Record.layout(record));
+        long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
+        long target = heap.allocate(size + room, Heap.RECORDS);
+        int type = Record.type(record);
+        int encoding = Record.encoding(record);
+        long layout = Record.write(target, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
+        Record.extend(target, layout, extension);
         return target;
     }
 

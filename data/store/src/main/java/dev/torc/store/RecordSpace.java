@@ -1,6 +1,5 @@
 package dev.torc.store;
 
-import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.values.Nodes;
@@ -111,21 +110,11 @@ final class RecordSpace extends Space {
         int valueLength = (int) newLength;
         if (record == 0) {
             partition.reportExpired(db, key);
-            fresh = partition.place(db, key, type, 0, valueLength, Record.NEVER, nowMs);
+            fresh = partition.place(db, key, type, 0, valueLength, Record.NEVER, 0, nowMs);
         } else {
-            long layout = Record.layout(record);
-            long expireAtMs = Record.expireAtMs(record, layout);
-            long extension = Record.extension(record, layout);
+            long expireAtMs = Record.expireAtMs(record, Record.layout(record));
             int room = valueLength > length ? roomToGrow(valueLength) : 0;
-            fresh = partition
-                    .heap()
-                    .allocate(
-                            Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension) + room,
-                            Heap.RECORDS);
-            int encoding = Record.encoding(record);
-            long freshLayout =
-                    Record.write(fresh, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
-            Record.extend(fresh, freshLayout, extension);
+            fresh = partition.allocateLike(key, record, valueLength, expireAtMs, room);
         }
         return Record.valueAddress(fresh, Record.layout(fresh));
     }

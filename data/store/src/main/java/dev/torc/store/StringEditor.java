@@ -47,7 +47,7 @@ public final class StringEditor {
         int oldLength = 0;
         if (record == 0) {
             partition.reportExpired(db, key);
-            target = partition.place(db, key, Record.STRING, Record.RAW, offset + length, Record.NEVER, nowMs);
+            target = partition.place(db, key, Record.STRING, Record.RAW, offset + length, Record.NEVER, 0, nowMs);
         } else {
             oldLength = Record.valueLength(Record.layout(record));
             target = own(db, key, record, Math.max(oldLength, offset + length));
@@ -95,28 +95,22 @@ public final class StringEditor {
         }
         long layout = Record.layout(record);
         long target = record;
-        if (!mustStay && Record.valueLength(layout) == valueLength) {
-            Record.setEncoding(record, encoding);
-        } else {
+        if (mustStay || Record.valueLength(layout) != valueLength) {
             long expireAtMs = Record.expireAtMs(record, layout);
             long extension = Record.extension(record, layout);
             long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
-            if (!mustStay
-                    && Heap.roundUp(size) == heap.capacity(record)
-                    && resizeInPlace(record, layout, valueLength)) {
-                Record.setEncoding(record, encoding);
-            } else {
-                target = heap.allocate(size, Heap.RECORDS);
-                long written = Record.write(
-                        target, Record.type(record), encoding, key.address(), key.length(), valueLength, expireAtMs);
-                Record.extend(target, written, extension);
+            if (mustStay
+                    || Heap.roundUp(size) != heap.capacity(record)
+                    || !resizeInPlace(record, layout, valueLength)) {
+                target = partition.allocateLike(key, record, valueLength, expireAtMs, 0);
                 partition.replace(db, key, record, target);
             }
         }
+        Record.setEncoding(target, encoding);
         long targetLayout = Record.layout(target);
         Memory.copy(value, Record.valueAddress(target, targetLayout), valueLength);
         Extension.forgetUnique(Record.extension(target, targetLayout));
-        reporter.set(db, key, target);
+        reporter.set(db, key, target, Record.valueAddress(target, targetLayout), valueLength);
         return target;
     }
 

@@ -200,11 +200,11 @@ public final class Collection extends CollectionShapes {
     }
 
     /**
-     * Adds the fields of a hash without times to this empty one, where none of them expires. Takes little more time
-     * than copying the hash, as large ones are in the same order.
+     * Adds the fields of a hash of the other kind to this empty one, where none of them expires. A large hash without
+     * times takes little longer than a copy, as both kinds keep its fields in the same order.
      */
     public void putAll(Collection hash) {
-        if (!hash.isLarge) {
+        if (!hash.isLarge || kind == Kind.HASH) {
             for (int i = 0; i < hash.count(); i++) {
                 long entry = hash.entry(i);
                 put(hash.name(entry), hash.nameLength(entry), hash.value(entry), hash.valueLength(entry));
