@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.values.LongQueue;
 
 /**
  * The entries of one index that a snapshot still has to save since its {@link Cut}. They are the marked entries
@@ -18,7 +19,9 @@ final class IndexCut {
     private final Index index;
     private final int db;
     private final Heap heap;
-    private final RetiredRecords retired;
+
+    /** The slot values that pointed to the retired records. */
+    private final LongQueue retired;
 
     /** Lowest hash that the walk has not reached yet. All entries before it are saved. */
     private long next;
@@ -34,7 +37,7 @@ final class IndexCut {
         this.index = index;
         this.db = db;
         this.heap = heap;
-        this.retired = new RetiredRecords(heap);
+        this.retired = new LongQueue(heap);
         this.next = index.firstHash();
         index.cut(this);
     }
@@ -47,7 +50,9 @@ final class IndexCut {
             partition.hold(bytes);
         } else if (partition.isSaving()) {
             try {
-                partition.hold(bytes + retired.push(slotValue));
+                long before = heap.usedBytes();
+                retired.add(slotValue);
+                partition.hold(bytes + heap.usedBytes() - before);
             } catch (MemoryExhaustedException e) {
                 partition.fail(e); // a write is more important than the snapshot
                 heap.free(record, Heap.RECORDS);
@@ -63,23 +68,23 @@ final class IndexCut {
      */
     long saveRetired(long budget, Cut.Saver to) {
         long left = budget;
-        while (left > 0 && !retired.isEmpty()) {
+        while (left > 0 && retired.size() > 0) {
             long value = retired.peek();
             long record = Index.record(value);
             if (partition.wasDead(record)) {
-                free(record, retired.pop());
+                free(removeRetired());
                 continue;
             }
             long size = Cut.size(record);
             if (Cut.isLarge(record, size)) {
                 partition.take(this, db, value, true);
-                partition.release(retired.pop());
+                removeRetired();
                 return 0;
             }
             if (!to.save(partition.partition(), db, record, Index.state(value))) {
                 return 0;
             }
-            free(record, retired.pop());
+            free(removeRetired());
             partition.countRetired();
             left -= size;
         }
@@ -148,7 +153,7 @@ final class IndexCut {
 
     /** Returns whether all entries are saved. */
     boolean isDone() {
-        return walked && retired.isEmpty();
+        return walked && retired.size() == 0;
     }
 
     /** Detaches this object from the index, after all entries were saved. */
@@ -162,7 +167,7 @@ final class IndexCut {
      */
     void settleLarge(long record, boolean isRetired) {
         if (isRetired) {
-            free(record, 0);
+            free(record);
             return;
         }
         long slot = index.locateRecord(index.hashOf(record), record);
@@ -176,11 +181,10 @@ final class IndexCut {
      * @return whether nothing is left
      */
     boolean forget(int segments) {
-        for (int i = 0; i < segments * Segment.SLOTS && !retired.isEmpty(); i++) {
-            long record = Index.record(retired.peek());
-            free(record, retired.pop());
+        for (int i = 0; i < segments * Segment.SLOTS && retired.size() > 0; i++) {
+            free(removeRetired());
         }
-        for (int i = 0; i < segments && !walked && retired.isEmpty(); i++) {
+        for (int i = 0; i < segments && !walked && retired.size() == 0; i++) {
             long segment = index.segmentAt(next);
             if (segment != 0) {
                 index.settleSegment(segment);
@@ -191,8 +195,16 @@ final class IndexCut {
         return isDone();
     }
 
-    private void free(long record, long alsoGiven) {
-        partition.release(heap.footprint(record) + alsoGiven);
+    /** Takes the oldest retired record out of the queue, whose own memory counts as the snapshot's too. */
+    private long removeRetired() {
+        long before = heap.usedBytes();
+        long record = Index.record(retired.remove());
+        partition.release(before - heap.usedBytes());
+        return record;
+    }
+
+    private void free(long record) {
+        partition.release(heap.footprint(record));
         heap.free(record, Heap.RECORDS);
     }
 }

@@ -141,12 +141,8 @@ final class PartitionCut {
      * Returns whether this record is being saved right now. Its key has just given it up, so it is freed after that.
      */
     boolean retiresInHand(long record) {
-        Cut.Large large = inHand;
-        if (large == null || large.record() != record) {
-            return false;
-        }
-        inHandRetired = true;
-        return true;
+        inHandRetired |= isInHand(record);
+        return isInHand(record);
     }
 
     void settleLarge() {

@@ -75,9 +75,7 @@ public final class RangeWalk {
         @Override
         public void visit(long slot) {
             long record = Index.recordAt(slot);
-            long away = Record.isAway(record) ? Record.stringLength(record) : 0;
-            long size = Record.size(Record.layout(record)) + away + LargeCollections.nodeBytes(record);
-            bytes += Math.min(size, largest);
+            bytes += Math.min(Cut.size(record) + LargeCollections.nodeBytes(record), largest);
         }
     }
 

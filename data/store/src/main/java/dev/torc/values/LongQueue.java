@@ -11,7 +11,7 @@ import dev.torc.memory.Memory;
  *        16 ...   numbers, an even count: so two that were added as a pair lie in one chunk
  * </pre>
  */
-final class LongQueue {
+public final class LongQueue {
     private static final int CHUNK_BYTES = 4096;
     private static final int FIRST = 16;
 
@@ -28,11 +28,11 @@ final class LongQueue {
     private int to = CHUNK_BYTES;
     private long size;
 
-    LongQueue(Heap heap) {
+    public LongQueue(Heap heap) {
         this.heap = heap;
     }
 
-    long size() {
+    public long size() {
         return size;
     }
 
@@ -44,7 +44,7 @@ final class LongQueue {
     }
 
     /** Adds a number at the end. On an allocation failure nothing has changed. */
-    void add(long number) {
+    public void add(long number) {
         if (to == CHUNK_BYTES) {
             long added = spare != 0 ? spare : heap.allocate(CHUNK_BYTES, Heap.OTHER);
             spare = 0;
@@ -63,7 +63,7 @@ final class LongQueue {
     }
 
     /** Returns the oldest number. The queue must not be empty. */
-    long peek() {
+    public long peek() {
         return Memory.getLong(head + from);
     }
 
@@ -73,7 +73,7 @@ final class LongQueue {
     }
 
     /** Removes and returns the oldest number. The queue must not be empty. */
-    long remove() {
+    public long remove() {
         long number = peek();
         from += Long.BYTES;
         size--;
