@@ -63,7 +63,7 @@ final class AgeSweeper {
         if (segment == 0) {
             return;
         }
-        long end = Segment.bucket(segment, Segment.buckets(segment));
+        long end = Segment.end(segment);
         for (long slot = Segment.bucket(segment, 0); slot < end; slot += 8) {
             long value = Memory.getLong(slot);
             if (value != 0) {

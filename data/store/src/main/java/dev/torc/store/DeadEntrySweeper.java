@@ -68,7 +68,7 @@ final class DeadEntrySweeper {
 
     private void sweep(Index index, long segment) {
         index.readAhead(segment);
-        long slotsEnd = Segment.bucket(segment, Segment.buckets(segment));
+        long slotsEnd = Segment.end(segment);
         for (long slot = Segment.bucket(segment, 0); slot < slotsEnd; ) {
             long value = Memory.getLong(slot);
             if (value != 0 && partition.isInvalidated(Index.record(value))) {

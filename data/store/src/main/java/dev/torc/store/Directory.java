@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.PageHeap;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,15 +136,11 @@ final class Directory {
         return depth == 0 ? 0 : hash >>> (64 - depth) << (64 - depth);
     }
 
-    interface SegmentVisitor {
-        void visit(long segment);
-    }
-
     /**
      * Visits each segment once, in the order of hashes. The visitor may change the entry of the segment that it is
      * visiting.
      */
-    void forEachSegment(SegmentVisitor visitor) {
+    void forEachSegment(LongConsumer visitor) {
         long previous = 0;
         for (long entry : entries) {
             if (entry < 0) {
@@ -152,7 +149,7 @@ final class Directory {
                     child.forEachSegment(visitor);
                 }
             } else if (buckets(entry) != 0 && entry != previous) {
-                visitor.visit(PageHeap.BASE + segmentOffset(entry));
+                visitor.accept(PageHeap.BASE + segmentOffset(entry));
             }
             previous = entry;
         }

@@ -129,7 +129,7 @@ final class ExpiryCrawler {
         long earliest = Long.MAX_VALUE;
         int looked = 0;
         int removed = 0;
-        long slotsEnd = Segment.bucket(segment, Segment.buckets(segment));
+        long slotsEnd = Segment.end(segment);
         for (long slot = Segment.bucket(segment, 0); slot < slotsEnd; ) {
             long value = Memory.getLong(slot);
             if (value != 0) {

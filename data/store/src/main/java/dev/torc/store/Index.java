@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ final class Index {
     private final Directory root;
     private long entries;
 
+    @SuppressWarnings("unused") // prevents the compiler from removing the loads
     private long read;
 
     /** Lowest hash that {@link #clearSegment} has not cleared yet. */
@@ -133,7 +135,7 @@ final class Index {
         forEachSegment(segment -> {
             int fitting = Segment.bucketsFor(Segment.entries(segment));
             if (fitting < Segment.buckets(segment)) {
-                resize(Segment.prefix(segment), segment, fitting);
+                resize(segment, fitting);
             }
         });
     }
@@ -182,26 +184,15 @@ final class Index {
     }
 
     /** Marks the entry in a slot as saved. */
-    void settle(long slot, long slotValue) {
-        Memory.putLong(slot, slotValue & ~Segment.CUT_SIDE | settled);
-    }
-
-    /** Marks all entries of a segment as saved. */
-    void settleSegment(long segment) {
-        long end = Segment.bucket(segment, Segment.buckets(segment));
-        for (long slot = Segment.bucket(segment, 0); slot < end; slot += 8) {
-            long value = Memory.getLong(slot);
-            if (value != 0) {
-                settle(slot, value);
-            }
-        }
+    void settle(long slot) {
+        Memory.putLong(slot, Memory.getLong(slot) & ~Segment.CUT_SIDE | settled);
     }
 
     /** Makes a slot point to a new record of the same key, and releases the old record. */
     void replaceRecord(long slot, long recordAddress) {
         long value = Memory.getLong(slot);
         setRecord(slot, recordAddress);
-        settle(slot, Memory.getLong(slot));
+        settle(slot);
         release(value);
     }
 
@@ -329,14 +320,14 @@ final class Index {
             int n = Directory.buckets(entry);
             int depth = Directory.depth(entry);
             if (n == 0) {
-                createSegment(hash, depth);
+                link(newSegment(firstBuckets, depth, Directory.prefixOf(hash, depth)));
                 continue;
             }
             long segment = PageHeap.BASE + Directory.segmentOffset(entry);
             int count = Segment.entries(segment);
             if (count >= Segment.capacity(n)) {
                 if (n < Segment.BUCKETS_MAX) {
-                    resize(hash, segment, bulk ? Math.min(2 * n + 1, Segment.BUCKETS_MAX) : n + Segment.BUCKETS_STEP);
+                    resize(segment, bulk ? Math.min(2 * n + 1, Segment.BUCKETS_MAX) : n + Segment.BUCKETS_STEP);
                     continue;
                 }
                 if (depth < DEPTH_MAX) {
@@ -395,29 +386,38 @@ final class Index {
         int count = Segment.entries(segment);
         int n = Segment.buckets(segment);
         if (count == 0) {
-            int depth = Segment.depth(segment);
-            root.put(hash, depth, Directory.entry(0, depth, 0));
-            heap.free(segment, Heap.INDEX);
+            freeSegment(hash, segment);
         } else if (n > Segment.BUCKETS_MIN && count < Segment.capacity(n) / 2) {
             int fitting = Segment.bucketsFor(count);
             if (fitting < n) {
-                resize(hash, segment, fitting);
+                resize(segment, fitting);
             }
         }
     }
 
-    private void createSegment(long hash, int depth) {
-        long segment = heap.allocate(Segment.bytes(firstBuckets), Heap.INDEX);
-        Segment.initialise(segment, firstBuckets, depth, Directory.prefixOf(hash, depth));
-        root.put(hash, depth, Directory.entry(segment - PageHeap.BASE, depth, firstBuckets));
+    private void freeSegment(long hash, long segment) {
+        int depth = Segment.depth(segment);
+        root.put(hash, depth, Directory.entry(0, depth, 0));
+        heap.free(segment, Heap.INDEX);
     }
 
-    private void resize(long hash, long segment, int buckets) {
+    private long newSegment(int buckets, int depth, long segmentPrefix) {
+        long segment = heap.allocate(Segment.bytes(buckets), Heap.INDEX);
+        Segment.initialise(segment, buckets, depth, segmentPrefix);
+        return segment;
+    }
+
+    /** Lets the directory lead to a segment. */
+    private void link(long segment) {
         int depth = Segment.depth(segment);
-        long wider = heap.allocate(Segment.bytes(buckets), Heap.INDEX);
-        Segment.initialise(wider, buckets, depth, Segment.prefix(segment));
-        Segment.copyInto(segment, wider);
-        root.put(hash, depth, Directory.entry(wider - PageHeap.BASE, depth, buckets));
+        long entry = Directory.entry(segment - PageHeap.BASE, depth, Segment.buckets(segment));
+        root.put(Segment.prefix(segment), depth, entry);
+    }
+
+    private void resize(long segment, int buckets) {
+        long resized = newSegment(buckets, Segment.depth(segment), Segment.prefix(segment));
+        Segment.copyInto(segment, resized);
+        link(resized);
         heap.free(segment, Heap.INDEX);
     }
 
@@ -449,7 +449,7 @@ final class Index {
      * Counts the entries of a segment whose next hash bit is 1. That is the top bit of the tag, so no record is read.
      */
     private static int ones(long segment) {
-        long end = Segment.bucket(segment, Segment.buckets(segment));
+        long end = Segment.end(segment);
         int ones = 0;
         for (long slot = Segment.bucket(segment, 0); slot < end; slot += 8) {
             ones += (int) (Memory.getLong(slot) >>> 63);
@@ -458,25 +458,23 @@ final class Index {
     }
 
     /**
-     * Loads the start of all records of a segment into the processor's cache. The loads overlap. A walk that processes
-     * one record after the other would wait for each.
+     * Loads the start of the records in adjacent buckets into the processor's cache. The loads overlap. A walk that
+     * processes one record after the other would wait for each.
      */
-    void readAhead(long segment) {
-        long end = Segment.bucket(segment, Segment.buckets(segment));
+    void readAhead(long bucket, long end) {
         long sum = 0;
-        for (long slot = Segment.bucket(segment, 0); slot < end; slot += 8) {
-            sum += Memory.getByte(record(Memory.getLong(slot))); // an empty slot gives the first byte of all
+        for (long slot = bucket; slot < end; slot += 8) {
+            sum += Memory.getByte(recordAt(slot)); // an empty slot gives the first byte of all
         }
         read = sum;
     }
 
-    /** Returns a meaningless sum. It prevents the compiler from removing the reads of {@link #readAhead}. */
-    long read() {
-        return read;
+    void readAhead(long segment) {
+        readAhead(Segment.bucket(segment, 0), Segment.end(segment));
     }
 
     private void distribute(long segment, int depth, long zero, long one) {
-        long end = Segment.bucket(segment, Segment.buckets(segment));
+        long end = Segment.end(segment);
         for (long slot = Segment.bucket(segment, 0); slot < end; slot += 8) {
             long value = Memory.getLong(slot);
             if (value != 0) {
@@ -488,13 +486,7 @@ final class Index {
     }
 
     private long newChild(int count, int depth, long childPrefix) {
-        if (count == 0) {
-            return 0;
-        }
-        int buckets = bulk ? Segment.BUCKETS_MAX : Segment.bucketsFor(count);
-        long child = heap.allocate(Segment.bytes(buckets), Heap.INDEX);
-        Segment.initialise(child, buckets, depth, childPrefix);
-        return child;
+        return count == 0 ? 0 : newSegment(bulk ? Segment.BUCKETS_MAX : Segment.bucketsFor(count), depth, childPrefix);
     }
 
     private static long childEntry(long child, int depth, long earliestExpiryMs) {
@@ -511,13 +503,10 @@ final class Index {
      *
      * @return whether the index is empty now
      */
-    boolean clearSegment(RecordVisitor each) {
+    boolean clearSegment(LongConsumer each) {
         long hash = clearedTo;
         while (covers(hash) && segmentAt(hash) == 0) {
             hash = segmentEnd(hash);
-            if (hash == prefix) {
-                break;
-            }
         }
         long segment = covers(hash) ? segmentAt(hash) : 0;
         if (segment == 0) {
@@ -525,39 +514,21 @@ final class Index {
         }
         clearedTo = hash;
         readAhead(segment);
-        long end = Segment.bucket(segment, Segment.buckets(segment));
-        for (long slot = Segment.bucket(segment, 0); slot < end; slot += 8) {
-            long value = Memory.getLong(slot);
-            if (value != 0) {
-                each.visit(record(value));
-            }
-        }
+        Segment.forEachSlot(segment, slot -> each.accept(recordAt(slot)));
         entries -= Segment.entries(segment);
-        int depth = Segment.depth(segment);
-        root.put(hash, depth, Directory.entry(0, depth, 0));
-        heap.free(segment, Heap.INDEX);
+        freeSegment(hash, segment);
         return entries == 0;
     }
 
     // ---- walks
 
-    /** Receives records. */
-    interface RecordVisitor {
-        void visit(long record);
-    }
-
-    /** Receives the addresses of slots. It must not change their entries. */
-    interface SlotVisitor {
-        void visit(long slot);
-    }
-
     /**
-     * Visits the entries of one home bucket: the one that contains this hash.
+     * Visits the slots of one home bucket: the one that contains this hash. The visitor must not change them.
      *
      * @return lowest hash of the next bucket; after the last bucket, the lowest hash after this index's range (0 after
      *     the last partition)
      */
-    long scanBucket(long hash, SlotVisitor visitor) {
+    long scanBucket(long hash, LongConsumer visitor) {
         long entry = entryOf(hash);
         int depth = Directory.depth(entry);
         int n = Directory.buckets(entry);
@@ -576,7 +547,7 @@ final class Index {
                 long value = Memory.getLong(bucket + 8L * i);
                 int tag = (int) (value >>> Segment.TAG_SHIFT);
                 if (value != 0 && tag >= fromTag && Segment.home(tag, n) == home) {
-                    visitor.visit(bucket + 8L * i);
+                    visitor.accept(bucket + 8L * i);
                 }
             }
             if (!Segment.overflows(segment, b)) {
@@ -624,22 +595,15 @@ final class Index {
         return bucket == 0 || Memory.getLong(bucket + 8L * n) == 0 ? 0 : bucket + 8L * n;
     }
 
-    void forEach(RecordVisitor visitor) {
-        forEachSlot(slot -> visitor.visit(record(Memory.getLong(slot))));
+    void forEach(LongConsumer visitor) {
+        forEachSlot(slot -> visitor.accept(recordAt(slot)));
     }
 
-    void forEachSlot(SlotVisitor visitor) {
-        forEachSegment(segment -> {
-            long end = Segment.bucket(segment, Segment.buckets(segment));
-            for (long slot = Segment.bucket(segment, 0); slot < end; slot += 8) {
-                if (Memory.getLong(slot) != 0) {
-                    visitor.visit(slot);
-                }
-            }
-        });
+    void forEachSlot(LongConsumer visitor) {
+        forEachSegment(segment -> Segment.forEachSlot(segment, visitor));
     }
 
-    void forEachSegment(Directory.SegmentVisitor visitor) {
+    void forEachSegment(LongConsumer visitor) {
         root.forEachSegment(visitor);
     }
 
@@ -652,13 +616,7 @@ final class Index {
         if (!covers(segmentPrefix) || segmentAt(segmentPrefix) != from) {
             return false;
         }
-        int depth = Segment.depth(from);
-        root.put(segmentPrefix, depth, Directory.entry(to - PageHeap.BASE, depth, Segment.buckets(from)));
+        link(to);
         return true;
-    }
-
-    /** Checks the whole index. Throws AssertionError at the first broken invariant. */
-    void check() {
-        new IndexCheck(this, heap, hasher).run();
     }
 }

@@ -4,16 +4,7 @@ import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 
 /** Checks the invariants that every {@link Index} keeps between two calls. */
-final class IndexCheck {
-    private final Index index;
-    private final Heap heap;
-    private final Hasher hasher;
-
-    IndexCheck(Index index, Heap heap, Hasher hasher) {
-        this.index = index;
-        this.heap = heap;
-        this.hasher = hasher;
-    }
+record IndexCheck(Index index, Heap heap) {
 
     /** Checks the whole index. Throws AssertionError at the first broken invariant. */
     void run() {
@@ -24,42 +15,41 @@ final class IndexCheck {
 
     private int checkSegment(long segment) {
         int n = Segment.buckets(segment);
-        int depth = Segment.depth(segment);
         require(
                 n >= Segment.BUCKETS_MIN && n <= Segment.BUCKETS_MAX && (n + 1) % Segment.BUCKETS_STEP == 0,
                 "buckets",
                 n);
         require(index.segmentAt(Segment.prefix(segment)) == segment, "directory leads to segment", segment);
-        int count = 0;
-        for (int b = 0; b < n; b++) {
-            for (int i = 0; i < Segment.SLOTS; i++) {
-                long slot = Segment.bucket(segment, b) + 8L * i;
-                long value = Memory.getLong(slot);
-                if (value != 0) {
-                    count++;
-                    long record = Index.record(value);
-                    long layout = Record.layout(record);
-                    require(Record.type(record) != 0, "live record", record);
-                    require(index.cut() != null || !index.isOwed(value), "owed to no snapshot", value);
-                    require(Record.footprint(record, layout) <= heap.capacity(record), "record fits its chunk", record);
-                    long hash = hasher.hash(Record.keyAddress(record, layout), Record.keyLength(layout));
-                    require(Directory.prefixOf(hash, depth) == Segment.prefix(segment), "hash in segment", hash);
-                    require(value >>> Segment.TAG_SHIFT == Segment.tag(hash, depth), "tag", value);
-                    require(index.locateRecord(hash, record) == slot, "found again", slot);
-                    require(
-                            index.locate(hash, Record.keyAddress(record, layout), Record.keyLength(layout)) == slot,
-                            "key found once",
-                            slot);
-                    long expiry = Record.expireAtMs(record, layout);
-                    require(
-                            expiry == Record.NEVER || expiry >= Segment.earliestExpiryMs(segment),
-                            "earliest expiry is a lower bound",
-                            expiry);
-                }
-            }
-        }
-        require(count == Segment.entries(segment) && count > 0, "entries of segment", count);
-        return count;
+        int[] count = new int[1];
+        Segment.forEachSlot(segment, slot -> {
+            checkSlot(segment, slot);
+            count[0]++;
+        });
+        require(count[0] == Segment.entries(segment) && count[0] > 0, "entries of segment", count[0]);
+        return count[0];
+    }
+
+    private void checkSlot(long segment, long slot) {
+        int depth = Segment.depth(segment);
+        long value = Memory.getLong(slot);
+        long record = Index.record(value);
+        long layout = Record.layout(record);
+        require(Record.type(record) != 0, "live record", record);
+        require(index.cut() != null || !index.isOwed(value), "owed to no snapshot", value);
+        require(Record.footprint(record, layout) <= heap.capacity(record), "record fits its chunk", record);
+        long hash = index.hashOf(record);
+        require(Directory.prefixOf(hash, depth) == Segment.prefix(segment), "hash in segment", hash);
+        require(value >>> Segment.TAG_SHIFT == Segment.tag(hash, depth), "tag", value);
+        require(index.locateRecord(hash, record) == slot, "found again", slot);
+        require(
+                index.locate(hash, Record.keyAddress(record, layout), Record.keyLength(layout)) == slot,
+                "key found once",
+                slot);
+        long expiry = Record.expireAtMs(record, layout);
+        require(
+                expiry == Record.NEVER || expiry >= Segment.earliestExpiryMs(segment),
+                "earliest expiry is a lower bound",
+                expiry);
     }
 
     private static void require(boolean holds, String what, long value) {

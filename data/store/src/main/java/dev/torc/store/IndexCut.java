@@ -28,10 +28,6 @@ final class IndexCut {
 
     private boolean walked;
 
-    /** Result of {@link #touch}. Nobody reads it, but without it the compiler would remove the reads. */
-    @SuppressWarnings("unused")
-    private int touched;
-
     IndexCut(PartitionCut partition, Index index, int db, Heap heap) {
         this.partition = partition;
         this.index = index;
@@ -114,10 +110,10 @@ final class IndexCut {
 
     private long walk(long segment, long budget, Cut.Saver to) {
         long left = budget;
-        long end = Segment.bucket(segment, Segment.buckets(segment));
+        long end = Segment.end(segment);
         for (long slot = Segment.bucket(segment, 0); slot < end; slot += 8) {
             if ((slot & Segment.BUCKET_BYTES - 1) == 0) {
-                touch(slot);
+                index.readAhead(slot, slot + Segment.BUCKET_BYTES);
             }
             long value = Memory.getLong(slot);
             if (value == 0 || !index.isOwed(value)) {
@@ -125,7 +121,7 @@ final class IndexCut {
             }
             long record = Index.record(value);
             if (partition.wasDead(record)) {
-                index.settle(slot, value);
+                index.settle(slot);
                 continue;
             }
             long size = Cut.size(record);
@@ -136,19 +132,10 @@ final class IndexCut {
             if (left <= 0 || !to.save(partition.partition(), db, record, Index.state(value))) {
                 return 0;
             }
-            index.settle(slot, value);
+            index.settle(slot);
             left -= size;
         }
         return left;
-    }
-
-    /** Loads the heads of a bucket's records into the processor's cache. The loads overlap, so it waits only once. */
-    private void touch(long bucket) {
-        int sum = 0;
-        for (long slot = bucket; slot < bucket + Segment.BUCKET_BYTES; slot += 8) {
-            sum += Memory.getByte(Index.recordAt(slot));
-        }
-        touched = sum;
     }
 
     /** Returns whether all entries are saved. */
@@ -170,8 +157,7 @@ final class IndexCut {
             free(record);
             return;
         }
-        long slot = index.locateRecord(index.hashOf(record), record);
-        index.settle(slot, Memory.getLong(slot));
+        index.settle(index.locateRecord(index.hashOf(record), record));
     }
 
     /**
@@ -187,7 +173,7 @@ final class IndexCut {
         for (int i = 0; i < segments && !walked && retired.size() == 0; i++) {
             long segment = index.segmentAt(next);
             if (segment != 0) {
-                index.settleSegment(segment);
+                Segment.forEachSlot(segment, index::settle);
             }
             next = index.segmentEnd(next);
             walked = !index.covers(next);

@@ -3,6 +3,7 @@ package dev.torc.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,7 @@ public final class KeyspaceWalks {
     }
 
     /** Passes live records to the visitor and collects expired ones for removal. */
-    private final class Scan implements Index.SlotVisitor {
+    private final class Scan implements LongConsumer {
         final List<Long> expired = new ArrayList<>();
         long visited;
         private final long nowMs;
@@ -95,7 +96,7 @@ public final class KeyspaceWalks {
         }
 
         @Override
-        public void visit(long slot) {
+        public void accept(long slot) {
             long record = Index.recordAt(slot);
             visited++;
             if (keyspace.isGone(record, nowMs)) {
@@ -111,12 +112,17 @@ public final class KeyspaceWalks {
     public void forEach(Partition partition, int db, long nowMs, Visitor visitor) {
         Index index = partition.index(db);
         if (index != null) {
-            index.forEach(record -> {
-                if (!keyspace.isGone(record, nowMs)) {
-                    visitor.visit(record);
-                }
-            });
+            index.forEachSlot(living(nowMs, visitor));
         }
+    }
+
+    /** Returns a visitor of slots that passes on their live records. */
+    private LongConsumer living(long nowMs, Visitor visitor) {
+        return slot -> {
+            if (!keyspace.isGone(Index.recordAt(slot), nowMs)) {
+                visitor.visit(Index.recordAt(slot));
+            }
+        };
     }
 
     /**
@@ -168,12 +174,7 @@ public final class KeyspaceWalks {
      * end of all hashes.
      */
     private void walk(int db, long from, long end, long nowMs, Visitor visitor, BooleanSupplier enough) {
-        Index.SlotVisitor alive = slot -> {
-            long record = Index.recordAt(slot);
-            if (!keyspace.isGone(record, nowMs)) {
-                visitor.visit(record);
-            }
-        };
+        LongConsumer alive = living(nowMs, visitor);
         long hash = from;
         do {
             Partition partition = keyspace.partitionOf(hash);

@@ -12,7 +12,7 @@ final class PartitionCheck {
         for (int db = 0; db < partition.databases().count(); db++) {
             Index index = partition.index(db);
             if (index != null) {
-                index.check();
+                new IndexCheck(index, partition.heap()).run();
                 long[] expiring = new long[1];
                 index.forEach(record -> {
                     expiring[0] += Record.hasExpiry(record) ? 1 : 0;

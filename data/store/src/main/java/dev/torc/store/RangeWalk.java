@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +65,7 @@ public final class RangeWalk {
     }
 
     /** Sums up the sizes of the records that it visits. */
-    private static final class Budget implements Index.SlotVisitor {
+    private static final class Budget implements LongConsumer {
         private final int largest;
         private long bytes;
 
@@ -73,7 +74,7 @@ public final class RangeWalk {
         }
 
         @Override
-        public void visit(long slot) {
+        public void accept(long slot) {
             long record = Index.recordAt(slot);
             bytes += Math.min(Cut.size(record) + LargeCollections.nodeBytes(record), largest);
         }

@@ -63,6 +63,8 @@ public final class ReadAhead {
     private int named;
     private int leavesRead;
     private int recordsRead;
+
+    @SuppressWarnings("unused") // prevents the compiler from removing the loads
     private long read;
 
     /** Moving average of the last records' sizes in bytes, limited to what is loaded of a record. */
@@ -123,7 +125,7 @@ public final class ReadAhead {
             int bytes = Math.clamp(Record.size(Record.layout(records[found - 1])), CACHE_LINE, RECORD_BYTES_MAX);
             recordBytes = (7 * recordBytes + bytes + 7) >>> 3;
         }
-        read = sum; // prevents the compiler from removing the loads
+        read = sum;
         if (addedNames > 1) {
             readLeaves(addedNames);
         }
@@ -233,10 +235,5 @@ public final class ReadAhead {
     /** Returns how many leaves the last run with names loaded. */
     int leavesRead() {
         return leavesRead;
-    }
-
-    /** Returns a meaningless sum. It prevents the compiler from removing the loads. */
-    long read() {
-        return read;
     }
 }

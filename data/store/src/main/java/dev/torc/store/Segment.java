@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import java.util.function.LongConsumer;
 
 /**
  * One segment of the index in memory: a header of 64 bytes and n buckets of 64 bytes, 3 &le; n &le; 63 and n + 1 a
@@ -100,6 +101,20 @@ final class Segment {
 
     static long bucket(long segment, int index) {
         return segment + HEADER_BYTES + (long) index * BUCKET_BYTES;
+    }
+
+    /** Returns the address behind the last slot. */
+    static long end(long segment) {
+        return bucket(segment, buckets(segment));
+    }
+
+    /** Visits the addresses of the slots that are not empty. */
+    static void forEachSlot(long segment, LongConsumer visitor) {
+        for (long slot = bucket(segment, 0), end = end(segment); slot < end; slot += 8) {
+            if (Memory.getLong(slot) != 0) {
+                visitor.accept(slot);
+            }
+        }
     }
 
     static int tag(long hash, int depth) {

@@ -56,7 +56,7 @@ public final class SlotCounts {
                     addSegment(segment, Hasher.slot(hash));
                 }
                 hash = index.segmentEnd(hash);
-                if (hash == start || !index.covers(hash) || Hasher.slot(hash) > last) {
+                if (!index.covers(hash) || Hasher.slot(hash) > last) {
                     return;
                 }
                 if (segments % SEGMENTS_AT_ONCE == 0) {
@@ -76,7 +76,7 @@ public final class SlotCounts {
             return;
         }
         long prefix = Segment.prefix(segment);
-        long end = Segment.bucket(segment, Segment.buckets(segment));
+        long end = Segment.end(segment);
         for (long at = Segment.bucket(segment, 0); at < end; at += Long.BYTES) {
             long entry = Memory.getLong(at);
             int slot = Hasher.slot(prefix | entry >>> depth); // the tag is the top of an entry

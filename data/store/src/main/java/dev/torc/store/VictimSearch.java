@@ -32,9 +32,6 @@ final class VictimSearch {
     /** Slot of an entry whose value the SSD has lost, if this round has seen one. */
     private long lost;
 
-    @SuppressWarnings("unused") // prevents the compiler from removing the loads of readAhead
-    private long read;
-
     VictimSearch(Keyspace keyspace, Partition partition, Databases databases, Heap heap) {
         this.keyspace = keyspace;
         this.partition = partition;
@@ -135,7 +132,7 @@ final class VictimSearch {
         long hash = index.segmentAt(wanted) != 0 ? wanted : nearKeys(index, wanted);
         long segment = index.segmentAt(hash);
         if (segment != 0) {
-            offerBucket(db, segment, index.bucketOf(hash));
+            offerBucket(db, index, segment, index.bucketOf(hash));
         }
     }
 
@@ -153,11 +150,12 @@ final class VictimSearch {
         return Directory.prefixOf(next, depth) | hash & (-1L >>> depth);
     }
 
-    private void offerBucket(int db, long segment, long bucket) {
+    private void offerBucket(int db, Index index, long segment, long bucket) {
         int depth = Segment.depth(segment);
         long mask = -1L << (48 - depth);
         if (tier != null) {
-            readAhead(bucket);
+            // Most values are away, so a round looks at hundreds of records to find its candidates.
+            index.readAhead(bucket, bucket + Segment.BUCKET_BYTES);
         }
         for (int i = 0; i < Segment.SLOTS; i++) {
             long slot = bucket + 8L * i;
@@ -174,19 +172,6 @@ final class VictimSearch {
                 }
             }
         }
-    }
-
-    /**
-     * Loads the records of a bucket at the same time, see {@link ReadAhead}. With an SSD most values are away, so a
-     * round looks at hundreds of records to find its candidates.
-     */
-    private void readAhead(long bucket) {
-        long sum = 0;
-        for (int i = 0; i < Segment.SLOTS; i++) {
-            long value = Memory.getLong(bucket + 8L * i);
-            sum += Memory.peekLong(value == 0 ? bucket : Index.record(value));
-        }
-        read = sum;
     }
 
     private boolean isCandidate(int db, long slot, long record) {
@@ -219,14 +204,14 @@ final class VictimSearch {
                 long segment = index.segmentAt(hash);
                 if (segment != 0 && Segment.earliestExpiryMs(segment) != Long.MAX_VALUE) {
                     for (int b = 0; b < Segment.buckets(segment); b++) {
-                        offerBucket(db, segment, Segment.bucket(segment, b));
+                        offerBucket(db, index, segment, Segment.bucket(segment, b));
                     }
                     if (victim() != 0) {
                         return db;
                     }
                 }
                 hash = index.segmentEnd(hash);
-                if (!index.covers(hash) || hash == index.firstHash()) {
+                if (!index.covers(hash)) {
                     if (wrapped) {
                         break;
                     }

@@ -43,6 +43,8 @@ public final class LeavesAhead {
     private final int[] guesses;
 
     private int searches;
+
+    @SuppressWarnings("unused") // prevents the compiler from removing the loads
     private long read;
 
     public LeavesAhead(int searchesMax) {
@@ -121,7 +123,7 @@ public final class LeavesAhead {
                 nodes[i] = 0;
             }
         }
-        read += sum; // prevents the compiler from removing the loads
+        read += sum;
     }
 
     private static int children(long node) {
@@ -180,10 +182,5 @@ public final class LeavesAhead {
     /** Returns the address of the leaf that a search of the last run has reached, or 0. */
     long leaf(int search) {
         return nodes[search];
-    }
-
-    /** Returns a meaningless sum. It prevents the compiler from removing the loads. */
-    long read() {
-        return read;
     }
 }
