@@ -487,7 +487,7 @@ public final class Collection extends CollectionShapes {
     public void clearSign(int position) {
         space.own();
         if (isLarge) {
-            tree.seekPosition(position);
+            tree.seekPosition(position, count);
             tree.own();
         }
         forgetPositions();
@@ -501,14 +501,7 @@ public final class Collection extends CollectionShapes {
         long size = form.sizeFor(code, 0);
         reserveLog(kind.form.sizeFor(length, 0));
         prepareInsert(size);
-        long at;
-        if (isLarge) {
-            int first = tree.seekPosition(position);
-            at = tree.splice(tree.offsetOf(position - first), 0, size, 1);
-        } else {
-            at = splice(packedOffset(position), 0, (int) size);
-        }
-        form.write(at, 0, bytes, code, 0, 0);
+        form.write(spliceAt(position, 0, size, 1), 0, bytes, code, 0, 0);
         count++;
         finish();
         note(Operations.INSERT, position, 0, element, length, 0, 0);
@@ -524,17 +517,19 @@ public final class Collection extends CollectionShapes {
         if (!isLarge && !fitsPacked(0, after - before)) {
             enlarge();
         }
-        long at;
-        if (isLarge) {
-            space.own();
-            int first = tree.seekPosition(position);
-            at = tree.splice(tree.offsetOf(position - first), before, after, 0);
-        } else {
-            at = splice(packedOffset(position), before, (int) after);
-        }
-        form.write(at, 0, bytes, code, 0, 0);
+        form.write(spliceAt(position, before, after, 0), 0, bytes, code, 0, 0);
         finish();
         note(Operations.REPLACE, position, 0, element, length, 0, 0);
+    }
+
+    /** Replaces bytes at a position of a list in either shape, like {@link Tree#splice}. */
+    private long spliceAt(int position, int removed, long inserted, int more) {
+        if (!isLarge) {
+            return splice(packedOffset(position), removed, (int) inserted);
+        }
+        space.own();
+        int first = tree.seekPosition(position, count);
+        return tree.splice(tree.offsetOf(position - first), removed, inserted, more);
     }
 
     /** Removes {@code entries} entries of a list, sorted set or stream, starting at position {@code from}. */

@@ -3,6 +3,7 @@ package dev.torc.values;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.NativeBuffer;
+import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 
@@ -101,7 +102,10 @@ public abstract class CollectionCursor {
         Memory.copy(space.base(), head, CollectionHead.bytes(kind));
         NameTree nameCopy = new NameTree(sizes);
         EntryTree copy = new EntryTree(nameCopy, sizes);
-        try (LeafNumbers leaves = new LeafNumbers(space.nodes().last())) {
+        // Large trees have too many leaves for a table on the Java heap.
+        try (NativeBuffer table =
+                NativeBuffer.confined(Integer.BYTES * (space.nodes().last() + 1L))) {
+            IntBuffer leaves = table.asByteBuffer().asIntBuffer();
             copy.copy(tree, to, leaves);
             copy.writeHeader(head + CollectionHead.TREE);
             if (kind.isScored()) {

@@ -134,7 +134,7 @@ public abstract class CollectionShapes extends CollectionCursor {
     void cutTree(int from, int entries) {
         int left = entries;
         while (left > 0) {
-            int index = from - tree.seekPosition(from);
+            int index = from - tree.seekPosition(from, count);
             int n = Math.min(left, tree.count() - index);
             int start = tree.offsetOf(index);
             int end = tree.offsetOf(index + n);
@@ -199,7 +199,7 @@ public abstract class CollectionShapes extends CollectionCursor {
         try {
             long at = space.base() + CollectionHead.PACKED;
             for (int i = 0; i < count; i++) {
-                plant(at, i);
+                plant(at);
                 at += form.size(at);
             }
             to = space.renew(CollectionHead.bytes(kind));
@@ -215,7 +215,7 @@ public abstract class CollectionShapes extends CollectionCursor {
     }
 
     /** Copies an entry of the packed collection into the new tree. */
-    private void plant(long entry, int position) {
+    private void plant(long entry) {
         if (kind != Kind.LIST) {
             double score = kind.scoreBytes > 0 ? score(entry) : 0;
             long value = kind.hasValue ? value(entry) : 0;
@@ -224,7 +224,7 @@ public abstract class CollectionShapes extends CollectionCursor {
             return;
         }
         int size = form.size(entry);
-        tree.seekPosition(position);
+        tree.seekLast();
         Memory.copy(entry, tree.splice(tree.length(), 0, size, 1), size);
         tree.balance();
     }

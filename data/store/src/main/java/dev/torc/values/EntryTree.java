@@ -1,6 +1,7 @@
 package dev.torc.values;
 
 import dev.torc.memory.Memory;
+import java.nio.IntBuffer;
 
 /**
  * The tree of entries of a large collection. Lists are ordered by position, sorted sets by score and name, streams by
@@ -215,7 +216,7 @@ final class EntryTree extends Tree {
     }
 
     @Override
-    void copiedLeaf(int from, int to, LeafNumbers leaves) {
+    void copiedLeaf(int from, int to, IntBuffer leaves) {
         leaves.put(from, to);
     }
 
@@ -233,13 +234,13 @@ final class EntryTree extends Tree {
 
     /** Returns the entry with this name in a given leaf, or 0. */
     long findInLeaf(int leaf, long name, int code) {
-        long node = node(leaf);
+        long node = address(leaf);
         return BlockSearch.find(form, start(node), start(node) + length(node), name, code);
     }
 
     /** Visits the entries of a leaf whose names have this hash. */
     void visit(int leaf, long hash, CollectionCursor.Visitor visitor) {
-        long node = node(leaf);
+        long node = address(leaf);
         int entries = Nodes.entries(node);
         long at = node + Nodes.HEADER;
         for (int i = 0; i < entries; i++) {

@@ -1,6 +1,7 @@
 package dev.torc.values;
 
 import dev.torc.memory.Memory;
+import java.nio.IntBuffer;
 
 /**
  * Finds the leaf in which a member of a large sorted set lies. Each entry is a word of 8 bytes: the member's hash in
@@ -35,8 +36,8 @@ final class NameTree extends Tree {
 
     /** Changes the words of a copied leaf, so that they name the copies of the entries' leaves. */
     @Override
-    void copiedLeaf(int from, int to, LeafNumbers leaves) {
-        long node = node(to);
+    void copiedLeaf(int from, int to, IntBuffer leaves) {
+        long node = address(to);
         long end = node + Nodes.HEADER + Nodes.used(node);
         for (long word = node + Nodes.HEADER; word < end; word += Long.BYTES) {
             Memory.putInt(word, leaves.get(leaf(word)));

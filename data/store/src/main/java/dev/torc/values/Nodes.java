@@ -57,7 +57,6 @@ public final class Nodes {
     private int now;
     private int[] views = new int[2];
     private int viewCount;
-    private int oldestView = LIVE;
     private int newestView = LIVE;
 
     /** Size in bytes of all nodes. {@link #held} is the part that belongs to no collection any more. */
@@ -182,6 +181,8 @@ public final class Nodes {
 
     private long replace(int number, long node, int capacity) {
         long copy = newVersion(capacity);
+        Memory.copy(node, copy, HEADER + used(node));
+        Memory.putInt(copy + CAPACITY, capacity);
         if (isFrozen(node)) {
             try {
                 end(node);
@@ -190,13 +191,9 @@ public final class Nodes {
                 throw e;
             }
             held += Memory.getInt(node + CAPACITY);
-            Memory.copy(node, copy, HEADER + used(node));
             Memory.putLong(copy + OLDER, node);
-            Memory.putInt(copy + CAPACITY, capacity);
         } else {
-            Memory.copy(node, copy, HEADER + used(node));
             freeVersion(node);
-            Memory.putInt(copy + CAPACITY, capacity);
         }
         Memory.putInt(copy + MADE, now);
         table.put(number, copy);
@@ -263,7 +260,7 @@ public final class Nodes {
             views = Arrays.copyOf(views, 2 * viewCount);
         }
         views[viewCount++] = now;
-        noteViews();
+        newestView = now;
         return now++;
     }
 
@@ -275,17 +272,12 @@ public final class Nodes {
         }
         System.arraycopy(views, i + 1, views, i, viewCount - i - 1);
         viewCount--;
-        noteViews();
+        newestView = viewCount == 0 ? LIVE : views[viewCount - 1];
     }
 
     /** Returns whether a view is open, so that a write may have to copy its node. */
     boolean hasViews() {
         return viewCount > 0;
-    }
-
-    private void noteViews() {
-        oldestView = viewCount == 0 ? LIVE : views[0];
-        newestView = viewCount == 0 ? LIVE : views[viewCount - 1];
     }
 
     // ---- freeing
@@ -340,7 +332,7 @@ public final class Nodes {
     }
 
     private boolean canFreeEnded() {
-        return ended.size() > 0 && (viewCount == 0 || ended.peekSecond() <= oldestView);
+        return ended.size() > 0 && (viewCount == 0 || ended.peekSecond() <= views[0]);
     }
 
     private int takeApart() {

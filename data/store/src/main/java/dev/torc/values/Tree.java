@@ -2,6 +2,7 @@ package dev.torc.values;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
+import java.nio.IntBuffer;
 
 /**
  * A counted B+tree over {@link Nodes}. Leaves are packed blocks of entries. An {@link InnerNode} knows how many entries
@@ -67,10 +68,8 @@ abstract class Tree extends TreeCursor {
             throw e;
         }
         height = 1;
-        long node = nodes.address(root);
-        Nodes.used(node, InnerNode.CHILD);
-        Nodes.entries(node, 1);
-        InnerNode.writeChild(node, 0, leaf, 0, Long.MIN_VALUE);
+        describe(root, InnerNode.CHILD, 1);
+        InnerNode.writeChild(nodes.address(root), 0, leaf, 0, Long.MIN_VALUE);
     }
 
     /**
@@ -79,7 +78,7 @@ abstract class Tree extends TreeCursor {
      *
      * @param leaves maps old to new numbers, of this tree's leaves or of those that its entries refer to
      */
-    void copy(Tree other, Nodes to, LeafNumbers leaves) {
+    void copy(Tree other, Nodes to, IntBuffer leaves) {
         nodes = to;
         view = Nodes.LIVE;
         height = other.height;
@@ -88,7 +87,7 @@ abstract class Tree extends TreeCursor {
         root = copyNode(other, other.root, 0, leaves);
     }
 
-    private int copyNode(Tree other, int number, int level, LeafNumbers leaves) {
+    private int copyNode(Tree other, int number, int level, IntBuffer leaves) {
         long from = other.address(number);
         int used = Nodes.used(from);
         int entries = Nodes.entries(from);
@@ -121,7 +120,7 @@ abstract class Tree extends TreeCursor {
     }
 
     /** Called after a leaf was copied. */
-    abstract void copiedLeaf(int from, int to, LeafNumbers leaves);
+    abstract void copiedLeaf(int from, int to, IntBuffer leaves);
 
     /** Gives up all nodes of this tree. {@link Nodes#freeSome} frees them later. */
     void discard() {

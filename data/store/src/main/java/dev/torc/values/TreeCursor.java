@@ -87,29 +87,9 @@ abstract class TreeCursor {
         return view == Nodes.LIVE ? nodes.address(number) : nodes.address(number, view);
     }
 
-    /** Seeks the leaf that contains a position, or the last leaf. Returns the position of the leaf's first entry. */
-    int seekPosition(int position) {
-        int first = 0;
-        int number = root;
-        for (int level = 0; level < height; level++) {
-            long node = address(number);
-            int last = Nodes.entries(node) - 1;
-            int slot = 0;
-            for (int below = InnerNode.below(node, 0);
-                    slot < last && position - first >= below;
-                    below = InnerNode.below(node, slot)) {
-                first += below;
-                slot++;
-            }
-            number = enter(level, number, node, slot);
-        }
-        path[height] = number;
-        return first;
-    }
-
     /**
-     * Seeks the leaf that contains a position of a tree with {@code entries} entries. This is faster than
-     * {@link #seekPosition(int)} at both ends of the tree.
+     * Seeks the leaf that contains a position of a tree with {@code entries} entries, or the last leaf. Searches each
+     * node from the nearer end. Returns the position of the leaf's first entry.
      */
     int seekPosition(int position, int entries) {
         int first = 0;
@@ -256,10 +236,6 @@ abstract class TreeCursor {
 
     long node() {
         return address(path[height]);
-    }
-
-    long node(int leaf) {
-        return address(leaf);
     }
 
     /** Returns the address of the leaf's first entry. */
