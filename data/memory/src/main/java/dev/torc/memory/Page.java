@@ -10,12 +10,12 @@ package dev.torc.memory;
  *    4   owner, int: id of the Heap
  *    8   next page number    in its list             pages                    in the list of runs
  *   12   previous            in its list             place in Pool.blocks     in the list of runs
- *   16                       first free chunk; -1    isolated, 0 or 1         bytes, long
+ *   16                       first free chunk; -1                             bytes, long
  *   20                       first never used chunk
  *   24                       live chunks                                      open {@link Loans}, long
  *   28                       below this many live
  *                            chunks it changes list
- *   32                       chunks in the page      bytes in use
+ *   32                                               bytes in use
  *   36                       list                    pool, 0 or 1
  *   40                       index of its SlabClass
  *   44                       round in which a move
@@ -42,7 +42,6 @@ final class Page {
     static final int BUMP = 20;
     static final int LIVE = 24;
     static final int LOW = 28;
-    static final int CAPACITY = 32;
     static final int LIST = 36;
     static final int CLASS = 40;
     static final int REFUSED = 44;

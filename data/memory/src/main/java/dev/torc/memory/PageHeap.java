@@ -79,11 +79,6 @@ public final class PageHeap implements AutoCloseable {
         limitPages = limitBytes >>> Reservation.PAGE_SHIFT;
     }
 
-    /** The process's heap, limited only by the range. */
-    public static PageHeap instance() {
-        return Instance.HEAP;
-    }
-
     /**
      * The address behind what can be read for certain: who follows an address that may be stale compares it with this.
      * Never becomes less.
@@ -421,9 +416,5 @@ public final class PageHeap implements AutoCloseable {
             regions.check(heldPages + uncountedPages);
             guarded.forEach(Guards::verifyBehind);
         }
-    }
-
-    private static final class Instance {
-        static final PageHeap HEAP = new PageHeap(RANGE);
     }
 }

@@ -107,7 +107,8 @@ final class Regions {
         return first;
     }
 
-    private static int firstRun(BitSet set, int count) {
+    /** The first of {@code count} adjoining regions of a set; -1 when there are none. */
+    static int firstRun(BitSet set, int count) {
         int first = set.nextSetBit(0);
         while (first >= 0) {
             int end = set.nextClearBit(first);
@@ -319,7 +320,7 @@ final class Regions {
             forbidHugePages(r); // that which was populated while it was handed out has them too
             SystemMemory.release(Region.address(r), Reservation.REGION_SIZE);
             Region.initialise(r, 0);
-            Reservation.giveBack(r, 1);
+            Reservation.giveBack(r);
         }
         owned.clear();
         Arrays.fill(idlePages, 0);

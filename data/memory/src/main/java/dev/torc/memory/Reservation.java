@@ -1,7 +1,6 @@
 package dev.torc.memory;
 
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.BitSet;
 
 /**
  * The process's one range of address space, handed out in regions of 2 MiB (the size of a huge page), and the
@@ -37,7 +36,7 @@ final class Reservation {
     static final long REGIONS;
 
     private static final boolean ACCESSIBLE;
-    private static final TreeMap<Integer, Integer> returned = new TreeMap<>();
+    private static final BitSet returned = new BitSet();
     /** Region 0 is never handed out: no address is BASE itself, and its pages' descriptors can serve as "none". */
     private static int next = 1;
 
@@ -93,10 +92,10 @@ final class Reservation {
 
     /** The number of the first of {@code count} adjoining regions, lowest address first; -1 when there are none. */
     static synchronized int acquire(int count) {
-        for (Map.Entry<Integer, Integer> extent : returned.entrySet()) {
-            if (extent.getValue() >= count) {
-                return takeFrom(extent.getKey(), extent.getValue(), count);
-            }
+        int reused = Regions.firstRun(returned, count);
+        if (reused >= 0) {
+            returned.clear(reused, reused + count);
+            return reused;
         }
         if (count > regions() - next || !makeAccessible(next + count)) {
             return -1;
@@ -106,28 +105,9 @@ final class Reservation {
         return first;
     }
 
-    private static int takeFrom(int first, int length, int count) {
-        returned.remove(first);
-        if (length > count) {
-            returned.put(first + count, length - count);
-        }
-        return first;
-    }
-
-    /** Takes back regions that {@link #acquire} gave, in any split. */
-    static synchronized void giveBack(int first, int count) {
-        int start = first;
-        int length = count;
-        Map.Entry<Integer, Integer> before = returned.lowerEntry(first);
-        if (before != null && before.getKey() + before.getValue() == first) {
-            start = before.getKey();
-            length += before.getValue();
-        }
-        Integer after = returned.remove(first + count);
-        if (after != null) {
-            length += after;
-        }
-        returned.put(start, length);
+    /** Takes back one of the regions that {@link #acquire} gave. */
+    static synchronized void giveBack(int region) {
+        returned.set(region);
     }
 
     private static boolean makeAccessible(int regions) {

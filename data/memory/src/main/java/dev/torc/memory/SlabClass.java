@@ -105,7 +105,6 @@ final class SlabClass {
         long page = Page.of(address);
         Page.initialise(page, Page.SLAB, kind, owner);
         Memory.putInt(page + Page.FREE, -1);
-        Memory.putInt(page + Page.CAPACITY, capacity);
         Memory.putInt(page + Page.CLASS, index);
         slabs++;
         makeCurrent(page);

@@ -74,7 +74,7 @@ class RestrictedSystemTest {
 
         public static void main(String[] arguments) {
             System.out.println("range " + PageHeap.RANGE);
-            PageHeap pages = PageHeap.instance();
+            PageHeap pages = new PageHeap(PageHeap.RANGE);
             Heap heap = new Heap(pages);
             Owner owner = new Owner(heap, Heap.RECORDS);
             owner.fill(300 << 20, new SplittableRandom(1), r -> 50_000 + r % 100_000);

@@ -116,8 +116,7 @@ public final class FileDrive implements Drive {
     private static int open(Path path, int flags) {
         try (Arena arena = Arena.ofConfined()) {
             long name = arena.allocateFrom(path.toString()).address();
-            MemorySegment errno = arena.allocate(ValueLayout.JAVA_INT);
-            return (int) NativeCall.call(NativeCall.function("open"), errno, name, flags, 0, 0, 0, 0);
+            return (int) NativeCall.callWithoutErrno(NativeCall.function("open"), name, flags, 0, 0, 0);
         }
     }
 
@@ -141,22 +140,14 @@ public final class FileDrive implements Drive {
     }
 
     private static void close(int descriptor) {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment errno = arena.allocate(ValueLayout.JAVA_INT);
-            NativeCall.call(NativeCall.function("close"), errno, descriptor, 0, 0, 0, 0, 0);
-        }
+        NativeCall.callWithoutErrno(NativeCall.function("close"), descriptor, 0, 0, 0, 0);
     }
 
     /** Reserves the file's space. Otherwise other files could take it, or this one could take theirs. */
     private boolean reserve() {
         MemorySegment fallocate = NativeCall.functionIfPresent("fallocate");
-        if (fallocate.equals(MemorySegment.NULL)) {
-            return false;
-        }
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment errno = arena.allocate(ValueLayout.JAVA_INT);
-            return (int) NativeCall.call(fallocate, errno, descriptor, 0, 0, bytes, 0, 0) == 0;
-        }
+        return !fallocate.equals(MemorySegment.NULL)
+                && (int) NativeCall.callWithoutErrno(fallocate, descriptor, 0, 0, bytes, 0) == 0;
     }
 
     /** Whether reads and writes bypass the system's page cache. */
