@@ -23,7 +23,7 @@ final class AgeSweeper {
     /** Gives every entry a fair state after a change of the eviction policy. Visits the whole partition at once. */
     void neutralise(long nowMs) {
         Evictor evictor = partition.evictor();
-        for (int db = 0; db < partition.databases().count(); db++) {
+        for (int db = 0; db < partition.databases.count(); db++) {
             Index index = partition.index(db);
             if (index != null) {
                 index.forEachSlot(slot -> {
@@ -55,7 +55,7 @@ final class AgeSweeper {
         if (index == null || !index.covers(hash)) {
             db++;
             hash = partition.firstHash();
-            inRound = db < partition.databases().count();
+            inRound = db < partition.databases.count();
             return;
         }
         long segment = index.segmentAt(hash);

@@ -116,7 +116,7 @@ final class AwayValues {
 
     /** Copies a record whose value is away, with another expiry time and surplus bytes for an extension. */
     long rewrite(int db, long hash, long record, long expireAtMs, int room) {
-        long slot = partition.databases().indexForWriting(db).locateRecord(hash, record);
+        long slot = partition.databases.indexForWriting(db).locateRecord(hash, record);
         return replace(db, slot, 0, Record.ssdPosition(record), Record.wasReadSince(record), expireAtMs, room);
     }
 
@@ -135,7 +135,7 @@ final class AwayValues {
         Record.extend(target, Record.layout(target), extension);
         count(record, -1);
         count(target, 1);
-        partition.databases().indexForWriting(db).replaceRecord(slot, target);
+        partition.databases.indexForWriting(db).replaceRecord(slot, target);
         partition.memory().publish();
         return target;
     }

@@ -87,15 +87,15 @@ public final class ChangeReplay {
     public static void adoptLocked(Keyspace keyspace, Change change, Key key, long nowMs) {
         key.set(change.key(), change.keyLength(), keyspace.hasher());
         Partition partition = keyspace.partitionOf(key);
-        if (change.sizeBefore() < 0 || partition.findDeadOrAlive(partition.inner(change.db()), key) != 0) {
+        if (change.sizeBefore() < 0 || partition.findDeadOrAlive(partition.keyspace.inner(change.db()), key) != 0) {
             applyToKey(partition, key, change, change.extension(), nowMs);
         }
     }
 
     private static void repeat(Partition partition, Key key, Change change, long nowMs) {
-        WaitingPatterns patterns = partition.keyspace().patterns();
+        WaitingPatterns patterns = partition.keyspace.patterns();
         if (patterns != null && change.effect() == Change.Effect.DELETE && change.cause() == Change.Cause.EXPIRED) {
-            int db = partition.inner(change.db());
+            int db = partition.keyspace.inner(change.db());
             if (partition.findDeadOrAlive(db, key) == 0) {
                 patterns.wasMissing(db, key);
             }
@@ -124,7 +124,7 @@ public final class ChangeReplay {
     }
 
     private static void make(Partition partition, Key key, Change change, long extension, long nowMs) {
-        int db = partition.inner(change.db());
+        int db = partition.keyspace.inner(change.db());
         switch (change.effect()) {
             case SET -> {
                 requireValue(change);
@@ -141,7 +141,7 @@ public final class ChangeReplay {
                 History.restore(partition, db, key, change.history(), nowMs);
             }
             case DELETE -> {
-                partition.sampled().removed(db, key.hash(), 0, change.cause()); // only the origin knows the cause
+                partition.sampled.removed(db, key.hash(), 0, change.cause()); // only the origin knows the cause
                 partition.delete(db, key);
             }
             case EXPIRE_AT -> {

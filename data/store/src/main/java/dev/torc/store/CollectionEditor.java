@@ -77,21 +77,21 @@ public final class CollectionEditor implements AutoCloseable {
         }
         long record = space.record();
         if (collection.changes() > 0) {
-            partition.reporter().edit(db, key, type, sizeBefore, log, collection, cause);
+            partition.reporter.edit(db, key, type, sizeBefore, log, collection, cause);
         }
         log.clear();
         if (collection.isEmpty()) {
             if (record != 0) {
-                partition.sampled().removed(db, key.hash(), 0, cause);
-                partition.collections().discard(record);
+                partition.sampled.removed(db, key.hash(), 0, cause);
+                partition.collections.discard(record);
                 partition.removeUnreported(db, key, record); // the edit implies it
             }
         } else {
             updateEncoding(record);
             partition.memory().publish();
-            partition.sampled().changed(db, key);
+            partition.sampled.changed(db, key);
             if (collection.kind() == Kind.EXPIRING_HASH) {
-                partition.fields().noteExpiry(db, key.hash(), FieldExpiry.earliestMs(collection));
+                partition.fields.noteExpiry(db, key.hash(), FieldExpiry.earliestMs(collection));
             }
         }
         space.close();

@@ -19,7 +19,7 @@ public final class CollectionView {
         view.of(
                 Record.valueAddress(record, layout),
                 Record.valueLength(layout),
-                partition.collections().nodes(),
+                partition.collections.nodes(),
                 Nodes.LIVE);
         return collection.open(Kind.of(Record.type(record)), null);
     }

@@ -55,7 +55,7 @@ final class DeadEntrySweeper {
             } else {
                 db++;
                 hash = partition.firstHash();
-                if (db == partition.databases().count()) {
+                if (db == partition.databases.count()) {
                     finished = round;
                     partition.tags().dead().endSweep();
                     sweeps.swept();
@@ -71,8 +71,8 @@ final class DeadEntrySweeper {
         long slotsEnd = Segment.end(segment);
         for (long slot = Segment.bucket(segment, 0); slot < slotsEnd; ) {
             long value = Memory.getLong(slot);
-            if (value != 0 && partition.isInvalidated(Index.record(value))) {
-                partition.crawler().removeDead(db, index, slot); // another entry may have moved here
+            if (value != 0 && partition.tags().isDead(Index.record(value))) {
+                partition.crawler.removeDead(db, index, slot); // another entry may have moved here
             } else {
                 if (value != 0) {
                     partition.tags().renew(Index.record(value));

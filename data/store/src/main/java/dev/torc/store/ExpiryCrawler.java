@@ -27,9 +27,7 @@ final class ExpiryCrawler {
     /** Returned by {@link #sweep} if it did not finish its segment. */
     private static final int STOPPED = -1;
 
-    private final Keyspace keyspace;
     private final Partition partition;
-    private final ChangeReporter reporter;
     private long partitionEarliestMs = Long.MAX_VALUE;
     private long roundEarliestMs = Long.MAX_VALUE;
     private int db;
@@ -45,10 +43,8 @@ final class ExpiryCrawler {
     /** Whether this round has met expired keys that must not be deleted. */
     private boolean hasKept;
 
-    ExpiryCrawler(Keyspace keyspace, Partition partition, ChangeReporter reporter) {
-        this.keyspace = keyspace;
+    ExpiryCrawler(Partition partition) {
         this.partition = partition;
-        this.reporter = reporter;
     }
 
     void noteExpiry(long expireAtMs) {
@@ -96,7 +92,7 @@ final class ExpiryCrawler {
         if (index == null || !index.covers(hash)) {
             db++;
             hash = partition.firstHash();
-            if (db == partition.databases().count()) {
+            if (db == partition.databases.count()) {
                 inRound = false;
                 partitionEarliestMs = hasKept ? Math.max(roundEarliestMs, nowMs + KEPT_MS) : roundEarliestMs;
             }
@@ -138,7 +134,7 @@ final class ExpiryCrawler {
                 if (Record.hasExpiry(record)) {
                     long at = Record.expireAtMs(record, Record.layout(record));
                     boolean due = nowMs > at;
-                    boolean kept = due && !keyspace.mayDelete(db, record);
+                    boolean kept = due && !partition.keyspace.mayDelete(db, record);
                     hasKept |= kept;
                     if (due && !kept) {
                         if (removed++ == most) {
@@ -152,12 +148,12 @@ final class ExpiryCrawler {
                     earliest = Math.min(earliest, at);
                 }
                 if (Record.type(record) == Record.EXPIRING_HASH) {
-                    if (partition.isInvalidated(record)) { // the journal's readers have no such hash any more
+                    if (partition.tags().isDead(record)) { // the journal's readers have no such hash any more
                         removeDead(db, index, slot);
                         continue;
                     }
-                    long at = partition.fields().earliestMs(record);
-                    if (at >= nowMs || !keyspace.mayDelete(db, record)) {
+                    long at = partition.fields.earliestMs(record);
+                    if (at >= nowMs || !partition.keyspace.mayDelete(db, record)) {
                         hasKept |= at < nowMs;
                         earliest = Math.min(earliest, at);
                     } else {
@@ -181,7 +177,7 @@ final class ExpiryCrawler {
     private int removeFields(long nowMs) {
         long before = partition.stats().expiredFields;
         for (long record : hashes) {
-            partition.fields().remove(db, record, nowMs);
+            partition.fields.remove(db, record, nowMs);
         }
         hashes.clear();
         return (int) (partition.stats().expiredFields - before);
@@ -190,7 +186,7 @@ final class ExpiryCrawler {
     /** Removes expired entries that another walk has found. */
     void removeFound(int db, Index index, List<Long> records) {
         for (long record : records) {
-            if (!keyspace.mayDelete(db, record)) {
+            if (!partition.keyspace.mayDelete(db, record)) {
                 continue;
             }
             long hash = index.hashOf(record);
@@ -206,15 +202,15 @@ final class ExpiryCrawler {
      */
     private void remove(int db, Index index, long hash, long slot) {
         long value = Memory.getLong(slot);
-        reporter.delete(db, hash, Index.record(value), Cause.EXPIRED);
-        partition.stats().expired += db == keyspace.hidden() ? 0 : 1;
+        partition.reporter.delete(db, hash, Index.record(value), Cause.EXPIRED);
+        partition.stats().expired += db == partition.keyspace.hidden() ? 0 : 1;
         free(db, index, hash, slot);
     }
 
     private void free(int db, Index index, long hash, long slot) {
         long value = Memory.getLong(slot);
         partition.stats().volatileKeys[db] -= Record.hasExpiry(Index.record(value)) ? 1 : 0;
-        partition.collections().discard(Index.record(value));
+        partition.collections.discard(Index.record(value));
         index.removeKeepingSize(hash, slot);
         index.release(value);
     }
@@ -225,7 +221,7 @@ final class ExpiryCrawler {
     void removeDead(int db, Index index, long slot) {
         long record = Index.recordAt(slot);
         long hash = index.hashOf(record);
-        reporter.invalidated(db, hash, record);
+        partition.reporter.invalidated(db, hash, record);
         free(db, index, hash, slot);
     }
 }

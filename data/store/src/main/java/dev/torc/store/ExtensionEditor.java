@@ -1,7 +1,5 @@
 package dev.torc.store;
 
-import dev.torc.memory.Heap;
-
 /**
  * Changes the {@link Extension} of records: the tags, number and mark of a value.
  *
@@ -9,19 +7,11 @@ import dev.torc.memory.Heap;
  * same lock.
  */
 public final class ExtensionEditor {
-    private final Keyspace keyspace;
     private final Partition partition;
-    private final Databases databases;
-    private final Heap heap;
-    private final ChangeReporter reporter;
     private boolean isRepeating;
 
-    ExtensionEditor(Keyspace keyspace, Partition partition, Databases databases, Heap heap, ChangeReporter reporter) {
-        this.keyspace = keyspace;
+    ExtensionEditor(Partition partition) {
         this.partition = partition;
-        this.databases = databases;
-        this.heap = heap;
-        this.reporter = reporter;
     }
 
     /**
@@ -32,7 +22,7 @@ public final class ExtensionEditor {
      */
     public void set(int db, Key key, long record, long extension) {
         extend(db, key, record, extension);
-        reporter.setExtension(db, key, extension);
+        partition.reporter.setExtension(db, key, extension);
         deleteIfInvalidated(db, key, extension);
     }
 
@@ -46,7 +36,7 @@ public final class ExtensionEditor {
      */
     public long number(int db, Key key, long record, long extension) {
         long target = extend(db, key, record, extension);
-        reporter.number(db, key, extension);
+        partition.reporter.number(db, key, extension);
         return target;
     }
 
@@ -60,9 +50,9 @@ public final class ExtensionEditor {
         int length = Extension.length(extension);
         long layout = Record.layout(record);
         long target = record;
-        if (databases.indexForWriting(db).isOwed(key.hash(), record)
+        if (partition.databases.indexForWriting(db).isOwed(key.hash(), record)
                 || Record.footprint(record, layout) - Extension.length(Record.extension(record, layout)) + length
-                        > heap.capacity(record)) {
+                        > partition.heap.capacity(record)) {
             target = partition.rewrite(
                     db, key, record, Record.valueLength(layout), Record.expireAtMs(record, layout), length);
         }
@@ -83,12 +73,13 @@ public final class ExtensionEditor {
      */
     void deleteIfInvalidated(int db, Key key, long extension) {
         if (extension != 0) {
-            keyspace.uniqueNumbers().saw(Extension.uniqueOf(extension));
+            partition.keyspace.uniqueNumbers().saw(Extension.uniqueOf(extension));
         }
         if (Extension.hasTags(extension)) {
-            keyspace.invalidations().saw(Extension.tagged(extension));
+            partition.keyspace.invalidations().saw(Extension.tagged(extension));
             PartitionTags tags = partition.tags();
-            if (tags.ending(extension) != 0 || !isRepeating && tags.isOvertaken(extension, reporter.isByRegion())) {
+            if (tags.ending(extension) != 0
+                    || !isRepeating && tags.isOvertaken(extension, partition.reporter.isByRegion())) {
                 partition.delete(db, key);
             }
         }

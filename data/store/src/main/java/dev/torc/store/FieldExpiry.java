@@ -53,7 +53,7 @@ final class FieldExpiry {
      */
     long remove(int db, long record, long nowMs) {
         try (NativeBuffer name = NativeBuffer.copyOf(Record.keyToArray(record))) { // the record may be replaced
-            key.set(name.address(), (int) name.size(), partition.hasher());
+            key.set(name.address(), (int) name.size(), partition.keyspace.hasher());
             remove(db, key, record, nowMs);
             long left = partition.findDeadOrAlive(db, key);
             return left != 0 && hasLiving(left, nowMs) ? left : 0;
@@ -64,7 +64,7 @@ final class FieldExpiry {
         CollectionEditor editor = partition.replayed();
         Collection hash = editor.open(db, key, Record.EXPIRING_HASH, record, nowMs);
         try {
-            partition.reporter().fieldsExpiring(hash, Math.min(hash.countExpired(nowMs), FIELDS_MAX));
+            partition.reporter.fieldsExpiring(hash, Math.min(hash.countExpired(nowMs), FIELDS_MAX));
             partition.stats().expiredFields += hash.removeExpired(nowMs, FIELDS_MAX);
         } catch (MemoryExhaustedException e) {
             // A snapshot needs the old ones, and there is no room for both: they stay for a while, and readers do not
@@ -78,8 +78,8 @@ final class FieldExpiry {
     /** The first field of this key's hash expires then: the crawler comes. */
     void noteExpiry(int db, long hash, long atMs) {
         if (atMs != Long.MAX_VALUE) {
-            partition.databases().indexForWriting(db).noteExpiry(hash, atMs);
-            partition.crawler().noteExpiry(atMs);
+            partition.databases.indexForWriting(db).noteExpiry(hash, atMs);
+            partition.crawler.noteExpiry(atMs);
         }
     }
 }

@@ -62,7 +62,7 @@ public final class FrozenCollection implements AutoCloseable {
      * @param backwards whether the last piece comes first; its entries are then read backwards, too
      */
     public FrozenCollection(Partition partition, Collection of, int from, int to, boolean backwards, PageHeap pages) {
-        this(partition, of.kind(), partition.collections().nodes().openView(), pages);
+        this(partition, of.kind(), partition.collections.nodes().openView(), pages);
         valueLength = of.space().length();
         head = Memory.toArray(of.space().base(), valueLength);
         range(from, to, backwards);
@@ -112,7 +112,7 @@ public final class FrozenCollection implements AutoCloseable {
      * lock.
      */
     public long heldBytes() {
-        return partition.collections().nodes().heldBytes();
+        return partition.collections.nodes().heldBytes();
     }
 
     /**
@@ -167,7 +167,7 @@ public final class FrozenCollection implements AutoCloseable {
             partition.lock();
         }
         try {
-            whole.of(value, valueLength, partition.collections().nodes(), view);
+            whole.of(value, valueLength, partition.collections.nodes(), view);
             reader.accept(source.open(kind, null));
         } finally {
             if (locks) {
@@ -186,7 +186,7 @@ public final class FrozenCollection implements AutoCloseable {
         }
         partition.lock();
         try {
-            partition.collections().nodes().closeView(view);
+            partition.collections.nodes().closeView(view);
         } finally {
             partition.unlock();
         }

@@ -19,7 +19,7 @@ final class HashTypes {
     static long change(Partition partition, int db, Key key, long record, int type, long nowMs) {
         long layout = Record.layout(record);
         long extension = Record.extension(record, layout);
-        try (CollectionBuffer buffer = new CollectionBuffer(partition.keyspace());
+        try (CollectionBuffer buffer = new CollectionBuffer(partition.keyspace);
                 NativeBuffer copy = NativeBuffer.copyOf(Extension.toArray(extension))) {
             Collection from = new CollectionView().open(partition, record);
             Collection to = buffer.begin(type);

@@ -57,7 +57,7 @@ final class Invalidator {
         for (int p = 0; p < keyspace.partitions(); p++) {
             keyspace.partition(p).tags().dead().addAll(effect.number());
         }
-        keyspace.partition(0).reporter().invalidatedWithin(TagReach.ALL);
+        keyspace.partition(0).reporter.invalidatedWithin(TagReach.ALL);
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
             sink.changed(effect);
@@ -128,7 +128,7 @@ final class Invalidator {
                 int first = Integer.numberOfTrailingZeros(areas) * inArea;
                 for (int p = first; p < first + inArea; p++) {
                     keyspace.partition(p).tags().dead().add(tags[i], number);
-                    keyspace.partition(p).reporter().invalidated(tags[i]);
+                    keyspace.partition(p).reporter.invalidated(tags[i]);
                 }
             }
             if (reaches[i] != 0) {
@@ -136,7 +136,7 @@ final class Invalidator {
                 hits.incrementAndGet();
             }
         }
-        keyspace.partition(0).reporter().invalidatedWithin(union);
+        keyspace.partition(0).reporter.invalidatedWithin(union);
     }
 
     private void report(long number, int reach, Cause cause) {

@@ -167,7 +167,7 @@ public final class Keyspace {
     /** Returns whether one of a record's tags was invalidated or its value was lost. */
     boolean isDead(Partition partition, long record) {
         SsdTier tier = ssd;
-        return partition.isInvalidated(record) || tier != null && tier.isLost(record);
+        return partition.tags().isDead(record) || tier != null && tier.isLost(record);
     }
 
     /** Returns the SSD to which values leave, or null. */
@@ -234,7 +234,7 @@ public final class Keyspace {
 
     /** Starts a bulk load. Until {@link #endBulk}, indexes grow faster and use more memory. Takes the locks. */
     public void beginBulk() {
-        forEachPartition(partition -> partition.databases().beginBulk());
+        forEachPartition(partition -> partition.databases.beginBulk());
     }
 
     /**
@@ -242,7 +242,7 @@ public final class Keyspace {
      * costs some bytes of memory for each key until the load ends. Takes the locks.
      */
     public void expect(int db, long keys) {
-        forEachPartition(partition -> partition.databases().expect(db, keys / partitions.length));
+        forEachPartition(partition -> partition.databases.expect(db, keys / partitions.length));
     }
 
     /**
@@ -251,7 +251,7 @@ public final class Keyspace {
      */
     public void endBulk() {
         forEachPartition(partition -> {
-            partition.databases().endBulk();
+            partition.databases.endBulk();
             partition.memory().publishNow();
         });
     }
@@ -390,7 +390,7 @@ public final class Keyspace {
         if (isNewPattern) {
             byte[] pattern = text.substring(Notes.MATCH.length()).getBytes(StandardCharsets.ISO_8859_1);
             for (Partition partition : partitions) {
-                partition.reporter().matched(pattern);
+                partition.reporter.matched(pattern);
             }
         }
         ChangeSink to = sink;
@@ -604,13 +604,13 @@ public final class Keyspace {
      */
     public boolean expireSome(int partition, long nowMs, int budget) {
         Partition p = partitions[partition];
-        if (!mayDelete() || !p.crawler().isDue(nowMs)) {
+        if (!mayDelete() || !p.crawler.isDue(nowMs)) {
             return false;
         }
         p.lock();
         try {
             // A hold may have begun during the wait for the lock.
-            boolean more = mayDelete() && p.crawler().run(nowMs, budget) >= budget;
+            boolean more = mayDelete() && p.crawler.run(nowMs, budget) >= budget;
             p.memory().publishNow();
             return more;
         } finally {

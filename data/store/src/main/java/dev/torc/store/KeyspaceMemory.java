@@ -155,7 +155,7 @@ public final class KeyspaceMemory {
             boolean sameBits = partition.evictor().policy().readsBitsLike(policy);
             partition.evictor().configure(policy, samples, lfuLogFactor, lfuDecayMinutes);
             if (!sameBits) {
-                partition.sweeper().neutralise(nowMs);
+                partition.sweeper.neutralise(nowMs);
             }
         });
         evictionPolicy = policy;
@@ -207,7 +207,7 @@ public final class KeyspaceMemory {
         double full = (double) used.get() / Math.max(1, maxmemory);
         if (full < NEARLY_FULL
                 || full >= 1
-                || !partition.evictor().prepare((long) (partition.databases().size() / full))) {
+                || !partition.evictor().prepare((long) (partition.databases.size() / full))) {
             return false;
         }
         partition.memory().publishNow();
@@ -296,7 +296,7 @@ public final class KeyspaceMemory {
             partition.lock();
             try {
                 long before = partition.memory().usedBytes();
-                long bytesOfOne = partition.victims().evictOne(nowMs, onlyLeaving);
+                long bytesOfOne = partition.victims.evictOne(nowMs, onlyLeaving);
                 partition.memory().publishNow();
                 if (owed > 0 && partition.memory().usedBytes() > before - bytesOfOne) {
                     entries = EVICTIONS_EXTRA; // the policy has built tables, which need room too
@@ -314,7 +314,7 @@ public final class KeyspaceMemory {
     private boolean isStayingShareFull() {
         long bytes = 0;
         for (Partition partition : partitions) {
-            bytes += partition.victims().staying().bytes();
+            bytes += partition.victims.staying().bytes();
         }
         return bytes > maxmemory * SsdTier.STAYING_SHARE;
     }

@@ -61,7 +61,7 @@ public final class KeyspaceWalks {
                         bucketsLeft--;
                         hash = index.scanBucket(hash, scan);
                         if (!scan.expired.isEmpty() && keyspace.mayDelete()) {
-                            partition.crawler().removeFound(db, index, scan.expired);
+                            partition.crawler.removeFound(db, index, scan.expired);
                         }
                         scan.expired.clear();
                     }

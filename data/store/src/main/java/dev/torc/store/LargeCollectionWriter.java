@@ -12,17 +12,10 @@ import dev.torc.values.Collection;
  * <p>Guarded by the partition's lock.
  */
 final class LargeCollectionWriter {
-    private final Keyspace keyspace;
     private final Partition partition;
-    private final LargeCollections collections;
-    private final ChangeReporter reporter;
 
-    LargeCollectionWriter(
-            Keyspace keyspace, Partition partition, LargeCollections collections, ChangeReporter reporter) {
-        this.keyspace = keyspace;
+    LargeCollectionWriter(Partition partition) {
         this.partition = partition;
-        this.collections = collections;
-        this.reporter = reporter;
     }
 
     /** Builds a large collection from a packed one, and stores it like {@link Partition#set}. */
@@ -36,9 +29,10 @@ final class LargeCollectionWriter {
             long expireAtMs,
             long extension,
             long nowMs) {
-        try (Made made = collections.make(type, keyspace.hasher().valueSeed(), value, valueLength)) {
+        try (Made made =
+                partition.collections.make(type, partition.keyspace.hasher().valueSeed(), value, valueLength)) {
             long record = placeMade(db, key, type, encoding, made, expireAtMs, extension, nowMs);
-            reporter.setLarge(db, key, record, value, valueLength);
+            partition.reporter.setLarge(db, key, record, value, valueLength);
             return record;
         }
     }
@@ -46,9 +40,9 @@ final class LargeCollectionWriter {
     /** Stores a copy of a large collection. Its nodes are copied as a whole. */
     void copy(int db, Key key, int type, int encoding, Collection value, long expireAtMs, long extension, long nowMs) {
         try (PackedValue packed = packedForSink(value);
-                Made made = collections.copy(value)) {
+                Made made = partition.collections.copy(value)) {
             long record = placeMade(db, key, type, encoding, made, expireAtMs, extension, nowMs);
-            reporter.setLarge(db, key, record, packed.address(), packed.length());
+            partition.reporter.setLarge(db, key, record, packed.address(), packed.length());
         }
     }
 
@@ -67,9 +61,9 @@ final class LargeCollectionWriter {
         long moved;
         try (PackedValue packed = packedForSink(new CollectionView().open(partition, record))) {
             moved = placeHead(toDb, to, type, encoding, head, length, expireAtMs, extension, nowMs);
-            reporter.setLarge(toDb, to, moved, packed.address(), packed.length());
+            partition.reporter.setLarge(toDb, to, moved, packed.address(), packed.length());
         }
-        reporter.delete(db, from.hash(), record, Change.Cause.COMMAND);
+        partition.reporter.delete(db, from.hash(), record, Change.Cause.COMMAND);
         partition.removeUnreported(db, from, record);
         return moved;
     }
@@ -102,7 +96,7 @@ final class LargeCollectionWriter {
 
     /** Returns the collection in one piece for the sink, or nothing if there is no sink. */
     private PackedValue packedForSink(Collection value) {
-        PackedValue packed = new PackedValue(keyspace.pages());
-        return keyspace.sink() == null ? packed : packed.of(value);
+        PackedValue packed = new PackedValue(partition.keyspace.pages());
+        return partition.keyspace.sink() == null ? packed : packed.of(value);
     }
 }

@@ -33,7 +33,7 @@ public final class PackedValue implements AutoCloseable {
     /** Selects a record's value. The caller holds the lock of the record's partition. */
     public PackedValue of(Partition partition, long record) {
         if (Record.isAway(record)) {
-            return away(partition.keyspace(), record);
+            return away(partition.keyspace, record);
         }
         if (LargeCollections.isLarge(record)) {
             return of(view.open(partition, record));
@@ -65,7 +65,7 @@ public final class PackedValue implements AutoCloseable {
      * the partition's lock.
      */
     public static byte @Nullable [] string(Partition partition, long record) {
-        try (PackedValue value = new PackedValue(partition.keyspace().pages())) {
+        try (PackedValue value = new PackedValue(partition.keyspace.pages())) {
             value.of(partition, record);
             return value.isLost() ? null : Memory.toArray(value.address, value.length);
         }

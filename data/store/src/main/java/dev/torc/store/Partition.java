@@ -63,28 +63,30 @@ public final class Partition extends PartitionLock {
     /** Number of nodes that take about as long to free as the records of one segment. */
     private static final int NODES = 64;
 
-    private final Keyspace keyspace;
+    // The partition's parts reach each other through these.
+    final Keyspace keyspace;
+    final Heap heap;
+    final AwayValues away;
+    final LargeCollections collections;
+    final ExpiryCrawler crawler;
+    final FieldExpiry fields;
+    final VictimSearch victims;
+    final AgeSweeper sweeper;
+    final ChangeReporter reporter;
+    final SampledKeys sampled;
+    final Databases databases;
+    final DiscardedDatabases discarded;
+
     private final int number;
     private final long firstHash;
-    private final Heap heap;
-    private final AwayValues away;
-    private final LargeCollections collections;
-    private final Databases databases;
-    private final DiscardedDatabases discarded;
     private final PartitionStats stats;
     private final Evictor evictor;
     private final PartitionMemory memory;
-    private final SampledKeys sampled;
-    private final ChangeReporter reporter;
     private final StringEditor strings;
     private final ExtensionEditor extensions;
     private final LargeCollectionWriter largeWriter;
-    private final ExpiryCrawler crawler;
-    private final VictimSearch victims;
-    private final AgeSweeper sweeper;
     private final PartitionTags tags;
     private final DeadEntrySweeper deadEntries;
-    private final FieldExpiry fields;
     private @Nullable CollectionEditor replayed;
     private @Nullable PartitionCut cut;
 
@@ -102,10 +104,10 @@ public final class Partition extends PartitionLock {
         this.memory = new PartitionMemory(this, keyspace, heap, collections.nodes(), evictor);
         this.sampled = new SampledKeys(keyspace, this);
         this.reporter = new ChangeReporter(keyspace, this, stats, sampled);
-        this.strings = new StringEditor(this, databases, heap, reporter);
-        this.extensions = new ExtensionEditor(keyspace, this, databases, heap, reporter);
-        this.largeWriter = new LargeCollectionWriter(keyspace, this, collections, reporter);
-        this.crawler = new ExpiryCrawler(keyspace, this, reporter);
+        this.strings = new StringEditor(this);
+        this.extensions = new ExtensionEditor(this);
+        this.largeWriter = new LargeCollectionWriter(this);
+        this.crawler = new ExpiryCrawler(this);
         this.victims = new VictimSearch(keyspace, this, databases, heap);
         this.sweeper = new AgeSweeper(this);
         this.tags = new PartitionTags(keyspace.invalidations(), firstHash);
@@ -141,34 +143,6 @@ public final class Partition extends PartitionLock {
         return evictor;
     }
 
-    Heap heap() {
-        return heap;
-    }
-
-    AwayValues away() {
-        return away;
-    }
-
-    LargeCollections collections() {
-        return collections;
-    }
-
-    ExpiryCrawler crawler() {
-        return crawler;
-    }
-
-    FieldExpiry fields() {
-        return fields;
-    }
-
-    VictimSearch victims() {
-        return victims;
-    }
-
-    AgeSweeper sweeper() {
-        return sweeper;
-    }
-
     /** Returns the object that measures and compacts the partition's memory. */
     public PartitionMemory memory() {
         return memory;
@@ -202,18 +176,6 @@ public final class Partition extends PartitionLock {
         reporter.observer(to);
     }
 
-    ChangeReporter reporter() {
-        return reporter;
-    }
-
-    SampledKeys sampled() {
-        return sampled;
-    }
-
-    Keyspace keyspace() {
-        return keyspace;
-    }
-
     /** Returns the editor for replayed changes, which touch one collection at a time. */
     CollectionEditor replayed() {
         CollectionEditor editor = replayed;
@@ -222,22 +184,6 @@ public final class Partition extends PartitionLock {
             replayed = editor;
         }
         return editor;
-    }
-
-    Databases databases() {
-        return databases;
-    }
-
-    Hasher hasher() {
-        return keyspace.hasher();
-    }
-
-    int outer(int db) {
-        return keyspace.outer(db);
-    }
-
-    int inner(int db) {
-        return keyspace.inner(db);
     }
 
     @Nullable
@@ -279,7 +225,7 @@ public final class Partition extends PartitionLock {
     public long findDeadOrAlive(int db, Key key) {
         long slot = observe(db, key);
         long record = slot == 0 ? 0 : Index.recordAt(slot);
-        return record == 0 || isInvalidated(record) ? 0 : record;
+        return record == 0 || tags.isDead(record) ? 0 : record;
     }
 
     /**
@@ -374,7 +320,7 @@ public final class Partition extends PartitionLock {
     }
 
     private void expire(int db, Key key, long record, long slot) {
-        if (isInvalidated(record)) {
+        if (tags.isDead(record)) {
             outdate(db, key);
         }
         SsdTier tier = keyspace.ssd();
@@ -767,11 +713,6 @@ public final class Partition extends PartitionLock {
         return more;
     }
 
-    /** Bytes of discarded databases that do not count as used. */
-    long discardedBytes() {
-        return discarded.bytes();
-    }
-
     /** Keys of discarded databases that are still to be freed. */
     public long discardedKeys() {
         return discarded.keys();
@@ -808,11 +749,6 @@ public final class Partition extends PartitionLock {
         return deadEntries.run(segments);
     }
 
-    /** Returns whether a record counts as absent because one of its tags was invalidated. */
-    boolean isInvalidated(long record) {
-        return tags.isDead(record);
-    }
-
     /** Returns the part of a snapshot's cut that is not saved yet, or null. */
     @Nullable
     PartitionCut cut() {
@@ -834,6 +770,6 @@ public final class Partition extends PartitionLock {
 
     /** Checks the whole partition. Throws AssertionError at the first broken invariant. */
     public void check() {
-        PartitionCheck.check(this, discarded);
+        PartitionCheck.check(this);
     }
 }

@@ -5,14 +5,14 @@ final class PartitionCheck {
     private PartitionCheck() {}
 
     /** Checks the whole partition. Throws AssertionError at the first broken invariant. */
-    static void check(Partition partition, DiscardedDatabases discarded) {
-        LargeCollections collections = partition.collections();
-        partition.heap().check();
+    static void check(Partition partition) {
+        LargeCollections collections = partition.collections;
+        partition.heap.check();
         long[] nodeBytes = new long[1];
-        for (int db = 0; db < partition.databases().count(); db++) {
+        for (int db = 0; db < partition.databases.count(); db++) {
             Index index = partition.index(db);
             if (index != null) {
-                new IndexCheck(index, partition.heap()).run();
+                new IndexCheck(index, partition.heap).run();
                 long[] expiring = new long[1];
                 index.forEach(record -> {
                     expiring[0] += Record.hasExpiry(record) ? 1 : 0;
@@ -24,7 +24,7 @@ final class PartitionCheck {
                 }
             }
         }
-        nodeBytes[0] += discarded.nodeBytes();
+        nodeBytes[0] += partition.discarded.nodeBytes();
         if (nodeBytes[0] != collections.nodes().liveBytes()) {
             throw new AssertionError("nodes of collections: counted "
                     + collections.nodes().liveBytes() + " bytes, found " + nodeBytes[0]);

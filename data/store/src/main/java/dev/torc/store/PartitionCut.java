@@ -32,13 +32,13 @@ final class PartitionCut {
     PartitionCut(Cut cut, Partition partition) {
         this.cut = cut;
         this.partition = partition;
-        for (int db = 0; db < partition.databases().count(); db++) {
+        for (int db = 0; db < partition.databases.count(); db++) {
             Index index = partition.index(db);
             if (index != null) {
-                indexes.add(new IndexCut(this, index, partition.outer(db), partition.heap()));
+                indexes.add(new IndexCut(this, index, partition.keyspace.outer(db), partition.heap));
             }
         }
-        this.view = partition.collections().nodes().openView();
+        this.view = partition.collections.nodes().openView();
         partition.cut(this);
     }
 

@@ -41,7 +41,7 @@ public final class PartitionMemory {
 
     /** Bytes of chunks, without those that are a snapshot's or of keys and collections that are freed soon. */
     long chunkBytes() {
-        return heap.usedBytes() - nodes.heldBytes() - partition.discardedBytes() - snapshotBytes();
+        return heap.usedBytes() - nodes.heldBytes() - partition.discarded.bytes() - snapshotBytes();
     }
 
     /** Bytes of chunks that are a snapshot's. */

@@ -95,7 +95,7 @@ final class PassingValues {
         Partition partition = keyspace.partitionOf(passed.hash());
         partition.lock();
         try {
-            return partition.away().leaveAgain(tier, passed);
+            return partition.away.leaveAgain(tier, passed);
         } finally {
             partition.unlock();
         }

@@ -117,7 +117,7 @@ public final class RangeWalk {
                 // A slice may begin and end in the middle of this index's bucket.
                 if (Long.compareUnsigned(hash, from) >= 0
                         && Long.compareUnsigned(hash, last) <= 0
-                        && !keyspace.partitionOf(hash).isInvalidated(record)) {
+                        && !keyspace.partitionOf(hash).tags().isDead(record)) {
                     visitor.visit(keyspace.outer(db), hash, record);
                 }
             });

@@ -140,8 +140,7 @@ public final class ReadAhead {
             if (type == Record.SET || type == Record.HASH) {
                 long head = Record.valueAddress(record, Record.layout(header.address()));
                 if (LeavesAhead.isWorthwhile(head)) {
-                    Nodes nodes =
-                            keyspace.partitionOf(hashes[key]).collections().nodes();
+                    Nodes nodes = keyspace.partitionOf(hashes[key]).collections.nodes();
                     leaves.add(nodes, Kind.of(type), head, names[i], nameLengths[i]);
                 }
             }

@@ -67,11 +67,11 @@ final class RecordSpace extends Space {
 
     @Override
     protected Nodes nodes() {
-        return partition.collections().nodes();
+        return partition.collections.nodes();
     }
 
     private boolean isOwed() {
-        return !owned && partition.databases().indexForWriting(db).isOwed(key.hash(), record);
+        return !owned && partition.databases.indexForWriting(db).isOwed(key.hash(), record);
     }
 
     @Override
@@ -92,7 +92,7 @@ final class RecordSpace extends Space {
         owned = true;
         long layout = Record.layout(record);
         long size = Record.footprint(record, layout) - length + newLength;
-        long capacity = partition.heap().capacity(record);
+        long capacity = partition.heap.capacity(record);
         boolean wastes = capacity > 2 * size + ROOM_FROM;
         if (size > capacity || wastes || !Record.setValueLengthInPlace(record, layout, newLength)) {
             return false;

@@ -80,7 +80,7 @@ final class SampledKeys {
     }
 
     private MissCause missCause(long record, Cause cause) {
-        if (record != 0 && partition.isInvalidated(record)) {
+        if (record != 0 && partition.tags().isDead(record)) {
             return MissCause.INVALIDATED;
         }
         return switch (cause) {
@@ -98,7 +98,7 @@ final class SampledKeys {
     }
 
     private long bytes(long record) {
-        return partition.heap().capacity(record) + (Record.isAway(record) ? Record.stringLength(record) : 0);
+        return partition.heap.capacity(record) + (Record.isAway(record) ? Record.stringLength(record) : 0);
     }
 
     private static long expireAtMs(long record) {

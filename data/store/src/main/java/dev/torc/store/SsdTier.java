@@ -112,17 +112,17 @@ public final class SsdTier {
 
     /** Returns the number of keys whose value is on the SSD only. */
     public long keys() {
-        return sum(partition -> partition.away().keys());
+        return sum(partition -> partition.away.keys());
     }
 
     /** Returns the length of all values that are on the SSD only. */
     public long valueBytes() {
-        return sum(partition -> partition.away().valueBytes());
+        return sum(partition -> partition.away.valueBytes());
     }
 
     /** Returns the memory of the records whose value is on the SSD only. */
     public long recordBytes() {
-        return sum(partition -> partition.away().recordBytes());
+        return sum(partition -> partition.away.recordBytes());
     }
 
     private long partialWrites() {
@@ -159,7 +159,7 @@ public final class SsdTier {
 
     /** Returns where the value of a record is that is {@link Record#isAway away}. */
     public static Place place(Partition partition, int db, long record) {
-        return place(db, partition.hasher().hashOf(record), record);
+        return place(db, partition.keyspace.hasher().hashOf(record), record);
     }
 
     /**
@@ -172,10 +172,10 @@ public final class SsdTier {
         partition.lock();
         try {
             // SWAPDB may have moved the key to another database.
-            for (int db = 0; db < partition.databases().count(); db++) {
-                long slot = partition.away().find(db, lost.hash, lost.position);
+            for (int db = 0; db < partition.databases.count(); db++) {
+                long slot = partition.away.find(db, lost.hash, lost.position);
                 if (slot != 0) {
-                    partition.away().endRead(db, slot, lost.hash, 0);
+                    partition.away.endRead(db, slot, lost.hash, 0);
                     return mayLeaveOut();
                 }
             }
@@ -243,9 +243,9 @@ public final class SsdTier {
         Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();
         try {
-            long slot = partition.away().find(keyspace.inner(from.db), from.hash, from.position);
+            long slot = partition.away.find(keyspace.inner(from.db), from.hash, from.position);
             if (slot != 0) {
-                partition.away().endRead(keyspace.inner(from.db), slot, from.hash, value);
+                partition.away.endRead(keyspace.inner(from.db), slot, from.hash, value);
             }
         } finally {
             partition.unlock();
@@ -257,7 +257,7 @@ public final class SsdTier {
         Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();
         try {
-            return partition.away().find(keyspace.inner(from.db), from.hash, from.position) != 0;
+            return partition.away.find(keyspace.inner(from.db), from.hash, from.position) != 0;
         } finally {
             partition.unlock();
         }
@@ -271,10 +271,10 @@ public final class SsdTier {
      */
     public long fetchNow(Partition partition, int db, Key key, long record) {
         blockingReads.increment();
-        long slot = partition.databases().indexForWriting(db).locateRecord(key.hash(), record);
+        long slot = partition.databases.indexForWriting(db).locateRecord(key.hash(), record);
         ReadBuffer buffer = take();
         try {
-            return partition.away().endRead(db, slot, key.hash(), read(place(db, key.hash(), record), buffer));
+            return partition.away.endRead(db, slot, key.hash(), read(place(db, key.hash(), record), buffer));
         } finally {
             give(buffer);
         }
@@ -401,10 +401,10 @@ public final class SsdTier {
         Partition partition = keyspace.partitionOf(hash);
         partition.lock();
         try {
-            for (int db = 0; db < partition.databases().count(); db++) {
-                long slot = partition.away().find(db, hash, position);
+            for (int db = 0; db < partition.databases.count(); db++) {
+                long slot = partition.away.find(db, hash, position);
                 if (slot != 0) {
-                    return partition.away().overwriting(this, db, slot, hash, value, length);
+                    return partition.away.overwriting(this, db, slot, hash, value, length);
                 }
             }
             return true;

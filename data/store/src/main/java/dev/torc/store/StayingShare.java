@@ -24,7 +24,7 @@ final class StayingShare {
     /** Counts a record that was chosen at random. */
     void sample(long record, boolean mayLeave) {
         if (!mayLeave && !Record.isAway(record)) {
-            sampledBytes += partition.heap().capacity(record);
+            sampledBytes += partition.heap.capacity(record);
         }
         if (++samples == SAMPLES) {
             samples /= 2;
@@ -36,10 +36,8 @@ final class StayingShare {
     void publish() {
         long used = partition.memory().usedBytes();
         long structures = used - partition.memory().usedBytes(Heap.RECORDS);
-        double records = (double) sampledBytes
-                / Math.max(1, samples)
-                * partition.databases().size();
-        share = Math.clamp((structures + records + partition.away().recordBytes()) / Math.max(1, used), 0, 1);
+        double records = (double) sampledBytes / Math.max(1, samples) * partition.databases.size();
+        share = Math.clamp((structures + records + partition.away.recordBytes()) / Math.max(1, used), 0, 1);
     }
 
     /** Returns the estimate. Any thread may ask. */

@@ -15,15 +15,9 @@ public final class StringEditor {
     public static final int APPEND_ROOM_MAX = 1 << 20;
 
     private final Partition partition;
-    private final Databases databases;
-    private final Heap heap;
-    private final ChangeReporter reporter;
 
-    StringEditor(Partition partition, Databases databases, Heap heap, ChangeReporter reporter) {
+    StringEditor(Partition partition) {
         this.partition = partition;
-        this.databases = databases;
-        this.heap = heap;
-        this.reporter = reporter;
     }
 
     /**
@@ -59,7 +53,7 @@ public final class StringEditor {
         }
         Memory.copy(bytes, value + offset, length);
         Extension.forgetUnique(Record.extension(target, Record.layout(target)));
-        reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
+        partition.reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
         return target;
     }
 
@@ -100,7 +94,7 @@ public final class StringEditor {
             long extension = Record.extension(record, layout);
             long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
             if (mustStay
-                    || Heap.roundUp(size) != heap.capacity(record)
+                    || Heap.roundUp(size) != partition.heap.capacity(record)
                     || !resizeInPlace(record, layout, valueLength)) {
                 target = partition.allocateLike(key, record, valueLength, expireAtMs, 0);
                 partition.replace(db, key, record, target);
@@ -110,12 +104,12 @@ public final class StringEditor {
         long targetLayout = Record.layout(target);
         Memory.copy(value, Record.valueAddress(target, targetLayout), valueLength);
         Extension.forgetUnique(Record.extension(target, targetLayout));
-        reporter.set(db, key, target, Record.valueAddress(target, targetLayout), valueLength);
+        partition.reporter.set(db, key, target, Record.valueAddress(target, targetLayout), valueLength);
         return target;
     }
 
     private boolean mustStay(int db, Key key, long record) {
-        return Record.isLent(record) || databases.indexForWriting(db).isOwed(key.hash(), record);
+        return Record.isLent(record) || partition.databases.indexForWriting(db).isOwed(key.hash(), record);
     }
 
     /**
@@ -124,6 +118,6 @@ public final class StringEditor {
      */
     private boolean resizeInPlace(long record, long layout, int valueLength) {
         long size = Record.footprint(record, layout) - Record.valueLength(layout) + valueLength;
-        return size <= heap.capacity(record) && Record.setValueLengthInPlace(record, layout, valueLength);
+        return size <= partition.heap.capacity(record) && Record.setValueLengthInPlace(record, layout, valueLength);
     }
 }

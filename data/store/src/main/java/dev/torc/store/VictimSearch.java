@@ -80,8 +80,8 @@ final class VictimSearch {
         boolean leaves = tier != null
                 && wantsLeaving
                 && lost == 0
-                && partition.away().leave(tier, db, slot, hash, evictor.isProven(Index.state(value)));
-        if (!leaves && partition.away().mustStay(db, record)) {
+                && partition.away.leave(tier, db, slot, hash, evictor.isProven(Index.state(value)));
+        if (!leaves && partition.away.mustStay(db, record)) {
             return 0;
         }
         // TinyLFU remembers only keys that are gone. If such a key returns, its value is admitted to the SSD.
@@ -182,7 +182,7 @@ final class VictimSearch {
                 !keyspace.memory().isSpared(record) && (!evictor.policy().volatileOnly() || Record.hasExpiry(record));
         boolean mayLeave = isAllowed && tier.takes(record);
         staying.sample(record, mayLeave);
-        if (tier.isLost(record) && !partition.away().mustStay(db, record)) {
+        if (tier.isLost(record) && !partition.away.mustStay(db, record)) {
             lost = slot;
         }
         return wantsLeaving ? mayLeave : isAllowed && !mayLeave && keyspace.mayDelete(db, record);

@@ -91,7 +91,7 @@ class LargeCollectionsTest {
         byte[] name = StoreFixture.bytes("zset");
         Partition partition = store.keyspace.partitionOf(store.key(name));
         fill("zset", Record.SORTED_SET, 50_000);
-        int nodes = partition.collections().nodes().count();
+        int nodes = partition.collections.nodes().count();
         long before = partition.memory().usedBytes();
         assertThat(nodes).isGreaterThan(2_000);
 
@@ -101,16 +101,16 @@ class LargeCollectionsTest {
         partition.lock();
         try {
             boolean more = true;
-            int left = partition.collections().nodes().count();
+            int left = partition.collections.nodes().count();
             assertThat(left).isGreaterThan(nodes - SLICE_MAX);
             while (more) {
                 more = partition.freeDiscarded(1);
-                int now = partition.collections().nodes().count();
+                int now = partition.collections.nodes().count();
                 assertThat(left - now).isLessThanOrEqualTo(SLICE_MAX);
                 left = now;
             }
             assertThat(left).isZero();
-            assertThat(partition.heap().usedBytes(Heap.STRUCTURES)).isZero();
+            assertThat(partition.heap.usedBytes(Heap.STRUCTURES)).isZero();
         } finally {
             partition.unlock();
         }
@@ -155,13 +155,13 @@ class LargeCollectionsTest {
         long record = record(from);
         partition.lock();
         while (partition.freeDiscarded(100)) {}
-        long nodes = partition.heap().usedBytes(Heap.STRUCTURES);
+        long nodes = partition.heap.usedBytes(Heap.STRUCTURES);
         Key target = new Key().set(store.put(to), to.length, store.keyspace.hasher());
         partition.move(0, store.key(from), record, 0, target, NOW);
         partition.unlock();
 
-        assertThat(partition.heap().usedBytes(Heap.STRUCTURES)).isEqualTo(nodes);
-        assertThat(partition.collections().nodes().heldBytes()).isEqualTo(replaced);
+        assertThat(partition.heap.usedBytes(Heap.STRUCTURES)).isEqualTo(nodes);
+        assertThat(partition.collections.nodes().heldBytes()).isEqualTo(replaced);
         assertThat(record(from)).isZero();
         assertThat(texts(view.open(partition, record(to)))).isEqualTo(expected);
         edit(new String(to, StandardCharsets.US_ASCII), type, of -> add(of, 1_000_000));
@@ -219,9 +219,9 @@ class LargeCollectionsTest {
         store.keyspace.lockAll();
         Cut cut = new Cut(store.keyspace);
         store.keyspace.unlockAll();
-        long before = partition.heap().usedBytes();
+        long before = partition.heap.usedBytes();
         edit("hash", Record.HASH, to -> add(to, 1_000_000));
-        assertThat(partition.heap().usedBytes() - before).isBetween(1L, 16L << 10);
+        assertThat(partition.heap.usedBytes() - before).isBetween(1L, 16L << 10);
         cut.abandon();
         store.keyspace.check();
     }
@@ -266,7 +266,7 @@ class LargeCollectionsTest {
         store.keyspace.freeDiscarded();
         store.keyspace.unlockAll();
         for (int p = 0; p < store.keyspace.partitions(); p++) {
-            assertThat(store.keyspace.partition(p).collections().nodes().heldBytes())
+            assertThat(store.keyspace.partition(p).collections.nodes().heldBytes())
                     .isZero();
         }
     }

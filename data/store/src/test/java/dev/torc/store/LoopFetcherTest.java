@@ -42,9 +42,9 @@ class LoopFetcherTest {
         for (int i = 0; i < KEYS; i++) {
             store.set(0, name(i), value(i), Record.NEVER, NOW);
             boolean left = store.locked(name(i), (partition, key) -> {
-                Index index = partition.databases().indexForWriting(0);
+                Index index = partition.databases.indexForWriting(0);
                 long slot = index.locateRecord(key.hash(), partition.findDeadOrAlive(0, key));
-                return partition.away().leave(tier, 0, slot, key.hash(), true);
+                return partition.away.leave(tier, 0, slot, key.hash(), true);
             });
             assertThat(left).isTrue();
             while (tier.work()) {}
