@@ -9,6 +9,7 @@ import dev.torc.values.EncodingLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -279,11 +280,7 @@ public final class Keyspace {
 
     /** Returns the number of keys in a database that have an expiry time. Needs no lock. */
     public long volatileKeys(int db) {
-        long keys = 0;
-        for (Partition partition : partitions) {
-            keys += partition.stats().volatileKeys(db);
-        }
-        return keys;
+        return sum(partition -> partition.stats().volatileKeys[db]);
     }
 
     /**
@@ -475,19 +472,11 @@ public final class Keyspace {
         partition.lock();
         try {
             long record = partition.find(db, key, nowMs, Partition.Access.OBSERVE);
-            return record == 0
-                    ? 0
-                    : (int) Math.min(
-                            (long) valueLength(record) + LargeCollections.nodeBytes(record), Integer.MAX_VALUE);
+            long bytes = record == 0 ? 0 : Record.stringLength(record) + LargeCollections.nodeBytes(record);
+            return (int) Math.min(bytes, Integer.MAX_VALUE);
         } finally {
             partition.unlock();
         }
-    }
-
-    private static int valueLength(long record) {
-        return Record.type(record) == Record.STRING
-                ? Record.stringLength(record)
-                : Record.valueLength(Record.layout(record));
     }
 
     // ---- changes
@@ -536,11 +525,16 @@ public final class Keyspace {
 
     /** Returns the number of changes that commands have made. Needs no lock. */
     public long changes() {
-        long changes = 0;
+        return sum(partition -> partition.stats().changes());
+    }
+
+    /** Adds up a figure of all partitions. Takes no lock. */
+    long sum(ToLongFunction<Partition> figure) {
+        long sum = 0;
         for (Partition partition : partitions) {
-            changes += partition.stats().changes();
+            sum += figure.applyAsLong(partition);
         }
-        return changes;
+        return sum;
     }
 
     // ---- expiry and eviction

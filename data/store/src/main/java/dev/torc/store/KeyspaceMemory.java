@@ -88,20 +88,12 @@ public final class KeyspaceMemory {
 
     /** Bytes of the pages that data lies in. */
     public long heldBytes() {
-        long held = tagBytesHeld;
-        for (Partition partition : partitions) {
-            held += partition.memory().heldBytes();
-        }
-        return held;
+        return tagBytesHeld + keyspace.sum(partition -> partition.memory().heldBytes());
     }
 
     /** Sum over the partitions of one of {@link dev.torc.memory.Heap}'s kinds, in bytes. */
     public long usedBytes(int kind) {
-        long bytes = 0;
-        for (Partition partition : partitions) {
-            bytes += partition.memory().usedBytes(kind);
-        }
-        return bytes;
+        return keyspace.sum(partition -> partition.memory().usedBytes(kind));
     }
 
     /** A partition adds what has changed to the total once it is at least so much. */

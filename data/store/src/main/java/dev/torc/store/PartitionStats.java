@@ -89,11 +89,6 @@ public final class PartitionStats {
         return expiredFields;
     }
 
-    /** Returns the number of keys in a database that have an expiry time. */
-    public long volatileKeys(int db) {
-        return volatileKeys[db];
-    }
-
     /** Swaps the counters of two databases. */
     void swap(int a, int b) {
         long keys = volatileKeys[a];

@@ -253,7 +253,7 @@ public final class Record {
         return (ssd(record, layout(record)) & READ_SINCE) != 0;
     }
 
-    /** Returns the length in bytes of a string, even if it is away. */
+    /** Returns the length in bytes of a string, even if it is away, or of a collection's part in the record. */
     public static int stringLength(long record) {
         long layout = layout(record);
         return isAway(record) ? Memory.getInt(valueAddress(record, layout)) : valueLength(layout);

@@ -13,7 +13,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,29 +111,21 @@ public final class SsdTier {
 
     /** Returns the number of keys whose value is on the SSD only. */
     public long keys() {
-        return sum(partition -> partition.away.keys());
+        return keyspace.sum(partition -> partition.away.keys());
     }
 
     /** Returns the length of all values that are on the SSD only. */
     public long valueBytes() {
-        return sum(partition -> partition.away.valueBytes());
+        return keyspace.sum(partition -> partition.away.valueBytes());
     }
 
     /** Returns the memory of the records whose value is on the SSD only. */
     public long recordBytes() {
-        return sum(partition -> partition.away.recordBytes());
+        return keyspace.sum(partition -> partition.away.recordBytes());
     }
 
     private long partialWrites() {
-        return sum(partition -> partition.stats().partialWrites);
-    }
-
-    private long sum(ToLongFunction<Partition> figure) {
-        long sum = 0;
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            sum += figure.applyAsLong(keyspace.partition(i));
-        }
-        return sum;
+        return keyspace.sum(partition -> partition.stats().partialWrites);
     }
 
     /** Returns the number of calls of {@link #fetchNow}. */

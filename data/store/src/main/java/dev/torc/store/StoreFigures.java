@@ -1,31 +1,22 @@
 package dev.torc.store;
 
 import dev.torc.store.curve.CurveSampler;
-import java.util.function.ToLongFunction;
 
 /** The exact figures of a keyspace that the {@link CurveSampler} builds on. They are read without locks. */
 record StoreFigures(Keyspace keyspace) implements CurveSampler.Store {
     @Override
     public long hits() {
-        return sum(PartitionStats::hits);
+        return keyspace.sum(partition -> partition.stats().hits());
     }
 
     @Override
     public long misses() {
-        return sum(PartitionStats::misses);
+        return keyspace.sum(partition -> partition.stats().misses());
     }
 
     @Override
     public long evictions() {
-        return sum(PartitionStats::evicted);
-    }
-
-    private long sum(ToLongFunction<PartitionStats> counter) {
-        long sum = 0;
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            sum += counter.applyAsLong(keyspace.partition(i).stats());
-        }
-        return sum;
+        return keyspace.sum(partition -> partition.stats().evicted());
     }
 
     @Override

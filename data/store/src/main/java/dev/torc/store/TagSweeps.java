@@ -117,10 +117,7 @@ public final class TagSweeps {
         }
         long keys = keyspace.size();
         keysMostSinceRound = Math.max(keysMostSinceRound, keys);
-        long deadRows = 0;
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            deadRows += keyspace.partition(i).tags().dead().rows();
-        }
+        long deadRows = keyspace.sum(partition -> partition.tags().dead().rows());
         long newRows = used.size() - usedAfterRound;
         if (deadRows > FEW_ROWS + keys / 4 || newRows > FEW_ROWS + usedAfterRound / 2 + keys / 4) {
             return true;
