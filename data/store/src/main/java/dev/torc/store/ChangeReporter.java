@@ -56,8 +56,7 @@ final class ChangeReporter {
         return cause == Cause.COMMAND ? by : cause;
     }
 
-    @Nullable
-    KeyListener listener() {
+    @Nullable KeyListener listener() {
         return listener;
     }
 

@@ -155,8 +155,7 @@ final class Index {
         forEachSegment(segment -> heap.free(segment, Heap.INDEX));
     }
 
-    @Nullable
-    IndexCut cut() {
+    @Nullable IndexCut cut() {
         return cut;
     }
 

@@ -351,8 +351,7 @@ public final class Keyspace {
     }
 
     /** Returns the patterns that wait, or null if none does. */
-    @Nullable
-    WaitingPatterns patterns() {
+    @Nullable WaitingPatterns patterns() {
         return notes.hasPatterns() ? patterns : null;
     }
 
@@ -493,8 +492,7 @@ public final class Keyspace {
         }
     }
 
-    @Nullable
-    ChangeSink sink() {
+    @Nullable ChangeSink sink() {
         return sink;
     }
 

@@ -186,8 +186,7 @@ public final class Partition extends PartitionLock {
         return editor;
     }
 
-    @Nullable
-    Index index(int db) {
+    @Nullable Index index(int db) {
         return databases.index(db);
     }
 
@@ -750,8 +749,7 @@ public final class Partition extends PartitionLock {
     }
 
     /** Returns the part of a snapshot's cut that is not saved yet, or null. */
-    @Nullable
-    PartitionCut cut() {
+    @Nullable PartitionCut cut() {
         return cut;
     }
 
