@@ -155,12 +155,6 @@ final class ChangeReporter {
         }
     }
 
-    /** Reports that a command stored this record, whose value is complete. */
-    void set(int db, Key key, long record) {
-        long layout = Record.layout(record);
-        set(db, key, record, Record.valueAddress(record, layout), Record.valueLength(layout));
-    }
-
     /**
      * Reports that a command stored this record. The value's bytes are read from {@code value}, because the record's
      * own may not be written yet.

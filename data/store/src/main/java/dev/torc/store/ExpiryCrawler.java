@@ -2,8 +2,9 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.Change.Cause;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Frees expired keys that no command asks for. Each segment has a lower bound of its earliest expiry time. The crawler
@@ -26,25 +27,24 @@ final class ExpiryCrawler {
     /** Returned by {@link #sweep} if it did not finish its segment. */
     private static final int STOPPED = -1;
 
-    private final Keyspace keyspace;
     private final Partition partition;
-    private final ChangeReporter reporter;
     private long partitionEarliestMs = Long.MAX_VALUE;
     private long roundEarliestMs = Long.MAX_VALUE;
     private int db;
     private long hash;
     private boolean inRound;
 
-    /** Records of hashes that the walk of a segment found to have fields that are due. */
-    private final List<Long> hashes = new ArrayList<>();
+    /**
+     * Records of hashes that the walk of a segment found to have fields that are due. The walk may meet one twice: a
+     * removal in the last bucket brings back an entry that has spilled into the first.
+     */
+    private final Set<Long> hashes = new LinkedHashSet<>();
 
     /** Whether this round has met expired keys that must not be deleted. */
     private boolean hasKept;
 
-    ExpiryCrawler(Keyspace keyspace, Partition partition, ChangeReporter reporter) {
-        this.keyspace = keyspace;
+    ExpiryCrawler(Partition partition) {
         this.partition = partition;
-        this.reporter = reporter;
     }
 
     void noteExpiry(long expireAtMs) {
@@ -92,7 +92,7 @@ final class ExpiryCrawler {
         if (index == null || !index.covers(hash)) {
             db++;
             hash = partition.firstHash();
-            if (db == partition.databases().count()) {
+            if (db == partition.databases.count()) {
                 inRound = false;
                 partitionEarliestMs = hasKept ? Math.max(roundEarliestMs, nowMs + KEPT_MS) : roundEarliestMs;
             }
@@ -125,7 +125,7 @@ final class ExpiryCrawler {
         long earliest = Long.MAX_VALUE;
         int looked = 0;
         int removed = 0;
-        long slotsEnd = Segment.bucket(segment, Segment.buckets(segment));
+        long slotsEnd = Segment.end(segment);
         for (long slot = Segment.bucket(segment, 0); slot < slotsEnd; ) {
             long value = Memory.getLong(slot);
             if (value != 0) {
@@ -134,7 +134,7 @@ final class ExpiryCrawler {
                 if (Record.hasExpiry(record)) {
                     long at = Record.expireAtMs(record, Record.layout(record));
                     boolean due = nowMs > at;
-                    boolean kept = due && !keyspace.mayDelete(db, record);
+                    boolean kept = due && !partition.keyspace.mayDelete(db, record);
                     hasKept |= kept;
                     if (due && !kept) {
                         if (removed++ == most) {
@@ -148,12 +148,12 @@ final class ExpiryCrawler {
                     earliest = Math.min(earliest, at);
                 }
                 if (Record.type(record) == Record.EXPIRING_HASH) {
-                    if (partition.isInvalidated(record)) { // the journal's readers have no such hash any more
+                    if (partition.tags().isDead(record)) { // the journal's readers have no such hash any more
                         removeDead(db, index, slot);
                         continue;
                     }
-                    long at = partition.fields().earliestMs(record);
-                    if (at >= nowMs || !keyspace.mayDelete(db, record)) {
+                    long at = partition.fields.earliestMs(record);
+                    if (at >= nowMs || !partition.keyspace.mayDelete(db, record)) {
                         hasKept |= at < nowMs;
                         earliest = Math.min(earliest, at);
                     } else {
@@ -177,7 +177,7 @@ final class ExpiryCrawler {
     private int removeFields(long nowMs) {
         long before = partition.stats().expiredFields;
         for (long record : hashes) {
-            partition.fields().remove(db, record, nowMs);
+            partition.fields.remove(db, record, nowMs);
         }
         hashes.clear();
         return (int) (partition.stats().expiredFields - before);
@@ -186,7 +186,7 @@ final class ExpiryCrawler {
     /** Removes expired entries that another walk has found. */
     void removeFound(int db, Index index, List<Long> records) {
         for (long record : records) {
-            if (!keyspace.mayDelete(db, record)) {
+            if (!partition.keyspace.mayDelete(db, record)) {
                 continue;
             }
             long hash = index.hashOf(record);
@@ -202,15 +202,15 @@ final class ExpiryCrawler {
      */
     private void remove(int db, Index index, long hash, long slot) {
         long value = Memory.getLong(slot);
-        reporter.delete(db, hash, Index.record(value), Cause.EXPIRED);
-        partition.stats().expired += db == keyspace.hidden() ? 0 : 1;
+        partition.reporter.delete(db, hash, Index.record(value), Cause.EXPIRED);
+        partition.stats().expired += db == partition.keyspace.hidden() ? 0 : 1;
         free(db, index, hash, slot);
     }
 
     private void free(int db, Index index, long hash, long slot) {
         long value = Memory.getLong(slot);
         partition.stats().volatileKeys[db] -= Record.hasExpiry(Index.record(value)) ? 1 : 0;
-        partition.collections().discard(Index.record(value));
+        partition.collections.discard(Index.record(value));
         index.removeKeepingSize(hash, slot);
         index.release(value);
     }
@@ -219,9 +219,9 @@ final class ExpiryCrawler {
      * Removes an entry whose tag was invalidated. The journal need not record this, because it has the invalidation.
      */
     void removeDead(int db, Index index, long slot) {
-        long record = Index.record(Memory.getLong(slot));
+        long record = Index.recordAt(slot);
         long hash = index.hashOf(record);
-        reporter.invalidated(db, hash, record);
+        partition.reporter.invalidated(db, hash, record);
         free(db, index, hash, slot);
     }
 }

@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.values.LongQueue;
 
 /**
  * The entries of one index that a snapshot still has to save since its {@link Cut}. They are the marked entries
@@ -18,23 +19,21 @@ final class IndexCut {
     private final Index index;
     private final int db;
     private final Heap heap;
-    private final RetiredRecords retired;
+
+    /** The slot values that pointed to the retired records. */
+    private final LongQueue retired;
 
     /** Lowest hash that the walk has not reached yet. All entries before it are saved. */
     private long next;
 
     private boolean walked;
 
-    /** Result of {@link #touch}. Nobody reads it, but without it the compiler would remove the reads. */
-    @SuppressWarnings("unused")
-    private int touched;
-
     IndexCut(PartitionCut partition, Index index, int db, Heap heap) {
         this.partition = partition;
         this.index = index;
         this.db = db;
         this.heap = heap;
-        this.retired = new RetiredRecords(heap);
+        this.retired = new LongQueue(heap);
         this.next = index.firstHash();
         index.cut(this);
     }
@@ -47,7 +46,9 @@ final class IndexCut {
             partition.hold(bytes);
         } else if (partition.isSaving()) {
             try {
-                partition.hold(bytes + retired.push(slotValue));
+                long before = heap.usedBytes();
+                retired.add(slotValue);
+                partition.hold(bytes + heap.usedBytes() - before);
             } catch (MemoryExhaustedException e) {
                 partition.fail(e); // a write is more important than the snapshot
                 heap.free(record, Heap.RECORDS);
@@ -63,23 +64,23 @@ final class IndexCut {
      */
     long saveRetired(long budget, Cut.Saver to) {
         long left = budget;
-        while (left > 0 && !retired.isEmpty()) {
+        while (left > 0 && retired.size() > 0) {
             long value = retired.peek();
             long record = Index.record(value);
             if (partition.wasDead(record)) {
-                free(record, retired.pop());
+                free(removeRetired());
                 continue;
             }
             long size = Cut.size(record);
             if (Cut.isLarge(record, size)) {
                 partition.take(this, db, value, true);
-                partition.release(retired.pop());
+                removeRetired();
                 return 0;
             }
             if (!to.save(partition.partition(), db, record, Index.state(value))) {
                 return 0;
             }
-            free(record, retired.pop());
+            free(removeRetired());
             partition.countRetired();
             left -= size;
         }
@@ -109,10 +110,10 @@ final class IndexCut {
 
     private long walk(long segment, long budget, Cut.Saver to) {
         long left = budget;
-        long end = Segment.bucket(segment, Segment.buckets(segment));
+        long end = Segment.end(segment);
         for (long slot = Segment.bucket(segment, 0); slot < end; slot += 8) {
             if ((slot & Segment.BUCKET_BYTES - 1) == 0) {
-                touch(slot);
+                index.readAhead(slot, slot + Segment.BUCKET_BYTES);
             }
             long value = Memory.getLong(slot);
             if (value == 0 || !index.isOwed(value)) {
@@ -120,7 +121,7 @@ final class IndexCut {
             }
             long record = Index.record(value);
             if (partition.wasDead(record)) {
-                index.settle(slot, value);
+                index.settle(slot);
                 continue;
             }
             long size = Cut.size(record);
@@ -131,24 +132,15 @@ final class IndexCut {
             if (left <= 0 || !to.save(partition.partition(), db, record, Index.state(value))) {
                 return 0;
             }
-            index.settle(slot, value);
+            index.settle(slot);
             left -= size;
         }
         return left;
     }
 
-    /** Loads the heads of a bucket's records into the processor's cache. The loads overlap, so it waits only once. */
-    private void touch(long bucket) {
-        int sum = 0;
-        for (long slot = bucket; slot < bucket + Segment.BUCKET_BYTES; slot += 8) {
-            sum += Memory.getByte(Index.record(Memory.getLong(slot)));
-        }
-        touched = sum;
-    }
-
     /** Returns whether all entries are saved. */
     boolean isDone() {
-        return walked && retired.isEmpty();
+        return walked && retired.size() == 0;
     }
 
     /** Detaches this object from the index, after all entries were saved. */
@@ -162,11 +154,10 @@ final class IndexCut {
      */
     void settleLarge(long record, boolean isRetired) {
         if (isRetired) {
-            free(record, 0);
+            free(record);
             return;
         }
-        long slot = index.locateRecord(index.hashOf(record), record);
-        index.settle(slot, Memory.getLong(slot));
+        index.settle(index.locateRecord(index.hashOf(record), record));
     }
 
     /**
@@ -176,14 +167,13 @@ final class IndexCut {
      * @return whether nothing is left
      */
     boolean forget(int segments) {
-        for (int i = 0; i < segments * Segment.SLOTS && !retired.isEmpty(); i++) {
-            long record = Index.record(retired.peek());
-            free(record, retired.pop());
+        for (int i = 0; i < segments * Segment.SLOTS && retired.size() > 0; i++) {
+            free(removeRetired());
         }
-        for (int i = 0; i < segments && !walked && retired.isEmpty(); i++) {
+        for (int i = 0; i < segments && !walked && retired.size() == 0; i++) {
             long segment = index.segmentAt(next);
             if (segment != 0) {
-                index.settleSegment(segment);
+                Segment.forEachSlot(segment, index::settle);
             }
             next = index.segmentEnd(next);
             walked = !index.covers(next);
@@ -191,8 +181,16 @@ final class IndexCut {
         return isDone();
     }
 
-    private void free(long record, long alsoGiven) {
-        partition.release(heap.footprint(record) + alsoGiven);
+    /** Takes the oldest retired record out of the queue, whose own memory counts as the snapshot's too. */
+    private long removeRetired() {
+        long before = heap.usedBytes();
+        long record = Index.record(retired.remove());
+        partition.release(before - heap.usedBytes());
+        return record;
+    }
+
+    private void free(long record) {
+        partition.release(heap.footprint(record));
         heap.free(record, Heap.RECORDS);
     }
 }

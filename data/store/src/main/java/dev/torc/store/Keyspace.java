@@ -9,6 +9,7 @@ import dev.torc.values.EncodingLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,7 +168,7 @@ public final class Keyspace {
     /** Returns whether one of a record's tags was invalidated or its value was lost. */
     boolean isDead(Partition partition, long record) {
         SsdTier tier = ssd;
-        return partition.isInvalidated(record) || tier != null && tier.isLost(record);
+        return partition.tags().isDead(record) || tier != null && tier.isLost(record);
     }
 
     /** Returns the SSD to which values leave, or null. */
@@ -234,7 +235,7 @@ public final class Keyspace {
 
     /** Starts a bulk load. Until {@link #endBulk}, indexes grow faster and use more memory. Takes the locks. */
     public void beginBulk() {
-        forEachPartition(partition -> partition.databases().beginBulk());
+        forEachPartition(partition -> partition.databases.beginBulk());
     }
 
     /**
@@ -242,7 +243,7 @@ public final class Keyspace {
      * costs some bytes of memory for each key until the load ends. Takes the locks.
      */
     public void expect(int db, long keys) {
-        forEachPartition(partition -> partition.databases().expect(db, keys / partitions.length));
+        forEachPartition(partition -> partition.databases.expect(db, keys / partitions.length));
     }
 
     /**
@@ -251,7 +252,7 @@ public final class Keyspace {
      */
     public void endBulk() {
         forEachPartition(partition -> {
-            partition.databases().endBulk();
+            partition.databases.endBulk();
             partition.memory().publishNow();
         });
     }
@@ -279,11 +280,7 @@ public final class Keyspace {
 
     /** Returns the number of keys in a database that have an expiry time. Needs no lock. */
     public long volatileKeys(int db) {
-        long keys = 0;
-        for (Partition partition : partitions) {
-            keys += partition.stats().volatileKeys(db);
-        }
-        return keys;
+        return sum(partition -> partition.stats().volatileKeys[db]);
     }
 
     /**
@@ -389,7 +386,7 @@ public final class Keyspace {
         if (isNewPattern) {
             byte[] pattern = text.substring(Notes.MATCH.length()).getBytes(StandardCharsets.ISO_8859_1);
             for (Partition partition : partitions) {
-                partition.reporter().matched(pattern);
+                partition.reporter.matched(pattern);
             }
         }
         ChangeSink to = sink;
@@ -474,19 +471,11 @@ public final class Keyspace {
         partition.lock();
         try {
             long record = partition.find(db, key, nowMs, Partition.Access.OBSERVE);
-            return record == 0
-                    ? 0
-                    : (int) Math.min(
-                            (long) valueLength(record) + LargeCollections.nodeBytes(record), Integer.MAX_VALUE);
+            long bytes = record == 0 ? 0 : Record.stringLength(record) + LargeCollections.nodeBytes(record);
+            return (int) Math.min(bytes, Integer.MAX_VALUE);
         } finally {
             partition.unlock();
         }
-    }
-
-    private static int valueLength(long record) {
-        return Record.type(record) == Record.STRING
-                ? Record.stringLength(record)
-                : Record.valueLength(Record.layout(record));
     }
 
     // ---- changes
@@ -534,11 +523,16 @@ public final class Keyspace {
 
     /** Returns the number of changes that commands have made. Needs no lock. */
     public long changes() {
-        long changes = 0;
+        return sum(partition -> partition.stats().changes());
+    }
+
+    /** Adds up a figure of all partitions. Takes no lock. */
+    long sum(ToLongFunction<Partition> figure) {
+        long sum = 0;
         for (Partition partition : partitions) {
-            changes += partition.stats().changes();
+            sum += figure.applyAsLong(partition);
         }
-        return changes;
+        return sum;
     }
 
     // ---- expiry and eviction
@@ -602,12 +596,13 @@ public final class Keyspace {
      */
     public boolean expireSome(int partition, long nowMs, int budget) {
         Partition p = partitions[partition];
-        if (!mayDelete() || !p.crawler().isDue(nowMs)) {
+        if (!mayDelete() || !p.crawler.isDue(nowMs)) {
             return false;
         }
         p.lock();
         try {
-            boolean more = p.crawler().run(nowMs, budget) >= budget;
+            // A hold may have begun during the wait for the lock.
+            boolean more = mayDelete() && p.crawler.run(nowMs, budget) >= budget;
             p.memory().publishNow();
             return more;
         } finally {

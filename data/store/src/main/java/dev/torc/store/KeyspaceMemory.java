@@ -88,20 +88,12 @@ public final class KeyspaceMemory {
 
     /** Bytes of the pages that data lies in. */
     public long heldBytes() {
-        long held = tagBytesHeld;
-        for (Partition partition : partitions) {
-            held += partition.memory().heldBytes();
-        }
-        return held;
+        return tagBytesHeld + keyspace.sum(partition -> partition.memory().heldBytes());
     }
 
     /** Sum over the partitions of one of {@link dev.torc.memory.Heap}'s kinds, in bytes. */
     public long usedBytes(int kind) {
-        long bytes = 0;
-        for (Partition partition : partitions) {
-            bytes += partition.memory().usedBytes(kind);
-        }
-        return bytes;
+        return keyspace.sum(partition -> partition.memory().usedBytes(kind));
     }
 
     /** A partition adds what has changed to the total once it is at least so much. */
@@ -155,7 +147,7 @@ public final class KeyspaceMemory {
             boolean sameBits = partition.evictor().policy().readsBitsLike(policy);
             partition.evictor().configure(policy, samples, lfuLogFactor, lfuDecayMinutes);
             if (!sameBits) {
-                partition.sweeper().neutralise(nowMs);
+                partition.sweeper.neutralise(nowMs);
             }
         });
         evictionPolicy = policy;
@@ -207,7 +199,7 @@ public final class KeyspaceMemory {
         double full = (double) used.get() / Math.max(1, maxmemory);
         if (full < NEARLY_FULL
                 || full >= 1
-                || !partition.evictor().prepare((long) (partition.databases().size() / full))) {
+                || !partition.evictor().prepare((long) (partition.databases.size() / full))) {
             return false;
         }
         partition.memory().publishNow();
@@ -296,7 +288,7 @@ public final class KeyspaceMemory {
             partition.lock();
             try {
                 long before = partition.memory().usedBytes();
-                long bytesOfOne = partition.victims().evictOne(nowMs, onlyLeaving);
+                long bytesOfOne = partition.victims.evictOne(nowMs, onlyLeaving);
                 partition.memory().publishNow();
                 if (owed > 0 && partition.memory().usedBytes() > before - bytesOfOne) {
                     entries = EVICTIONS_EXTRA; // the policy has built tables, which need room too
@@ -314,7 +306,7 @@ public final class KeyspaceMemory {
     private boolean isStayingShareFull() {
         long bytes = 0;
         for (Partition partition : partitions) {
-            bytes += partition.victims().staying().bytes();
+            bytes += partition.victims.staying().bytes();
         }
         return bytes > maxmemory * SsdTier.STAYING_SHARE;
     }

@@ -63,28 +63,30 @@ public final class Partition extends PartitionLock {
     /** Number of nodes that take about as long to free as the records of one segment. */
     private static final int NODES = 64;
 
-    private final Keyspace keyspace;
+    // The partition's parts reach each other through these.
+    final Keyspace keyspace;
+    final Heap heap;
+    final AwayValues away;
+    final LargeCollections collections;
+    final ExpiryCrawler crawler;
+    final FieldExpiry fields;
+    final VictimSearch victims;
+    final AgeSweeper sweeper;
+    final ChangeReporter reporter;
+    final SampledKeys sampled;
+    final Databases databases;
+    final DiscardedDatabases discarded;
+
     private final int number;
     private final long firstHash;
-    private final Heap heap;
-    private final AwayValues away;
-    private final LargeCollections collections;
-    private final Databases databases;
-    private final DiscardedDatabases discarded;
     private final PartitionStats stats;
     private final Evictor evictor;
     private final PartitionMemory memory;
-    private final SampledKeys sampled;
-    private final ChangeReporter reporter;
     private final StringEditor strings;
     private final ExtensionEditor extensions;
     private final LargeCollectionWriter largeWriter;
-    private final ExpiryCrawler crawler;
-    private final VictimSearch victims;
-    private final AgeSweeper sweeper;
     private final PartitionTags tags;
     private final DeadEntrySweeper deadEntries;
-    private final FieldExpiry fields;
     private @Nullable CollectionEditor replayed;
     private @Nullable PartitionCut cut;
 
@@ -102,10 +104,10 @@ public final class Partition extends PartitionLock {
         this.memory = new PartitionMemory(this, keyspace, heap, collections.nodes(), evictor);
         this.sampled = new SampledKeys(keyspace, this);
         this.reporter = new ChangeReporter(keyspace, this, stats, sampled);
-        this.strings = new StringEditor(this, databases, heap, reporter);
-        this.extensions = new ExtensionEditor(keyspace, this, databases, heap, reporter);
-        this.largeWriter = new LargeCollectionWriter(keyspace, this, collections, reporter);
-        this.crawler = new ExpiryCrawler(keyspace, this, reporter);
+        this.strings = new StringEditor(this);
+        this.extensions = new ExtensionEditor(this);
+        this.largeWriter = new LargeCollectionWriter(this);
+        this.crawler = new ExpiryCrawler(this);
         this.victims = new VictimSearch(keyspace, this, databases, heap);
         this.sweeper = new AgeSweeper(this);
         this.tags = new PartitionTags(keyspace.invalidations(), firstHash);
@@ -141,34 +143,6 @@ public final class Partition extends PartitionLock {
         return evictor;
     }
 
-    Heap heap() {
-        return heap;
-    }
-
-    AwayValues away() {
-        return away;
-    }
-
-    LargeCollections collections() {
-        return collections;
-    }
-
-    ExpiryCrawler crawler() {
-        return crawler;
-    }
-
-    FieldExpiry fields() {
-        return fields;
-    }
-
-    VictimSearch victims() {
-        return victims;
-    }
-
-    AgeSweeper sweeper() {
-        return sweeper;
-    }
-
     /** Returns the object that measures and compacts the partition's memory. */
     public PartitionMemory memory() {
         return memory;
@@ -202,18 +176,6 @@ public final class Partition extends PartitionLock {
         reporter.observer(to);
     }
 
-    ChangeReporter reporter() {
-        return reporter;
-    }
-
-    SampledKeys sampled() {
-        return sampled;
-    }
-
-    Keyspace keyspace() {
-        return keyspace;
-    }
-
     /** Returns the editor for replayed changes, which touch one collection at a time. */
     CollectionEditor replayed() {
         CollectionEditor editor = replayed;
@@ -222,22 +184,6 @@ public final class Partition extends PartitionLock {
             replayed = editor;
         }
         return editor;
-    }
-
-    Databases databases() {
-        return databases;
-    }
-
-    Hasher hasher() {
-        return keyspace.hasher();
-    }
-
-    int outer(int db) {
-        return keyspace.outer(db);
-    }
-
-    int inner(int db) {
-        return keyspace.inner(db);
     }
 
     @Nullable Index index(int db) {
@@ -277,8 +223,8 @@ public final class Partition extends PartitionLock {
      */
     public long findDeadOrAlive(int db, Key key) {
         long slot = observe(db, key);
-        long record = slot == 0 ? 0 : Index.record(Memory.getLong(slot));
-        return record == 0 || isInvalidated(record) ? 0 : record;
+        long record = slot == 0 ? 0 : Index.recordAt(slot);
+        return record == 0 || tags.isDead(record) ? 0 : record;
     }
 
     /**
@@ -373,18 +319,17 @@ public final class Partition extends PartitionLock {
     }
 
     private void expire(int db, Key key, long record, long slot) {
-        if (isInvalidated(record)) {
+        if (tags.isDead(record)) {
             outdate(db, key);
         }
         SsdTier tier = keyspace.ssd();
         if (tier != null && tier.isLost(record)) {
-            if (keyspace.mayDelete() && keyspace.mayDelete(db, record)) {
-                away.evict(db, slot, key.hash());
+            if (!away.mustStay(db, record)) {
+                evict(db, key.hash(), slot);
             }
         } else if (keyspace.mayDelete()) {
             stats.expired++;
-            stats.volatileKeys[db] -= Record.hasExpiry(record) ? 1 : 0;
-            remove(db, key.hash(), record, slot, Cause.EXPIRED);
+            remove(db, key.hash(), slot, Cause.EXPIRED);
         }
     }
 
@@ -506,28 +451,24 @@ public final class Partition extends PartitionLock {
      * Creates the key's new record, or reuses the old one if its memory has the right size. The caller writes the
      * value's bytes.
      */
-    long place(int db, Key key, int type, int encoding, int valueLength, long expireAtMs, long nowMs) {
-        return place(db, key, type, encoding, valueLength, expireAtMs, 0, nowMs);
-    }
-
-    /** Creates the key's new record like the other method of this name, with an {@link Extension}. */
     long place(int db, Key key, int type, int encoding, int valueLength, long expireAtMs, long extension, long nowMs) {
         tags.add(key, extension);
         Index index = databases.indexForWriting(db);
         long slot = locate(db, key);
         long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
+        boolean hasExpiry = expireAtMs != Record.NEVER;
         long record;
         if (slot == 0) {
             record = heap.allocate(size, Heap.RECORDS);
             Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
-            int state = evictor.onInsert(db, key.hash(), Heap.roundUp(size), nowMs, expireAtMs != Record.NEVER);
+            int state = evictor.onInsert(db, key.hash(), Heap.roundUp(size), nowMs, hasExpiry);
             try {
                 index.insert(key.hash(), record, state, expireAtMs);
             } catch (RuntimeException | Error e) {
                 heap.free(record, Heap.RECORDS);
                 throw e;
             }
-            if (expireAtMs != Record.NEVER) {
+            if (hasExpiry) {
                 stats.volatileKeys[db]++;
                 crawler.noteExpiry(expireAtMs);
             }
@@ -536,7 +477,6 @@ public final class Partition extends PartitionLock {
             long value = Memory.getLong(slot);
             long old = Index.record(value);
             boolean hadExpiry = Record.hasExpiry(old);
-            boolean hasExpiry = expireAtMs != Record.NEVER;
             if (Record.isExpired(old, nowMs)) {
                 stats.expired++;
             }
@@ -579,21 +519,27 @@ public final class Partition extends PartitionLock {
      */
     long rewrite(int db, Key key, long record, int valueLength, long expireAtMs, int room) {
         if (Record.isAway(record)) {
-            return away.rewrite(databases.indexForWriting(db), key.hash(), record, expireAtMs, room);
+            return away.rewrite(db, key.hash(), record, expireAtMs, room);
         }
         long layout = Record.layout(record);
-        int type = Record.type(record);
-        int encoding = Record.encoding(record);
-        long extension = Record.extension(record, layout);
-        long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
-        long target = heap.allocate(size + room, Heap.RECORDS);
-        long targetLayout = Record.write(target, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
+        long target = allocateLike(key, record, valueLength, expireAtMs, room);
         Memory.copy(
                 Record.valueAddress(record, layout),
-                Record.valueAddress(target, targetLayout),
+                Record.valueAddress(target, Record.layout(target)),
                 Record.valueLength(layout));
-        Record.extend(target, targetLayout, extension);
         replace(db, key, record, target);
+        return target;
+    }
+
+    /** Returns a new record with the type, encoding and extension of another. The caller writes the value's bytes. */
+    long allocateLike(Key key, long record, int valueLength, long expireAtMs, int room) {
+        long extension = Record.extension(record, Record.layout(record));
+        long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
+        long target = heap.allocate(size + room, Heap.RECORDS);
+        int type = Record.type(record);
+        int encoding = Record.encoding(record);
+        long layout = Record.write(target, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
+        Record.extend(target, layout, extension);
         return target;
     }
 
@@ -702,44 +648,27 @@ public final class Partition extends PartitionLock {
 
     private boolean delete(int db, Key key, Cause cause) {
         long slot = locate(db, key);
-        if (slot == 0) {
-            return false;
+        if (slot != 0) {
+            remove(db, key.hash(), slot, cause);
         }
-        long record = Index.record(Memory.getLong(slot));
-        if (Record.hasExpiry(record)) {
-            stats.volatileKeys[db]--;
-        }
-        remove(db, key.hash(), record, slot, cause);
-        return true;
+        return slot != 0;
+    }
+
+    void evict(int db, long hash, long slot) {
+        remove(db, hash, slot, Cause.EVICTED);
+        stats.evicted++;
     }
 
     /** Reports a key's removal, removes it from the index and frees its record. */
-    void remove(int db, long hash, long record, long slot, Cause cause) {
+    private void remove(int db, long hash, long slot, Cause cause) {
+        long record = Index.recordAt(slot);
         reporter.delete(db, hash, record, cause);
-        remove(db, hash, slot);
-    }
-
-    /** Removes a key without a report, because an effect that was already reported implies it. */
-    void removeUnreported(int db, Key key, long record) {
-        if (Record.hasExpiry(record)) {
-            stats.volatileKeys[db]--;
-        }
-        remove(db, key.hash(), databases.indexForWriting(db).locateRecord(key.hash(), record));
-    }
-
-    private void remove(int db, long hash, long slot) {
-        collections.discard(Index.record(Memory.getLong(slot)));
+        collections.discard(record);
         takeOut(db, hash, slot);
     }
 
-    /**
-     * Removes a key whose value another key has taken over. This is reported as a deletion, and the value's nodes stay.
-     */
-    void removeMoved(int db, Key key, long record) {
-        if (Record.hasExpiry(record)) {
-            stats.volatileKeys[db]--;
-        }
-        reporter.delete(db, key.hash(), record, Cause.COMMAND);
+    /** Removes a key without a report, and leaves the nodes of its value alone. */
+    void removeUnreported(int db, Key key, long record) {
         takeOut(db, key.hash(), databases.indexForWriting(db).locateRecord(key.hash(), record));
     }
 
@@ -747,6 +676,7 @@ public final class Partition extends PartitionLock {
     private void takeOut(int db, long hash, long slot) {
         Index index = databases.indexForWriting(db);
         long value = Memory.getLong(slot);
+        stats.volatileKeys[db] -= Record.hasExpiry(Index.record(value)) ? 1 : 0;
         index.remove(hash, slot);
         index.release(value);
         memory.publish();
@@ -780,11 +710,6 @@ public final class Partition extends PartitionLock {
         more |= collections.nodes().freeSome(segments > Integer.MAX_VALUE / NODES ? segments : NODES * segments);
         memory.publish();
         return more;
-    }
-
-    /** Bytes of discarded databases that do not count as used. */
-    long discardedBytes() {
-        return discarded.bytes();
     }
 
     /** Keys of discarded databases that are still to be freed. */
@@ -823,11 +748,6 @@ public final class Partition extends PartitionLock {
         return deadEntries.run(segments);
     }
 
-    /** Returns whether a record counts as absent because one of its tags was invalidated. */
-    boolean isInvalidated(long record) {
-        return tags.isDead(record);
-    }
-
     /** Returns the part of a snapshot's cut that is not saved yet, or null. */
     @Nullable PartitionCut cut() {
         return cut;
@@ -848,6 +768,6 @@ public final class Partition extends PartitionLock {
 
     /** Checks the whole partition. Throws AssertionError at the first broken invariant. */
     public void check() {
-        PartitionCheck.check(this, discarded);
+        PartitionCheck.check(this);
     }
 }

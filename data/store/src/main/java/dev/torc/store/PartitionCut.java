@@ -32,13 +32,13 @@ final class PartitionCut {
     PartitionCut(Cut cut, Partition partition) {
         this.cut = cut;
         this.partition = partition;
-        for (int db = 0; db < partition.databases().count(); db++) {
+        for (int db = 0; db < partition.databases.count(); db++) {
             Index index = partition.index(db);
             if (index != null) {
-                indexes.add(new IndexCut(this, index, partition.outer(db), partition.heap()));
+                indexes.add(new IndexCut(this, index, partition.keyspace.outer(db), partition.heap));
             }
         }
-        this.view = partition.collections().nodes().openView();
+        this.view = partition.collections.nodes().openView();
         partition.cut(this);
     }
 
@@ -141,12 +141,8 @@ final class PartitionCut {
      * Returns whether this record is being saved right now. Its key has just given it up, so it is freed after that.
      */
     boolean retiresInHand(long record) {
-        Cut.Large large = inHand;
-        if (large == null || large.record() != record) {
-            return false;
-        }
-        inHandRetired = true;
-        return true;
+        inHandRetired |= isInHand(record);
+        return isInHand(record);
     }
 
     void settleLarge() {

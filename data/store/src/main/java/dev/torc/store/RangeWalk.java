@@ -1,6 +1,6 @@
 package dev.torc.store;
 
-import dev.torc.memory.Memory;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +65,7 @@ public final class RangeWalk {
     }
 
     /** Sums up the sizes of the records that it visits. */
-    private static final class Budget implements Index.SlotVisitor {
+    private static final class Budget implements LongConsumer {
         private final int largest;
         private long bytes;
 
@@ -74,11 +74,9 @@ public final class RangeWalk {
         }
 
         @Override
-        public void visit(long slot) {
-            long record = Index.record(Memory.getLong(slot));
-            long away = Record.isAway(record) ? Record.stringLength(record) : 0;
-            long size = Record.size(Record.layout(record)) + away + LargeCollections.nodeBytes(record);
-            bytes += Math.min(size, largest);
+        public void accept(long slot) {
+            long record = Index.recordAt(slot);
+            bytes += Math.min(Cut.size(record) + LargeCollections.nodeBytes(record), largest);
         }
     }
 
@@ -114,12 +112,12 @@ public final class RangeWalk {
         long next = from;
         do {
             next = index.scanBucket(next, slot -> {
-                long record = Index.record(Memory.getLong(slot));
+                long record = Index.recordAt(slot);
                 long hash = keyspace.hasher().hashOf(record);
                 // A slice may begin and end in the middle of this index's bucket.
                 if (Long.compareUnsigned(hash, from) >= 0
                         && Long.compareUnsigned(hash, last) <= 0
-                        && !keyspace.partitionOf(hash).isInvalidated(record)) {
+                        && !keyspace.partitionOf(hash).tags().isDead(record)) {
                     visitor.visit(keyspace.outer(db), hash, record);
                 }
             });

@@ -1,6 +1,5 @@
 package dev.torc.store;
 
-import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.values.Nodes;
@@ -68,11 +67,11 @@ final class RecordSpace extends Space {
 
     @Override
     protected Nodes nodes() {
-        return partition.collections().nodes();
+        return partition.collections.nodes();
     }
 
     private boolean isOwed() {
-        return !owned && partition.databases().indexForWriting(db).isOwed(key.hash(), record);
+        return !owned && partition.databases.indexForWriting(db).isOwed(key.hash(), record);
     }
 
     @Override
@@ -93,7 +92,7 @@ final class RecordSpace extends Space {
         owned = true;
         long layout = Record.layout(record);
         long size = Record.footprint(record, layout) - length + newLength;
-        long capacity = partition.heap().capacity(record);
+        long capacity = partition.heap.capacity(record);
         boolean wastes = capacity > 2 * size + ROOM_FROM;
         if (size > capacity || wastes || !Record.setValueLengthInPlace(record, layout, newLength)) {
             return false;
@@ -111,21 +110,11 @@ final class RecordSpace extends Space {
         int valueLength = (int) newLength;
         if (record == 0) {
             partition.reportExpired(db, key);
-            fresh = partition.place(db, key, type, 0, valueLength, Record.NEVER, nowMs);
+            fresh = partition.place(db, key, type, 0, valueLength, Record.NEVER, 0, nowMs);
         } else {
-            long layout = Record.layout(record);
-            long expireAtMs = Record.expireAtMs(record, layout);
-            long extension = Record.extension(record, layout);
+            long expireAtMs = Record.expireAtMs(record, Record.layout(record));
             int room = valueLength > length ? roomToGrow(valueLength) : 0;
-            fresh = partition
-                    .heap()
-                    .allocate(
-                            Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension) + room,
-                            Heap.RECORDS);
-            int encoding = Record.encoding(record);
-            long freshLayout =
-                    Record.write(fresh, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
-            Record.extend(fresh, freshLayout, extension);
+            fresh = partition.allocateLike(key, record, valueLength, expireAtMs, room);
         }
         return Record.valueAddress(fresh, Record.layout(fresh));
     }

@@ -13,7 +13,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,29 +111,21 @@ public final class SsdTier {
 
     /** Returns the number of keys whose value is on the SSD only. */
     public long keys() {
-        return sum(partition -> partition.away().keys());
+        return keyspace.sum(partition -> partition.away.keys());
     }
 
     /** Returns the length of all values that are on the SSD only. */
     public long valueBytes() {
-        return sum(partition -> partition.away().valueBytes());
+        return keyspace.sum(partition -> partition.away.valueBytes());
     }
 
     /** Returns the memory of the records whose value is on the SSD only. */
     public long recordBytes() {
-        return sum(partition -> partition.away().recordBytes());
+        return keyspace.sum(partition -> partition.away.recordBytes());
     }
 
     private long partialWrites() {
-        return sum(partition -> partition.stats().partialWrites);
-    }
-
-    private long sum(ToLongFunction<Partition> figure) {
-        long sum = 0;
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            sum += figure.applyAsLong(keyspace.partition(i));
-        }
-        return sum;
+        return keyspace.sum(partition -> partition.stats().partialWrites);
     }
 
     /** Returns the number of calls of {@link #fetchNow}. */
@@ -159,7 +150,7 @@ public final class SsdTier {
 
     /** Returns where the value of a record is that is {@link Record#isAway away}. */
     public static Place place(Partition partition, int db, long record) {
-        return place(db, partition.hasher().hashOf(record), record);
+        return place(db, partition.keyspace.hasher().hashOf(record), record);
     }
 
     /**
@@ -172,11 +163,10 @@ public final class SsdTier {
         partition.lock();
         try {
             // SWAPDB may have moved the key to another database.
-            for (int db = 0; db < partition.databases().count(); db++) {
-                Index index = partition.index(db);
-                long slot = index == null ? 0 : partition.away().find(index, lost.hash, lost.position);
-                if (index != null && slot != 0) {
-                    settle(partition, db, index, slot, lost.hash, 0);
+            for (int db = 0; db < partition.databases.count(); db++) {
+                long slot = partition.away.find(db, lost.hash, lost.position);
+                if (slot != 0) {
+                    partition.away.endRead(db, slot, lost.hash, 0);
                     return mayLeaveOut();
                 }
             }
@@ -244,10 +234,9 @@ public final class SsdTier {
         Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();
         try {
-            Index index = partition.index(partition.inner(from.db));
-            long slot = index == null ? 0 : partition.away().find(index, from.hash, from.position);
-            if (index != null && slot != 0) {
-                settle(partition, partition.inner(from.db), index, slot, from.hash, value);
+            long slot = partition.away.find(keyspace.inner(from.db), from.hash, from.position);
+            if (slot != 0) {
+                partition.away.endRead(keyspace.inner(from.db), slot, from.hash, value);
             }
         } finally {
             partition.unlock();
@@ -259,8 +248,7 @@ public final class SsdTier {
         Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();
         try {
-            Index index = partition.index(partition.inner(from.db));
-            return index != null && partition.away().find(index, from.hash, from.position) != 0;
+            return partition.away.find(keyspace.inner(from.db), from.hash, from.position) != 0;
         } finally {
             partition.unlock();
         }
@@ -274,27 +262,13 @@ public final class SsdTier {
      */
     public long fetchNow(Partition partition, int db, Key key, long record) {
         blockingReads.increment();
-        Index index = partition.databases().indexForWriting(db);
-        long slot = index.locateRecord(key.hash(), record);
+        long slot = partition.databases.indexForWriting(db).locateRecord(key.hash(), record);
         ReadBuffer buffer = take();
         try {
-            long value = log.read(Record.ssdPosition(record), key.hash(), Record.stringLength(record), buffer);
-            return settle(partition, db, index, slot, key.hash(), value);
+            return partition.away.endRead(db, slot, key.hash(), read(place(db, key.hash(), record), buffer));
         } finally {
-            buffers.add(buffer);
+            give(buffer);
         }
-    }
-
-    /** Ends a read: stores the value, or deletes the key if there is none. Returns the key's record, or 0. */
-    private long settle(Partition partition, int db, Index index, long slot, long hash, long value) {
-        if (value != 0) {
-            return partition.away().bringBack(index, slot, value);
-        }
-        Record.lose(Index.record(Memory.getLong(slot)));
-        if (keyspace.mayDelete() && keyspace.mayDelete(db, Index.record(Memory.getLong(slot)))) {
-            partition.away().evict(db, slot, hash);
-        }
-        return 0;
     }
 
     /**
@@ -418,11 +392,10 @@ public final class SsdTier {
         Partition partition = keyspace.partitionOf(hash);
         partition.lock();
         try {
-            for (int db = 0; db < partition.databases().count(); db++) {
-                Index index = partition.index(db);
-                long slot = index == null ? 0 : partition.away().find(index, hash, position);
+            for (int db = 0; db < partition.databases.count(); db++) {
+                long slot = partition.away.find(db, hash, position);
                 if (slot != 0) {
-                    return partition.away().overwriting(this, db, slot, hash, value, length);
+                    return partition.away.overwriting(this, db, slot, hash, value, length);
                 }
             }
             return true;

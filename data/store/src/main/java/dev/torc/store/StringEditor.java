@@ -15,15 +15,9 @@ public final class StringEditor {
     public static final int APPEND_ROOM_MAX = 1 << 20;
 
     private final Partition partition;
-    private final Databases databases;
-    private final Heap heap;
-    private final ChangeReporter reporter;
 
-    StringEditor(Partition partition, Databases databases, Heap heap, ChangeReporter reporter) {
+    StringEditor(Partition partition) {
         this.partition = partition;
-        this.databases = databases;
-        this.heap = heap;
-        this.reporter = reporter;
     }
 
     /**
@@ -47,7 +41,7 @@ public final class StringEditor {
         int oldLength = 0;
         if (record == 0) {
             partition.reportExpired(db, key);
-            target = partition.place(db, key, Record.STRING, Record.RAW, offset + length, Record.NEVER, nowMs);
+            target = partition.place(db, key, Record.STRING, Record.RAW, offset + length, Record.NEVER, 0, nowMs);
         } else {
             oldLength = Record.valueLength(Record.layout(record));
             target = own(db, key, record, Math.max(oldLength, offset + length));
@@ -59,7 +53,7 @@ public final class StringEditor {
         }
         Memory.copy(bytes, value + offset, length);
         Extension.forgetUnique(Record.extension(target, Record.layout(target)));
-        reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
+        partition.reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
         return target;
     }
 
@@ -95,33 +89,27 @@ public final class StringEditor {
         }
         long layout = Record.layout(record);
         long target = record;
-        if (!mustStay && Record.valueLength(layout) == valueLength) {
-            Record.setEncoding(record, encoding);
-        } else {
+        if (mustStay || Record.valueLength(layout) != valueLength) {
             long expireAtMs = Record.expireAtMs(record, layout);
             long extension = Record.extension(record, layout);
             long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
-            if (!mustStay
-                    && Heap.roundUp(size) == heap.capacity(record)
-                    && resizeInPlace(record, layout, valueLength)) {
-                Record.setEncoding(record, encoding);
-            } else {
-                target = heap.allocate(size, Heap.RECORDS);
-                long written = Record.write(
-                        target, Record.type(record), encoding, key.address(), key.length(), valueLength, expireAtMs);
-                Record.extend(target, written, extension);
+            if (mustStay
+                    || Heap.roundUp(size) != partition.heap.capacity(record)
+                    || !resizeInPlace(record, layout, valueLength)) {
+                target = partition.allocateLike(key, record, valueLength, expireAtMs, 0);
                 partition.replace(db, key, record, target);
             }
         }
+        Record.setEncoding(target, encoding);
         long targetLayout = Record.layout(target);
         Memory.copy(value, Record.valueAddress(target, targetLayout), valueLength);
         Extension.forgetUnique(Record.extension(target, targetLayout));
-        reporter.set(db, key, target);
+        partition.reporter.set(db, key, target, Record.valueAddress(target, targetLayout), valueLength);
         return target;
     }
 
     private boolean mustStay(int db, Key key, long record) {
-        return Record.isLent(record) || databases.indexForWriting(db).isOwed(key.hash(), record);
+        return Record.isLent(record) || partition.databases.indexForWriting(db).isOwed(key.hash(), record);
     }
 
     /**
@@ -130,6 +118,6 @@ public final class StringEditor {
      */
     private boolean resizeInPlace(long record, long layout, int valueLength) {
         long size = Record.footprint(record, layout) - Record.valueLength(layout) + valueLength;
-        return size <= heap.capacity(record) && Record.setValueLengthInPlace(record, layout, valueLength);
+        return size <= partition.heap.capacity(record) && Record.setValueLengthInPlace(record, layout, valueLength);
     }
 }

@@ -2,7 +2,6 @@ package dev.torc.store;
 
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
-import dev.torc.store.Change.Cause;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.eviction.Evictor;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Guarded by the partition's lock.
  */
 final class VictimSearch {
+    /** Most empty ranges that a sample passes over. Fewer than this surround a single slot. */
+    private static final int EMPTY_RANGES_MAX = 16;
+
     private final Keyspace keyspace;
     private final Partition partition;
     private final Databases databases;
@@ -29,9 +31,6 @@ final class VictimSearch {
 
     /** Slot of an entry whose value the SSD has lost, if this round has seen one. */
     private long lost;
-
-    @SuppressWarnings("unused") // prevents the compiler from removing the loads of readAhead
-    private long read;
 
     VictimSearch(Keyspace keyspace, Partition partition, Databases databases, Heap heap) {
         this.keyspace = keyspace;
@@ -81,16 +80,8 @@ final class VictimSearch {
         boolean leaves = tier != null
                 && wantsLeaving
                 && lost == 0
-                && partition
-                        .away()
-                        .leave(
-                                tier,
-                                db,
-                                databases.indexForWriting(db),
-                                slot,
-                                hash,
-                                evictor.isProven(Index.state(value)));
-        if (!leaves && partition.away().mustStay(db, record)) {
+                && partition.away.leave(tier, db, slot, hash, evictor.isProven(Index.state(value)));
+        if (!leaves && partition.away.mustStay(db, record)) {
             return 0;
         }
         // TinyLFU remembers only keys that are gone. If such a key returns, its value is admitted to the SSD.
@@ -98,11 +89,7 @@ final class VictimSearch {
             evictor.onEvict(hash, Index.state(value), bytes);
         }
         if (!leaves) {
-            if (Record.hasExpiry(record)) {
-                stats.volatileKeys[db]--;
-            }
-            partition.remove(db, hash, record, slot, Cause.EVICTED);
-            stats.evicted++;
+            partition.evict(db, hash, slot);
         }
         return usedBefore - memory.chunkBytes();
     }
@@ -141,18 +128,34 @@ final class VictimSearch {
         return victimDb;
     }
 
-    private void offerBucket(int db, Index index, long hash) {
+    private void offerBucket(int db, Index index, long wanted) {
+        long hash = index.segmentAt(wanted) != 0 ? wanted : nearKeys(index, wanted);
         long segment = index.segmentAt(hash);
         if (segment != 0) {
-            offerBucket(db, segment, index.bucketOf(hash));
+            offerBucket(db, index, segment, index.bucketOf(hash));
         }
     }
 
-    private void offerBucket(int db, long segment, long bucket) {
+    /**
+     * Moves a random hash from an empty range to the next slot or range that has keys. Keys with one hash tag fill a
+     * single slot, which random hashes would seldom meet.
+     */
+    private static long nearKeys(Index index, long hash) {
+        long next = hash;
+        for (int i = 0; i < EMPTY_RANGES_MAX && index.segmentAt(next) == 0; i++) {
+            next = index.segmentEnd(next);
+            next = index.covers(next) ? next : index.firstHash();
+        }
+        int depth = Math.min(Directory.depth(index.entryOf(next)), Slots.BITS);
+        return Directory.prefixOf(next, depth) | hash & (-1L >>> depth);
+    }
+
+    private void offerBucket(int db, Index index, long segment, long bucket) {
         int depth = Segment.depth(segment);
         long mask = -1L << (48 - depth);
         if (tier != null) {
-            readAhead(bucket);
+            // Most values are away, so a round looks at hundreds of records to find its candidates.
+            index.readAhead(bucket, bucket + Segment.BUCKET_BYTES);
         }
         for (int i = 0; i < Segment.SLOTS; i++) {
             long slot = bucket + 8L * i;
@@ -171,19 +174,6 @@ final class VictimSearch {
         }
     }
 
-    /**
-     * Loads the records of a bucket at the same time, see {@link ReadAhead}. With an SSD most values are away, so a
-     * round looks at hundreds of records to find its candidates.
-     */
-    private void readAhead(long bucket) {
-        long sum = 0;
-        for (int i = 0; i < Segment.SLOTS; i++) {
-            long value = Memory.getLong(bucket + 8L * i);
-            sum += Memory.peekLong(value == 0 ? bucket : Index.record(value));
-        }
-        read = sum;
-    }
-
     private boolean isCandidate(int db, long slot, long record) {
         if (tier == null) {
             return keyspace.mayDelete(db, record) && !keyspace.memory().isSpared(record);
@@ -192,7 +182,7 @@ final class VictimSearch {
                 !keyspace.memory().isSpared(record) && (!evictor.policy().volatileOnly() || Record.hasExpiry(record));
         boolean mayLeave = isAllowed && tier.takes(record);
         staying.sample(record, mayLeave);
-        if (tier.isLost(record) && !partition.away().mustStay(db, record)) {
+        if (tier.isLost(record) && !partition.away.mustStay(db, record)) {
             lost = slot;
         }
         return wantsLeaving ? mayLeave : isAllowed && !mayLeave && keyspace.mayDelete(db, record);
@@ -214,14 +204,14 @@ final class VictimSearch {
                 long segment = index.segmentAt(hash);
                 if (segment != 0 && Segment.earliestExpiryMs(segment) != Long.MAX_VALUE) {
                     for (int b = 0; b < Segment.buckets(segment); b++) {
-                        offerBucket(db, segment, Segment.bucket(segment, b));
+                        offerBucket(db, index, segment, Segment.bucket(segment, b));
                     }
                     if (victim() != 0) {
                         return db;
                     }
                 }
                 hash = index.segmentEnd(hash);
-                if (!index.covers(hash) || hash == index.firstHash()) {
+                if (!index.covers(hash)) {
                     if (wrapped) {
                         break;
                     }
