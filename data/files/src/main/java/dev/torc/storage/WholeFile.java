@@ -43,16 +43,18 @@ public final class WholeFile {
     private static void replace(Path file, Content content, FileAttribute<?>... attributes) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + UNFINISHED);
         Files.deleteIfExists(draft);
+        writeThrough(draft, file, content, attributes);
+    }
+
+    /** Writes a draft, which must not exist yet, and gives it the file's name. A failure may leave the draft. */
+    public static void writeThrough(Path draft, Path file, Content content, FileAttribute<?>... attributes)
+            throws IOException {
         try (FileChannel channel = FileChannel.open(draft, Set.of(WRITE, CREATE_NEW), attributes)) {
             content.writeTo(Channels.newOutputStream(channel));
             channel.force(true);
         }
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        syncName(file);
-    }
-
-    /** Makes a file's new name outlive a power failure. */
-    public static void syncName(Path file) throws IOException {
+        // The new name must outlive a power failure too.
         try (FileChannel names = FileChannel.open(file.resolveSibling("."))) {
             names.force(true);
         }

@@ -1,19 +1,22 @@
 package dev.torc.server;
 
+import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
+import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
+
 import dev.torc.storage.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.Set;
 
 /** Replaces a configuration file, which has passwords and must be whole after a crash. */
@@ -26,30 +29,44 @@ final class FileRewrite {
      *
      * @param text one byte a character
      */
-    static void replace(Path name, String text) throws IOException {
+    static synchronized void replace(Path name, String text) throws IOException {
         Path file = Files.exists(name) ? name.toRealPath() : name; // a symbolic link stays one
         Path temporary = file.resolveSibling(
                 file.getFileName() + "." + ProcessHandle.current().pid() + ".tmp");
-        Set<PosixFilePermission> permissions = Files.exists(file)
-                ? Files.getPosixFilePermissions(file)
-                : EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        PosixFileAttributes old = Files.exists(file) ? Files.readAttributes(file, PosixFileAttributes.class) : null;
+        Set<PosixFilePermission> permissions = old == null ? Set.of(OWNER_READ, OWNER_WRITE) : old.permissions();
+        if (!permissions.contains(OWNER_WRITE) && !Files.isWritable(file)) {
+            throw new AccessDeniedException(file.toString());
+        }
+        WholeFile.Content content = out -> {
+            if (old != null) {
+                copyRights(old, temporary);
+            }
+            out.write(bytes);
+        };
         try {
             // Only who may read the old file may read the new one at any time.
-            Files.createFile(temporary, PosixFilePermissions.asFileAttribute(permissions));
-            try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                write(channel, text.getBytes(StandardCharsets.ISO_8859_1), text.length());
-            }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            WholeFile.syncName(file);
+            WholeFile.writeThrough(temporary, file, content, PosixFilePermissions.asFileAttribute(permissions));
         } catch (FileSystemException e) {
             Files.deleteIfExists(temporary);
             if (!Files.isRegularFile(file) || !Files.isWritable(file)) {
                 throw e;
             }
-            writeInPlace(file, text.getBytes(StandardCharsets.ISO_8859_1));
+            writeInPlace(file, bytes);
         } catch (IOException e) {
             Files.deleteIfExists(temporary);
             throw e;
+        }
+    }
+
+    /** Gives a new file the old one's group, and the permissions that the umask has taken from it. */
+    private static void copyRights(PosixFileAttributes old, Path to) throws IOException {
+        try {
+            Files.setAttribute(to, "posix:group", old.group());
+            Files.setPosixFilePermissions(to, old.permissions());
+        } catch (FileSystemException e) {
+            // This user is not in that group, or the file system has no such rights. The umask stays in force.
         }
     }
 

@@ -80,4 +80,13 @@ class RunningProcessTest {
                     .containsExactly(new SaveSetting.Point(60, Integer.MAX_VALUE));
         }
     }
+
+    @Test
+    void theUmaskDoesNotNarrowThePermissionsOfARewrittenFile() throws IOException {
+        Path file = Files.writeString(directory.resolve("torc.conf"), "port 7000\n");
+        Set<PosixFilePermission> wide = PosixFilePermissions.fromString("rw-rw-rw-");
+        Files.setPosixFilePermissions(file, wide);
+        FileRewrite.replace(file, "port 7001\n");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(wide);
+    }
 }
