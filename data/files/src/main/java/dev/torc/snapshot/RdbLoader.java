@@ -124,8 +124,8 @@ final class RdbLoader {
         switch (item) {
             case AUX -> {
                 String name = shown(reader.key());
-                if (name.equals(RdbWriter.NOTE)) {
-                    notes.add(shown(reader.value()));
+                if (name.equals(RdbWriter.NOTE) && reader.value().length() <= Notes.TEXT_MAX + RdbWriter.ITEM_ROOM) {
+                    notes.add(text(reader.value()));
                 } else {
                     aux.put(name, shown(reader.value()));
                 }

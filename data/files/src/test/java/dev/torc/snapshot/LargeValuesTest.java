@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.snapshot.Data.Entry;
 import dev.torc.snapshot.rdb.Strings;
+import dev.torc.store.Notes;
 import dev.torc.store.Record;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -110,6 +111,19 @@ class LargeValuesTest {
             assertThat(snapshot.bufferBytesMax()).isBetween((long) LENGTH, Block.BYTES + LENGTH + 20_000L);
             snapshot.cancel();
             data.keyspace.check();
+        }
+    }
+
+    @Test
+    void aDumpKeepsTheLongestNote() throws Exception {
+        String text = Notes.MATCH + "x".repeat(Notes.TEXT_MAX - Notes.MATCH.length());
+        try (Data saved = new Data(1);
+                Data loaded = new Data(2)) {
+            saved.keyspace.lockAll();
+            saved.keyspace.note(15, text, Data.NOW);
+            saved.keyspace.unlockAll();
+            loaded.load(saved.save(Data.PLAIN));
+            assertThat(loaded.keyspace.notes().numberOf(15, text)).isEqualTo(Data.NOW);
         }
     }
 }
