@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,7 +65,7 @@ public record LogSegment(long firstPosition, int attempt) {
     }
 
     public String name() {
-        return "journal-%019d-%03d.log".formatted(firstPosition, attempt);
+        return String.format(Locale.ROOT, "journal-%019d-%03d.log", firstPosition, attempt);
     }
 
     /** Writes a header of {@link #HEADER} bytes. All epochs must begin at the first position or before. */

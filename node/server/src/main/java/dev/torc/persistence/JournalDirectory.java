@@ -4,6 +4,7 @@ import dev.torc.journal.JournalFiles;
 import dev.torc.storage.Storage;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -62,11 +63,11 @@ final class JournalDirectory {
     }
 
     static String baseName(long position) {
-        return "base-%019d.rdb".formatted(position);
+        return String.format(Locale.ROOT, "base-%019d.rdb", position);
     }
 
     private static String beginName(long position) {
-        return "begin-%019d".formatted(position);
+        return String.format(Locale.ROOT, "begin-%019d", position);
     }
 
     private List<Long> positions(Pattern pattern) throws IOException {

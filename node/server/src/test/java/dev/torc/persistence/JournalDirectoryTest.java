@@ -3,10 +3,12 @@ package dev.torc.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.journal.JournalFiles;
+import dev.torc.journal.LogSegment;
 import dev.torc.storage.FaultyStorage;
 import dev.torc.storage.MemoryStorage;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -77,5 +79,23 @@ class JournalDirectoryTest {
         directory.install(1624);
         assertThat(disk.list()).containsExactly(JournalDirectory.baseName(1624), "journal-0000000000000001600-000.log");
         assertThat(JournalFiles.list(disk)).hasSize(1);
+    }
+
+    @Test
+    void filesAreFoundAgainInALocaleWithOtherDigits() throws IOException {
+        Locale usual = Locale.getDefault(Locale.Category.FORMAT);
+        MemoryStorage disk = new MemoryStorage();
+        JournalDirectory directory = new JournalDirectory(disk);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.of("fa", "IR"));
+        try {
+            directory.begin(800);
+            disk.put(JournalDirectory.baseName(800), new byte[10]);
+            disk.put(new LogSegment(800, 0).name(), new byte[10]);
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, usual);
+        }
+        assertThat(directory.newestBase()).hasValue(800);
+        assertThat(directory.unsettledBegin()).hasValue(800);
+        assertThat(JournalFiles.list(disk)).containsExactly(new LogSegment(800, 0));
     }
 }
