@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -280,6 +281,47 @@ class ScriptsTest extends PersistenceFixture {
                 TestClient client = server.connect()) {
             assertThat(client.ask("fcall f 1 n 3")).isEqualTo(":6");
             assertThat(client.ask("fcall g 0")).isEqualTo(":7");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "netty"})
+    void aLongPipelineGetsAllItsRepliesBesideABusyScript(String transport) throws Exception {
+        try (RunningServer server =
+                        new RunningServer("busy-reply-threshold 10", "event-loops 1", "transport " + transport);
+                TestClient runner = server.connect();
+                TestClient killer = server.connect();
+                TestClient client = server.connect()) {
+            runner.send("eval \"while true do end\" 0\r\n");
+            awaitBusy(killer);
+            client.send("ping\r\n".repeat(1_000));
+            assertThat(client.reply()).startsWith("-BUSY");
+            assertThat(killer.ask("script kill")).isEqualTo("+OK");
+            runner.reply();
+            client.send("echo end\r\n");
+            for (int i = 1; i < 1_000; i++) {
+                assertThat(client.reply()).matches("-BUSY .*NOSAVE\\.|\\+PONG");
+            }
+            assertThat(client.reply()).isEqualTo("end");
+        }
+    }
+
+    @Test
+    void busyScriptsLeaveNoStatisticsBehind() throws Exception {
+        try (RunningServer server = new RunningServer("busy-reply-threshold 10", "event-loops 1");
+                TestClient runner = server.connect();
+                TestClient killer = server.connect()) {
+            for (int i = 0; i < 2; i++) {
+                runner.send("eval \"while true do end\" 0\r\n");
+                awaitBusy(killer);
+                assertThat(killer.ask("script kill")).isEqualTo("+OK");
+                runner.reply();
+                await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().equals("torc-busy")));
+            }
+            assertThat(LoopStats.of(server.server().state()).all())
+                    .as("of the loop and of one desk")
+                    .hasSize(2);
         }
     }
 }

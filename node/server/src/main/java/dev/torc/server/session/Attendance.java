@@ -24,6 +24,9 @@ final class Attendance implements LongWait {
     private final List<Transport> transports = new ArrayList<>();
     private boolean running;
 
+    /** One desk serves all long scripts, because its buffers and statistics are never freed. */
+    private @Nullable BusyDesk sharedDesk;
+
     /** @param loops all event loops, also those that come later */
     Attendance(ServerState server, Collection<EventLoop> loops) {
         this.server = server;
@@ -49,8 +52,15 @@ final class Attendance implements LongWait {
         }
     }
 
+    private synchronized BusyDesk desk() {
+        if (sharedDesk == null) {
+            sharedDesk = new BusyDesk(server);
+        }
+        return sharedDesk;
+    }
+
     private void attend() {
-        BusyDesk desk = new BusyDesk(server);
+        BusyDesk desk = desk();
         try {
             while (goesOn(desk)) {
                 LockSupport.parkNanos(ROUND_NS);

@@ -21,9 +21,9 @@ import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.ConnectionHandler;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Answers clients while a script holds up their event loops: with BUSY, but for the few commands that are allowed then,
@@ -44,7 +44,7 @@ final class BusyDesk implements Attendant {
     private final NativeBuffer replies = NativeBuffer.permanent(REPLY_BYTES);
 
     /** Watches that clients have ended. Removing them from their keys needs locks that the script may hold. */
-    private final List<WatchedKeys> endedWatches = new ArrayList<>();
+    private final Queue<WatchedKeys> endedWatches = new ConcurrentLinkedQueue<>();
 
     private long replyAddress;
     private int replyLength;
@@ -67,7 +67,8 @@ final class BusyDesk implements Attendant {
         output.attach(replies.address(), REPLY_BYTES);
         reply.begin(output, client.protocol());
         int done = 0;
-        while (done < length && !client.closeAfterReply()) {
+        // Only replies that fit into the buffer are sent, so the rest of a long pipeline waits.
+        while (done < length && !client.closeAfterReply() && output.pendingBytes() < REPLY_BYTES / 2) {
             RequestParser.Outcome outcome =
                     parser.parse(address + done, length - done, new PartialRequest(), RequestLimits.DEFAULT, 1);
             if (requests.commands() == 0 || outcome == RequestParser.Outcome.PROTOCOL_ERROR) {
@@ -111,9 +112,11 @@ final class BusyDesk implements Attendant {
         }
     }
 
-    /** Does what had to wait until the script has released its keys. */
+    /** Does what had to wait until the script has released its keys. The next thread may answer meanwhile. */
     void finish() {
-        endedWatches.forEach(WatchedKeys::forget);
+        for (WatchedKeys ended = endedWatches.poll(); ended != null; ended = endedWatches.poll()) {
+            ended.forget();
+        }
     }
 
     private void shutdown(Client client, CommandSpec spec) {
