@@ -1,11 +1,14 @@
 package dev.torc.settings;
 
+import java.math.BigInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers in settings as C's {@code strtoll} and Redis's {@code memtoull} read them: laxer than a command's. */
 final class CText {
     /** Redis copies a memory value's digits into a buffer of 128. */
-    private static final int MAX_MEMORY_DIGITS = 127;
+    private static final Pattern MEMORY = Pattern.compile("(\\d{0,127})(\\D*)");
 
     private CText() {}
 
@@ -17,32 +20,14 @@ final class CText {
      * @return null when the text is no number
      */
     static @Nullable Long integer(String text, int radix, boolean saturating) {
-        int i = 0;
-        while (i < text.length() && (text.charAt(i) == ' ' || (text.charAt(i) >= '\t' && text.charAt(i) <= '\r'))) {
-            i++;
-        }
-        boolean negative = i < text.length() && text.charAt(i) == '-';
-        if (negative || (i < text.length() && text.charAt(i) == '+')) {
-            i++;
-        }
-        if (i == text.length()) {
+        if (!text.matches("\\s*[+-]?[0-" + (radix - 1) + "]+")) {
             return text.isEmpty() ? 0L : null;
         }
-        long value = 0; // negative, where there is room for one more
-        boolean overflow = false;
-        for (; i < text.length(); i++) {
-            int digit = Character.digit(text.charAt(i), radix);
-            if (digit < 0) {
-                return null;
-            }
-            overflow |= value < (Long.MIN_VALUE + digit) / radix;
-            value = value * radix - digit;
+        try {
+            return Long.parseLong(text.strip(), radix);
+        } catch (NumberFormatException outOfRange) {
+            return !saturating ? null : text.contains("-") ? Long.MIN_VALUE : Long.MAX_VALUE;
         }
-        overflow |= !negative && value == Long.MIN_VALUE;
-        if (overflow) {
-            return !saturating ? null : negative ? Long.MIN_VALUE : Long.MAX_VALUE;
-        }
-        return negative ? value : -value;
     }
 
     /**
@@ -53,24 +38,13 @@ final class CText {
      * @return null when the text is no memory value
      */
     static @Nullable Long memory(String text) {
-        int digits = 0;
-        while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
-            digits++;
-        }
-        long unit = unit(text.substring(digits));
-        if (unit == 0 || digits > MAX_MEMORY_DIGITS) {
+        Matcher parts = MEMORY.matcher(text);
+        long unit = parts.matches() ? unit(parts.group(2)) : 0;
+        if (unit == 0) {
             return null;
         }
-        long value = 0;
-        for (int i = 0; i < digits; i++) {
-            int digit = text.charAt(i) - '0';
-            if (Long.compareUnsigned(value, Long.divideUnsigned(-1L - digit, 10)) > 0) {
-                value = -1L;
-                break;
-            }
-            value = value * 10 + digit;
-        }
-        return value * unit;
+        BigInteger count = new BigInteger("0" + parts.group(1));
+        return (count.bitLength() > Long.SIZE ? -1 : count.longValue()) * unit;
     }
 
     private static long unit(String suffix) {
