@@ -83,24 +83,20 @@ public final class ClusterSettings extends SettingGroup {
                 256);
         slotStats = add(new SlotStatsSetting(
                 used("cluster-slot-stats-enabled", "What CLUSTER SLOT-STATS tells besides keys; yes: all")));
-        nodeTimeout = number(
+        nodeTimeout = longCount(
                 used(
                         "cluster-node-timeout",
                         "Compared with the cluster's, which counts for all nodes: torc cluster node-timeout changes it"),
-                15000,
-                0,
-                LONG_MAX);
-        number(
+                15000);
+        port(
                 notNeeded("cluster-port", "Port for other nodes; 0: the port and 10000")
                         .asImmutable(),
-                0,
-                0,
-                LARGEST_PORT);
+                0);
         announceIp = text(used("cluster-announce-ip", "Address to be reached at; empty: as managers see it"));
         announceHostname = text(used("cluster-announce-hostname", "Name to be reached at"), TextSetting.Rule.HOST_NAME);
-        announcePort = number(used("cluster-announce-port", "Port to be reached at; 0: as it is"), 0, 0, LARGEST_PORT);
-        announceTlsPort = number(used("cluster-announce-tls-port", "The same for TLS"), 0, 0, LARGEST_PORT);
-        number(notNeeded("cluster-announce-bus-port", "The same for other nodes"), 0, 0, LARGEST_PORT);
+        announcePort = port(used("cluster-announce-port", "Port to be reached at; 0: as it is"), 0);
+        announceTlsPort = port(used("cluster-announce-tls-port", "The same for TLS"), 0);
+        port(notNeeded("cluster-announce-bus-port", "The same for other nodes"), 0);
         preferredEndpointType = choice(
                 used("cluster-preferred-endpoint-type", "How nodes are named to clients"),
                 "ip",
@@ -120,16 +116,14 @@ public final class ClusterSettings extends SettingGroup {
                 notYet("cluster-replica-no-failover", "Never take a primary's place by oneself")
                         .alsoNamed("cluster-slave-no-failover"),
                 false);
-        number(
+        count(
                 notNeeded(
                                 "cluster-replica-validity-factor",
                                 "How stale a replica may be and still take its place; 0: any")
                         .alsoNamed("cluster-slave-validity-factor"),
-                10,
-                0,
-                INT_MAX);
+                10);
         flag(notNeeded("cluster-allow-replica-migration", "Let replicas move to primaries without any"), true);
-        number(notNeeded("cluster-migration-barrier", "Replicas a primary keeps when they do"), 1, 0, INT_MAX);
+        count(notNeeded("cluster-migration-barrier", "Replicas a primary keeps when they do"), 1);
         memory(
                 notNeeded(
                         "cluster-link-sendbuf-limit", "Unsent bytes at which a link to a node is closed; 0: no limit"),

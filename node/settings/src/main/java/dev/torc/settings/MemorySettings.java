@@ -51,15 +51,10 @@ public final class MemorySettings extends SettingGroup {
     public final NumberSetting ssdSize = memory(
             own("ssd-size", "Space that these values take there, reserved at the start")
                     .asImmutable(),
-            0,
-            0,
-            LONG_MAX);
+            0);
 
     public final NumberSetting ssdDailyWrites = memory(
-            own("ssd-daily-writes", "Bytes written there in any 24 hours, so that the drive lasts; 0: no limit"),
-            0,
-            0,
-            LONG_MAX);
+            own("ssd-daily-writes", "Bytes written there in any 24 hours, so that the drive lasts; 0: no limit"), 0);
 
     public final NumberSetting ssdMinValue = memory(
             own("ssd-min-value", "Length of the shortest strings that go there; shorter ones are evicted"),
@@ -70,9 +65,9 @@ public final class MemorySettings extends SettingGroup {
     public final NumberSetting maxMemorySamples =
             number(used("maxmemory-samples", "Keys compared to find one to evict"), 5, 1, INT_MAX);
     public final NumberSetting lfuLogFactor =
-            number(used("lfu-log-factor", "How slowly a key's frequency counter saturates"), 10, 0, INT_MAX);
+            count(used("lfu-log-factor", "How slowly a key's frequency counter saturates"), 10);
     public final NumberSetting lfuDecayTime =
-            number(used("lfu-decay-time", "Minutes after which that counter falls by one; 0: never"), 1, 0, INT_MAX);
+            count(used("lfu-decay-time", "Minutes after which that counter falls by one; 0: never"), 1);
 
     /** Whether {@link #oomScoreAdjValues} are absolute scores or are added to the process's own score. */
     public final ChoiceSetting oomScoreAdj;

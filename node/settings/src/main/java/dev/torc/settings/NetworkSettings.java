@@ -11,13 +11,11 @@ public final class NetworkSettings extends SettingGroup {
             used("bind", "Addresses to listen on; * and ::* are all, a minus before one makes it optional"),
             "*",
             "-::*"));
-    public final NumberSetting port = number(used("port", "TCP port to listen on; 0: none"), 6379, 0, LARGEST_PORT);
-    public final NumberSetting tcpBacklog = number(
+    public final NumberSetting port = port(used("port", "TCP port to listen on; 0: none"), 6379);
+    public final NumberSetting tcpBacklog = count(
             used("tcp-backlog", "Connections the system may hold before the server accepts them")
                     .asImmutable(),
-            511,
-            0,
-            INT_MAX);
+            511);
     public final TextSetting unixSocket =
             text(used("unixsocket", "Path of a Unix domain socket to listen on").asImmutable());
     public final NumberSetting unixSocketPermissions = add(new NumberSetting(
@@ -34,10 +32,9 @@ public final class NetworkSettings extends SettingGroup {
             flag(used("protected-mode", "Refuse remote clients while there is no password"), true);
     public final NumberSetting maxClients =
             number(used("maxclients", "Connections open at the same time"), 10000, 1, (1L << 32) - 1);
-    public final NumberSetting timeout =
-            number(used("timeout", "Seconds until an idle client is closed; 0: never"), 0, 0, INT_MAX);
+    public final NumberSetting timeout = count(used("timeout", "Seconds until an idle client is closed; 0: never"), 0);
     public final NumberSetting tcpKeepalive =
-            number(used("tcp-keepalive", "Seconds between probes of idle connections; 0: none"), 300, 0, INT_MAX);
+            count(used("tcp-keepalive", "Seconds between probes of idle connections; 0: none"), 300);
     public final NumberSetting maxBulkLength =
             memory(used("proto-max-bulk-len", "Longest single argument of a command"), 512 * MB, MB, LONG_MAX);
     public final NumberSetting queryBufferLimit = memory(
@@ -85,25 +82,19 @@ public final class NetworkSettings extends SettingGroup {
             own("admin-bind", "Address of the admin port: metrics and health").asImmutable(),
             "127.0.0.1",
             TextSetting.Rule.ANY);
-    public final NumberSetting adminPort = number(
+    public final NumberSetting adminPort = port(
             own("admin-port", "Port for /metrics, /health/live and /health/ready over HTTP; 0: none")
                     .asImmutable(),
-            0,
-            0,
-            LARGEST_PORT);
+            0);
 
-    public final NumberSetting memcachedPort = number(
+    public final NumberSetting memcachedPort = port(
             own("memcached-port", "TCP port for clients of memcached's protocol; 0: none")
                     .asImmutable(),
-            0,
-            0,
-            LARGEST_PORT);
-    public final NumberSetting memcachedTlsPort = number(
+            0);
+    public final NumberSetting memcachedTlsPort = port(
             own("memcached-tls-port", "Port for clients of memcached's protocol with TLS; 0: none")
                     .asImmutable(),
-            0,
-            0,
-            LARGEST_PORT);
+            0);
     public final TextSetting memcachedUnixSocket =
             text(own("memcached-unixsocket", "Path of a Unix domain socket for clients of memcached's protocol")
                     .asImmutable());
@@ -113,13 +104,11 @@ public final class NetworkSettings extends SettingGroup {
             1024,
             GB);
 
-    public final NumberSetting trackedKeysMax = number(
+    public final NumberSetting trackedKeysMax = longCount(
             used(
                     "tracking-table-max-keys",
                     "Keys that are remembered for clients that cache them (CLIENT TRACKING); 0: any number"),
-            1_000_000,
-            0,
-            LONG_MAX);
+            1_000_000);
 
     NetworkSettings() {
         super("Network and clients");

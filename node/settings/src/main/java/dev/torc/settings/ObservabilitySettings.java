@@ -10,7 +10,7 @@ public final class ObservabilitySettings extends SettingGroup {
             -1,
             LONG_MAX);
     public final NumberSetting slowlogMaxLength =
-            number(used("slowlog-max-len", "Slow commands remembered, at most 16 MB of them"), 128, 0, LONG_MAX);
+            longCount(used("slowlog-max-len", "Slow commands remembered, at most 16 MB of them"), 128);
     public final NumberSetting slowlogArguments =
             number(used("slowlog-entry-max-argc", "Arguments that the logs keep of a command"), 32, 2, INT_MAX);
     public final NumberSetting slowlogArgumentBytes =
@@ -20,26 +20,18 @@ public final class ObservabilitySettings extends SettingGroup {
             1 << 20,
             -1,
             LONG_MAX);
-    public final NumberSetting largeRequestsMax = number(
-            used("commandlog-large-request-max-len", "Large requests remembered, at most 16 MB of them"),
-            128,
-            0,
-            LONG_MAX);
+    public final NumberSetting largeRequestsMax = longCount(
+            used("commandlog-large-request-max-len", "Large requests remembered, at most 16 MB of them"), 128);
     public final NumberSetting largeReplyBytes = bytes(
             used("commandlog-reply-larger-than", "Bytes from which a reply is large; -1: none is"),
             1 << 20,
             -1,
             LONG_MAX);
-    public final NumberSetting largeRepliesMax = number(
+    public final NumberSetting largeRepliesMax = longCount(
             used("commandlog-large-reply-max-len", "Commands remembered for large replies, at most 16 MB of them"),
-            128,
-            0,
-            LONG_MAX);
-    public final NumberSetting latencyMonitorThreshold = number(
-            used("latency-monitor-threshold", "Milliseconds from which LATENCY records an event; 0: none"),
-            0,
-            0,
-            LONG_MAX);
+            128);
+    public final NumberSetting latencyMonitorThreshold = longCount(
+            used("latency-monitor-threshold", "Milliseconds from which LATENCY records an event; 0: none"), 0);
     public final BooleanSetting latencyTracking =
             flag(used("latency-tracking", "Keep a histogram of latencies for each command"), true);
     public final PercentilesSetting latencyPercentiles = add(

@@ -58,9 +58,9 @@ public final class PersistenceSettings extends SettingGroup {
                 TextSetting.Rule.SOME_DIRECTORY_NAME);
         appendFsync = choice(used("appendfsync", "When that log is synced"), "everysec", "everysec", "always", "no");
         flag(notNeeded("no-appendfsync-on-rewrite", "Leave that out while another process writes"), false);
-        rewritePercentage = number(
-                used("auto-aof-rewrite-percentage", "Growth at which the log is rewritten; 0: never"), 100, 0, INT_MAX);
-        rewriteMinSize = memory(used("auto-aof-rewrite-min-size", "Size below which it is not"), 64 * MB, 0, LONG_MAX);
+        rewritePercentage =
+                count(used("auto-aof-rewrite-percentage", "Growth at which the log is rewritten; 0: never"), 100);
+        rewriteMinSize = memory(used("auto-aof-rewrite-min-size", "Size below which it is not"), 64 * MB);
         loadTruncated = flag(used("aof-load-truncated", "Start also when the log's end is cut"), true);
         loadDamaged = flag(
                 own(
@@ -76,9 +76,7 @@ public final class PersistenceSettings extends SettingGroup {
                 own(
                         "snapshot-max-rate",
                         "Bytes a second that a snapshot in the background writes at most; 0: no limit"),
-                0,
-                0,
-                LONG_MAX);
+                0);
         flag(notNeeded("aof-use-rdb-preamble", "Begin a rewritten log with a snapshot, as it always does here"), true);
         flag(notYet("aof-timestamp-enabled", "Write times into the log"), false);
         flag(notNeeded("aof-rewrite-incremental-fsync", "Sync a rewritten log bit by bit"), true);

@@ -50,25 +50,18 @@ public final class ReplicationSettings extends SettingGroup {
         announced = flag(used("replica-announced", "Be seen in a Sentinel's list"), true);
         announceIp =
                 text(used("replica-announce-ip", "Address to be reached at").alsoNamed("slave-announce-ip"));
-        announcePort = number(
-                used("replica-announce-port", "Port to be reached at").alsoNamed("slave-announce-port"),
-                0,
-                0,
-                LARGEST_PORT);
-        priority = number(
+        announcePort =
+                port(used("replica-announce-port", "Port to be reached at").alsoNamed("slave-announce-port"), 0);
+        priority = count(
                 used("replica-priority", "Rank when a primary is chosen; 0: never")
                         .alsoNamed("slave-priority"),
-                100,
-                0,
-                INT_MAX);
+                100);
         flag(notNeeded("repl-diskless-sync", "Send a first copy without a file, as is always done here"), true);
-        number(notNeeded("repl-diskless-sync-delay", "Seconds to wait for more replicas before that"), 5, 0, INT_MAX);
-        number(
+        count(notNeeded("repl-diskless-sync-delay", "Seconds to wait for more replicas before that"), 5);
+        count(
                 notNeeded(
                         "repl-diskless-sync-max-replicas", "Replicas for which not to wait longer; 0: no such number"),
-                0,
-                0,
-                INT_MAX);
+                0);
         choice(
                 notNeeded("repl-diskless-load", "Load a first copy without a file, as is always done here"),
                 "disabled",
@@ -86,20 +79,15 @@ public final class ReplicationSettings extends SettingGroup {
         timeout = number(used("repl-timeout", "Seconds without a word until a link counts as broken"), 60, 1, INT_MAX);
         backlogSize = memory(used("repl-backlog-size", "Changes kept for replicas that return"), 64 * MB, 1, LONG_MAX)
                 .clampedTo(LEAST_BACKLOG, LONG_MAX);
-        backlogTtl = number(
-                used("repl-backlog-ttl", "Seconds to keep them without any replica; 0: always"), 3600, 0, LONG_MAX);
-        minReplicasToWrite = number(
+        backlogTtl = longCount(used("repl-backlog-ttl", "Seconds to keep them without any replica; 0: always"), 3600);
+        minReplicasToWrite = count(
                 used("min-replicas-to-write", "Replicas without which writes are refused")
                         .alsoNamed("min-slaves-to-write"),
-                0,
-                0,
-                INT_MAX);
-        minReplicasMaxLag = number(
+                0);
+        minReplicasMaxLag = count(
                 used("min-replicas-max-lag", "Seconds a replica may lag to count there")
                         .alsoNamed("min-slaves-max-lag"),
-                10,
-                0,
-                INT_MAX);
+                10);
         minReplicasToAck = number(
                 own("min-replicas-to-ack", "Replicas that must have a write before its reply is sent"), 0, 0, 64);
         ackTimeout = number(

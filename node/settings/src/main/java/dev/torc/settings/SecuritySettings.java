@@ -24,7 +24,7 @@ public final class SecuritySettings extends SettingGroup {
             "",
             TextSetting.Rule.ANY);
     public final NumberSetting aclLogMaxLength =
-            number(used("acllog-max-len", "Entries kept of refused commands and log-ins"), 128, 0, LONG_MAX);
+            longCount(used("acllog-max-len", "Entries kept of refused commands and log-ins"), 128);
     public final ChoiceSetting aclPubsubDefault = choice(
             used("acl-pubsub-default", "Channels that a new user may use"),
             "resetchannels",

@@ -13,8 +13,8 @@ public final class ServerSettings extends SettingGroup {
             number(used("databases", "Databases to SELECT from").asImmutable(), 16, 1, INT_MAX);
     public final ChoiceSetting logLevel = choice(
             used("loglevel", "How much is logged"), "notice", "debug", "verbose", "notice", "warning", "nothing");
-    public final NumberSetting hz = number(
-                    notNeeded("hz", "Background rounds a second; taken as 1 to 500. INFO shows it"), 10, 0, INT_MAX)
+    public final NumberSetting hz = count(
+                    notNeeded("hz", "Background rounds a second; taken as 1 to 500. INFO shows it"), 10)
             .clampedTo(1, 500);
 
     public final BooleanSetting rehearsal = flag(
@@ -54,14 +54,12 @@ public final class ServerSettings extends SettingGroup {
     public final KeyspaceEventsSetting keyspaceEvents =
             add(new KeyspaceEventsSetting(used("notify-keyspace-events", "Classes of key-space events to publish")));
 
-    public final NumberSetting busyReplyThreshold = number(
+    public final NumberSetting busyReplyThreshold = longCount(
             used(
                             "busy-reply-threshold",
                             "Milliseconds after which others hear that a script keeps the server busy; 0: never")
                     .alsoNamed("lua-time-limit"),
-            5000,
-            0,
-            LONG_MAX);
+            5000);
 
     ServerSettings() {
         super("Server");
@@ -92,7 +90,7 @@ public final class ServerSettings extends SettingGroup {
                 notNeeded("proc-title-template", "What that title says"),
                 "{title} {listen-addr} {server-mode}",
                 TextSetting.Rule.PROCESS_TITLE);
-        number(notYet("shutdown-timeout", "Seconds to wait for replicas at the end"), 10, 0, INT_MAX);
+        count(notYet("shutdown-timeout", "Seconds to wait for replicas at the end"), 10);
         text(notNeeded("ignore-warnings", "Warnings at the start to leave out"), "", TextSetting.Rule.ANY);
         text(notNeeded("server_cpulist", "Cores for the server").asImmutable());
         text(notNeeded("bio_cpulist", "Cores for background work").asImmutable());
@@ -105,11 +103,9 @@ public final class ServerSettings extends SettingGroup {
                         .asHidden(),
                 false);
         flag(notNeeded("use-exit-on-panic", "How Redis ends in its own tests").asHidden(), false);
-        number(
+        count(
                 notNeeded("watchdog-period", "Milliseconds after which a stuck Redis logs its stack")
                         .asHidden(),
-                0,
-                0,
-                INT_MAX);
+                0);
     }
 }

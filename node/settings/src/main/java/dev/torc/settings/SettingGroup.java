@@ -45,6 +45,24 @@ public abstract class SettingGroup {
         return add(new NumberSetting(spec, NumberSetting.Form.INTEGER, defaultValue, least, most));
     }
 
+    /** Declares a number from 0 to the largest int. */
+    final NumberSetting count(Spec spec, long defaultValue) {
+        return number(spec, defaultValue, 0, INT_MAX);
+    }
+
+    /** Declares a number from 0 to the largest long. */
+    final NumberSetting longCount(Spec spec, long defaultValue) {
+        return number(spec, defaultValue, 0, LONG_MAX);
+    }
+
+    final NumberSetting port(Spec spec, long defaultValue) {
+        return number(spec, defaultValue, 0, LARGEST_PORT);
+    }
+
+    final NumberSetting memory(Spec spec, long defaultValue) {
+        return memory(spec, defaultValue, 0, LONG_MAX);
+    }
+
     final NumberSetting memory(Spec spec, long defaultValue, long least, long most) {
         return add(new NumberSetting(spec, NumberSetting.Form.MEMORY, defaultValue, least, most));
     }

@@ -189,15 +189,6 @@ public final class Settings {
             return "ERR syntax error";
         }
         List<Named> targets = new ArrayList<>();
-        String refusal = findTargets(arguments, localClient, targets);
-        if (refusal != null) {
-            return refusal;
-        }
-        return new Change(targets, arguments).apply();
-    }
-
-    /** Collects the settings that are named. Returns an error for the first one that may not be set, or null. */
-    private @Nullable String findTargets(List<String> arguments, boolean localClient, List<Named> targets) {
         for (int i = 0; i < arguments.size(); i += 2) {
             String name = arguments.get(i);
             Named named = named(name);
@@ -216,7 +207,7 @@ public final class Settings {
             }
             targets.add(named);
         }
-        return null;
+        return new Change().apply(targets, arguments);
     }
 
     private boolean maySetProtected(boolean localClient) {
@@ -269,23 +260,16 @@ public final class Settings {
     }
 
     private static final class Change {
-        private final List<Named> targets;
-        private final List<String> arguments;
         private final List<Runnable> undo = new ArrayList<>();
 
         /** Listeners to call, each with the name of the first setting that concerns it. */
         private final Map<Setting.Listener, String> listeners = new LinkedHashMap<>();
 
-        Change(List<Named> targets, List<String> arguments) {
-            this.targets = targets;
-            this.arguments = arguments;
-        }
-
-        @Nullable String apply() {
+        @Nullable String apply(List<Named> targets, List<String> arguments) {
             for (int i = 0; i < targets.size(); i++) {
                 Named named = targets.get(i);
                 try {
-                    set(named, arguments.get(2 * i + 1));
+                    set(named.setting(), named.name(), arguments.get(2 * i + 1));
                 } catch (InvalidValueException e) {
                     undo();
                     return failure(named.name(), e.reason());
@@ -302,10 +286,6 @@ public final class Settings {
                 }
             }
             return null;
-        }
-
-        private void set(Named named, String text) throws InvalidValueException {
-            set(named.setting(), named.name(), text);
         }
 
         private <V> void set(Setting<V> setting, String name, String text) throws InvalidValueException {

@@ -5,7 +5,7 @@ import static dev.torc.settings.Spec.used;
 
 /** TLS. Changes apply to new connections. */
 public final class TlsSettings extends SettingGroup {
-    public final NumberSetting port = number(used("tls-port", "Port for TLS connections; 0: none"), 0, 0, LARGEST_PORT);
+    public final NumberSetting port = port(used("tls-port", "Port for TLS connections; 0: none"), 0);
     public final TextSetting certificateFile =
             text(used("tls-cert-file", "The server's certificate chain, PEM").asReread());
     public final TextSetting keyFile =
@@ -45,7 +45,7 @@ public final class TlsSettings extends SettingGroup {
         super("TLS");
         flag(notNeeded("tls-prefer-server-ciphers", "Whether the server's order of ciphers decides"), false);
         flag(notNeeded("tls-session-caching", "Whether sessions may be resumed"), true);
-        number(notNeeded("tls-session-cache-size", "Sessions kept for it; 0: no limit"), 20 * KB, 0, INT_MAX);
-        number(notNeeded("tls-session-cache-timeout", "Seconds for which they are kept"), 300, 0, INT_MAX);
+        count(notNeeded("tls-session-cache-size", "Sessions kept for it; 0: no limit"), 20 * KB);
+        count(notNeeded("tls-session-cache-timeout", "Seconds for which they are kept"), 300);
     }
 }
