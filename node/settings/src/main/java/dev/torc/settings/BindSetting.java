@@ -17,7 +17,7 @@ public final class BindSetting extends WordsSetting<List<String>> {
         if (words.size() > MOST_ADDRESSES) {
             throw new InvalidValueException("Too many bind addresses specified.");
         }
-        return words.size() == 1 && words.getFirst().isEmpty() ? List.of() : List.copyOf(words);
+        return listed(words);
     }
 
     @Override

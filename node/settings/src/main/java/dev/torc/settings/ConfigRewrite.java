@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
  * Makes the text for CONFIG REWRITE, and loads it as the next start would. A text that gives other settings or users is
  * never returned. Included files stay as they are: a setting that they would change is written behind them.
  */
-final class ConfigRewrite {
+record ConfigRewrite(Settings running, Start start, String original) {
     /** What a start has besides the file's text; see {@link Settings#load}. */
     record Start(String workingDirectory, String options, Includes includes, Predicate<String> isCommand) {
         Settings load(String text, String withOptions) {
@@ -20,16 +20,6 @@ final class ConfigRewrite {
             settings.load(text, withOptions, includes, isCommand);
             return settings;
         }
-    }
-
-    private final Settings running;
-    private final Start start;
-    private final String original;
-
-    ConfigRewrite(Settings running, Start start, String original) {
-        this.running = running;
-        this.start = start;
-        this.original = original;
     }
 
     /** See {@link Settings#rewrite(String, List, UnaryOperator)}. */
@@ -66,17 +56,13 @@ final class ConfigRewrite {
 
     /** @param last names of the settings whose lines must stand at the end */
     private String write(Set<String> last, List<String> users) {
-        Rewriter rewriter = new Rewriter(original, last, name -> {
-            Setting<?> setting = running.find(name);
-            return setting == null ? null : setting.name();
-        });
+        Rewriter rewriter = new Rewriter(original, last, running);
         for (Setting<?> setting : all(running)) {
             setting.rewrite(rewriter);
             if (last.contains(setting.name()) && !rewriter.hasWritten(setting.name())) {
                 rewriter.line(setting.name(), setting.defaultInFile(), true);
             }
         }
-        rewriter.without("user");
         for (String line : users) {
             rewriter.line("user", ConfigText.join(ConfigText.splitAtSpaces(line.substring("user ".length()))), true);
         }

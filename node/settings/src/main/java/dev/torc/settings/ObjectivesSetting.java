@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code objectives}: what a team promises to those who use the cache. */
-public final class ObjectivesSetting extends Setting<List<ObjectivesSetting.Objective>> {
+public final class ObjectivesSetting extends WordsSetting<List<ObjectivesSetting.Objective>> {
     /** What can be promised. */
     public enum Kind {
         /** Percent of commands that the server does not refuse for its own reasons. */
@@ -37,15 +37,8 @@ public final class ObjectivesSetting extends Setting<List<ObjectivesSetting.Obje
     }
 
     @Override
-    boolean takesManyWords() {
-        return true;
-    }
-
-    @Override
-    List<Objective> parse(List<String> words) throws InvalidValueException {
-        if (words.size() == 1 && words.getFirst().isEmpty()) {
-            return List.of();
-        }
+    List<Objective> parse(List<String> given) throws InvalidValueException {
+        List<String> words = listed(given);
         if (words.size() % 2 != 0) {
             throw invalid();
         }
@@ -77,13 +70,13 @@ public final class ObjectivesSetting extends Setting<List<ObjectivesSetting.Obje
     }
 
     @Override
-    String text(List<Objective> shown) {
+    List<String> words(List<Objective> shown) {
         List<String> texts = new ArrayList<>();
         for (Objective objective : shown) {
-            texts.add(objective.kind.word + " "
-                    + BigDecimal.valueOf(objective.value).stripTrailingZeros().toPlainString());
+            texts.add(objective.kind.word);
+            texts.add(BigDecimal.valueOf(objective.value).stripTrailingZeros().toPlainString());
         }
-        return String.join(" ", texts);
+        return texts;
     }
 
     @Override

@@ -7,23 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code latency-tracking-info-percentiles}: which percentiles INFO shows, each from 0 to 100. */
-public final class PercentilesSetting extends Setting<List<Double>> {
+public final class PercentilesSetting extends WordsSetting<List<Double>> {
     PercentilesSetting(Spec spec) {
         super(spec, List.of(50.0, 99.0, 99.9));
     }
 
     @Override
-    boolean takesManyWords() {
-        return true;
-    }
-
-    @Override
     List<Double> parse(List<String> words) throws InvalidValueException {
         List<Double> percentiles = new ArrayList<>();
-        if (words.size() == 1 && words.getFirst().isEmpty()) {
-            return percentiles;
-        }
-        for (String word : words) {
+        for (String word : listed(words)) {
             double percentile = Numbers.parseDouble(word);
             if (Double.isNaN(percentile)) {
                 throw new InvalidValueException("Invalid latency-tracking-info-percentiles parameters");
@@ -39,13 +31,13 @@ public final class PercentilesSetting extends Setting<List<Double>> {
 
     /** Shows at most six digits after the point. */
     @Override
-    String text(List<Double> shown) {
+    List<String> words(List<Double> shown) {
         List<String> texts = new ArrayList<>();
         for (double percentile : shown) {
             BigDecimal rounded = new BigDecimal(percentile).setScale(6, RoundingMode.HALF_EVEN);
             texts.add(rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString());
         }
-        return String.join(" ", texts);
+        return texts;
     }
 
     @Override

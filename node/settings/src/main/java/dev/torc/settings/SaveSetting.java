@@ -2,9 +2,10 @@ package dev.torc.settings;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** {@code save}: when a snapshot is taken automatically. */
-public final class SaveSetting extends Setting<List<SaveSetting.Point>> {
+public final class SaveSetting extends WordsSetting<List<SaveSetting.Point>> {
     /** A snapshot is due when this many seconds have passed with at least this many changes. */
     public record Point(long seconds, int changes) {}
 
@@ -15,13 +16,8 @@ public final class SaveSetting extends Setting<List<SaveSetting.Point>> {
     }
 
     @Override
-    boolean takesManyWords() {
-        return true;
-    }
-
-    @Override
     List<Point> parse(List<String> words) throws InvalidValueException {
-        List<String> numbers = words.size() == 1 && words.getFirst().isEmpty() ? List.of() : words;
+        List<String> numbers = listed(words);
         if (numbers.size() % 2 != 0) {
             throw invalid();
         }
@@ -54,12 +50,10 @@ public final class SaveSetting extends Setting<List<SaveSetting.Point>> {
     }
 
     @Override
-    String text(List<Point> shown) {
-        List<String> texts = new ArrayList<>();
-        for (Point point : shown) {
-            texts.add(point.seconds() + " " + point.changes());
-        }
-        return String.join(" ", texts);
+    List<String> words(List<Point> shown) {
+        return shown.stream()
+                .flatMap(point -> Stream.of(Long.toString(point.seconds()), Integer.toString(point.changes())))
+                .toList();
     }
 
     @Override

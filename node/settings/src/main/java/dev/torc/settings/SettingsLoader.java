@@ -20,7 +20,7 @@ final class SettingsLoader {
     private static final Set<String> FORGOTTEN =
             Set.of("list-max-ziplist-entries", "list-max-ziplist-value", "lua-replicate-commands");
 
-    private static final Set<String> DIRECTIVES = Set.of("include", "rename-command", "user", "loadmodule", "sentinel");
+    static final Set<String> DIRECTIVES = Set.of("include", "rename-command", "user", "loadmodule", "sentinel");
 
     private final List<String> users = new ArrayList<>();
     private final Settings settings;

@@ -60,11 +60,7 @@ public final class TextSetting extends Setting<String> {
                 }
             }
             case HOST_NAME -> checkHostName(text);
-            case PROCESS_TITLE -> {
-                if (!ProcessTitle.isValid(text)) {
-                    throw new InvalidValueException("template format is invalid or contains unknown variables");
-                }
-            }
+            case PROCESS_TITLE -> checkProcessTitle(text);
         }
         return text;
     }
@@ -78,6 +74,16 @@ public final class TextSetting extends Setting<String> {
     private void checkFileName(String text, String kind) throws InvalidValueException {
         if (text.indexOf('/') >= 0 || text.indexOf('\\') >= 0) {
             throw new InvalidValueException(name() + " can't be a path, just a " + kind);
+        }
+    }
+
+    /** A template is text with variables in braces. Two opening braces stand for one. The title must not be blank. */
+    private static void checkProcessTitle(String template) throws InvalidValueException {
+        String neverEmpty = "\\{(listen-addr|port|tls-port)}";
+        String maybeEmpty = "\\{(title|server-mode|unixsocket|config-file)}";
+        boolean isWellFormed = template.matches("([^{]|\\{\\{|" + neverEmpty + "|" + maybeEmpty + ")*+");
+        if (!isWellFormed || template.matches("( |" + maybeEmpty + ")*+")) {
+            throw new InvalidValueException("template format is invalid or contains unknown variables");
         }
     }
 
@@ -97,9 +103,7 @@ public final class TextSetting extends Setting<String> {
 
     @Override
     void rewrite(Rewriter rewriter) {
-        if (unsetWhenEmpty && !isSet()) {
-            rewriter.without(name());
-        } else {
+        if (isSet() || !unsetWhenEmpty) {
             rewriter.line(name(), QuotedWords.quote(value()), !isDefault());
         }
     }

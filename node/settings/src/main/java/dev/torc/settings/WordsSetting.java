@@ -2,7 +2,7 @@ package dev.torc.settings;
 
 import java.util.List;
 
-/** A setting whose value is several words, which may need quotes. A rewritten file leaves its default out. */
+/** A setting whose value is several words, which may need quotes. A rewritten file usually omits its default. */
 abstract class WordsSetting<V> extends Setting<V> {
     WordsSetting(Spec spec, V defaultValue) {
         super(spec, defaultValue);
@@ -10,6 +10,11 @@ abstract class WordsSetting<V> extends Setting<V> {
 
     /** Returns the words that {@link #parse} turns into this value. */
     abstract List<String> words(V shown);
+
+    /** Returns no words for a single empty one, which is how a file says that there are none. */
+    static List<String> listed(List<String> words) {
+        return words.equals(List.of("")) ? List.of() : List.copyOf(words);
+    }
 
     @Override
     final boolean takesManyWords() {
@@ -22,10 +27,8 @@ abstract class WordsSetting<V> extends Setting<V> {
     }
 
     @Override
-    final void rewrite(Rewriter rewriter) {
-        if (isDefault()) {
-            rewriter.without(name());
-        } else {
+    void rewrite(Rewriter rewriter) {
+        if (!isDefault()) {
             rewriter.line(name(), ConfigText.joinValue(words(value())), true);
         }
     }
