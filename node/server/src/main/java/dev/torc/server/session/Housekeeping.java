@@ -39,7 +39,7 @@ final class Housekeeping implements LoopTask {
     private final SliceSize moves = moves();
 
     private final LoopContext context;
-    private final SessionWatch watch;
+    private final SessionUpkeep sessions;
     private final Keyspace keyspace;
     private final Leases leases;
     private final PatternInvalidations patterns;
@@ -57,7 +57,7 @@ final class Housekeeping implements LoopTask {
 
     Housekeeping(LoopContext context, int share, int loops) {
         this.context = context;
-        this.watch = new SessionWatch(context);
+        this.sessions = new SessionUpkeep(context);
         this.keyspace = context.server.keyspace();
         this.leases = Leases.of(context.server);
         this.patterns = PatternInvalidations.of(context.server);
@@ -89,7 +89,7 @@ final class Housekeeping implements LoopTask {
             nextSliceNs = nowNs;
         }
         if (nowNs - nextSliceNs >= 0) {
-            context.dispatcher.endWaits();
+            sessions.run(nowNs);
             nextSliceNs = nowNs + tidy(nowNs);
         }
         // Once a turn, not with a pause in between: the clock that ends a short sleep costs as much as some requests.
@@ -123,13 +123,11 @@ final class Housekeeping implements LoopTask {
                 break;
             }
         }
-        if (nowNs - nextSecondNs >= 0) {
-            nextSecondNs = nowNs + watch.run(nowNs);
-            if (first == 0) {
-                loops.everySecond();
-                keyspace.curve().everySecond(nowMs);
-                tagLosses.log(nowMs);
-            }
+        if (first == 0 && nowNs - nextSecondNs >= 0) {
+            nextSecondNs = nowNs + SECOND_NS;
+            loops.everySecond();
+            keyspace.curve().everySecond(nowMs);
+            tagLosses.log(nowMs);
         }
         return more ? 2 * (context.server.nanoTime() - nowNs) : TICK_NS;
     }

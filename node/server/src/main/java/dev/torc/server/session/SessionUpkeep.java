@@ -1,19 +1,22 @@
 package dev.torc.server.session;
 
+import dev.torc.commands.feature.memcached.MemcachedState;
 import dev.torc.transport.LoopTask;
 
-/** Background work of a loop without a share of the partitions: ends waits in time, and checks its sessions. */
+/** The background work of every event loop: ends waits in time, and checks its sessions once a second. */
 final class SessionUpkeep implements LoopTask {
     private static final long TICK_NS = 10_000_000;
+    private static final long SECOND_NS = 1_000_000_000;
+
+    /** How soon the sessions are checked again while long replies are copied ahead of slow readers. */
+    private static final long HURRY_NS = 50_000_000;
 
     private final LoopContext context;
-    private final SessionWatch watch;
     private boolean started;
     private long nextWatchNs;
 
     SessionUpkeep(LoopContext context) {
         this.context = context;
-        this.watch = new SessionWatch(context);
     }
 
     @Override
@@ -21,8 +24,26 @@ final class SessionUpkeep implements LoopTask {
         context.dispatcher.endWaits();
         if (!started || nowNs - nextWatchNs >= 0) {
             started = true;
-            nextWatchNs = nowNs + watch.run(nowNs);
+            nextWatchNs = nowNs + watch();
         }
         return TICK_NS;
+    }
+
+    /** Looks after clients that do nothing. Returns the time until the next look. */
+    private long watch() {
+        long nowMs = context.nowMs();
+        long timeoutMs = context.network.timeout.longValue() * 1000;
+        boolean hurries = false;
+        for (Session session : context.sessions) {
+            hurries |= session.hastenReply();
+            session.checkOutputLimit();
+            if (timeoutMs > 0) {
+                session.closeIfIdle(nowMs, timeoutMs);
+            }
+        }
+        MemcachedState.of(context.server).flushIfDue(context.server, nowMs);
+        context.held.release(); // some may have waited for too long
+        context.eviction.watch();
+        return hurries ? HURRY_NS : SECOND_NS;
     }
 }
