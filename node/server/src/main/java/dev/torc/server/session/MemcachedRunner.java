@@ -33,14 +33,14 @@ final class MemcachedRunner {
     private static final byte[] END = line("END");
     private static final int ARGUMENTS = 4;
     private static final int MEMORY_LEAST_MB = 8;
-    private static final String WRITING = "memcached";
-    private static final String READING = "memcached_ro";
-    private static final String FLUSHING = "flushdb";
-    private static final String LISTING = "keys";
-    private static final String ASYNCHRONOUSLY = "async";
-    private static final String CONFIGURING = "config";
-    private static final String SETTING = "set";
-    private static final String DELETE = "delete key";
+    private static final NativeBuffer WRITING = text("memcached");
+    private static final NativeBuffer READING = text("memcached_ro");
+    private static final NativeBuffer FLUSHING = text("flushdb");
+    private static final NativeBuffer LISTING = text("keys");
+    private static final NativeBuffer ASYNCHRONOUSLY = text("async");
+    private static final NativeBuffer CONFIGURING = text("config");
+    private static final NativeBuffer SETTING = text("set");
+    private static final NativeBuffer DELETE = text("delete key");
 
     private final ServerState server;
     private final Call call;
@@ -56,14 +56,6 @@ final class MemcachedRunner {
     private final @Nullable CommandSpec listing;
     private final long[] addresses = new long[ARGUMENTS];
     private final int[] lengths = new int[ARGUMENTS];
-    private final long writingName = text(WRITING);
-    private final long readingName = text(READING);
-    private final long flushingName = text(FLUSHING);
-    private final long listingName = text(LISTING);
-    private final long asynchronously = text(ASYNCHRONOUSLY);
-    private final long configuringName = text(CONFIGURING);
-    private final long settingName = text(SETTING);
-    private final long deleteLine = text(DELETE);
     private final NativeBuffer keyLine = NativeBuffer.permanent(MemcachedRequest.KEY_LINE_MAX);
 
     private @Nullable Client client;
@@ -79,10 +71,10 @@ final class MemcachedRunner {
         this.hasher = server.keyspace().hasher();
         this.ahead = new ReadAhead(server.keyspace());
         this.state = MemcachedState.of(server);
-        this.writing = server.commands().table().own(WRITING);
-        this.reading = server.commands().table().own(READING);
-        this.flushing = unrenamed(FLUSHING);
-        this.listing = unrenamed(LISTING);
+        this.writing = server.commands().table().own("memcached");
+        this.reading = server.commands().table().own("memcached_ro");
+        this.flushing = unrenamed("flushdb");
+        this.listing = unrenamed("keys");
     }
 
     /** Returns a command, or null if {@code rename-command} has removed it or given it a secret name. */
@@ -91,9 +83,9 @@ final class MemcachedRunner {
         return spec != null && spec.name().equals(name) ? spec : null;
     }
 
-    private static long text(String ascii) {
+    private static NativeBuffer text(String ascii) {
         byte[] bytes = ascii.getBytes(StandardCharsets.US_ASCII);
-        return NativeBuffer.permanent(bytes.length).put(0, bytes).address();
+        return NativeBuffer.permanent(bytes.length).put(0, bytes);
     }
 
     private static byte[] line(String text) {
@@ -197,7 +189,7 @@ final class MemcachedRunner {
 
     /** Calls the command for the request's current key. Returns false if the client is postponed. */
     private boolean runOnKey(boolean reads, long line, int lineLength, boolean withData) {
-        argument(0, reads ? readingName : writingName, reads ? READING.length() : WRITING.length());
+        argument(0, reads ? READING : WRITING);
         argument(1, request.keyAddress(), request.keyLength());
         argument(2, line, lineLength);
         argument(3, request.dataAddress(), request.dataLength());
@@ -205,6 +197,10 @@ final class MemcachedRunner {
         long hash = hasher.hash(request.keyAddress(), request.keyLength());
         dispatcher.run(client(), reads ? reading : writing, hash, nowMs);
         return !client().postponed();
+    }
+
+    private void argument(int i, NativeBuffer word) {
+        argument(i, word.address(), (int) word.size());
     }
 
     private void argument(int i, long address, int length) {
@@ -251,7 +247,7 @@ final class MemcachedRunner {
         boolean replaces = request.verb() == Verb.SET || request.verb() == Verb.META_SET;
         if (replaces && request.error() == null) {
             long begin = output().mark();
-            boolean ran = runOnKey(false, deleteLine, DELETE.length(), false);
+            boolean ran = runOnKey(false, DELETE.address(), (int) DELETE.size(), false);
             output().truncate(begin);
             if (!ran) {
                 return false;
@@ -287,7 +283,7 @@ final class MemcachedRunner {
         if (!request.word(1).equals("cachedump")) {
             return Statistics.of(server, request.word(1));
         }
-        argument(0, listingName, LISTING.length());
+        argument(0, LISTING);
         call.arguments(addresses, lengths, 0, 1);
         if (!dispatcher.permits(client(), listing, nowMs)
                 || server.persistence().loading() != null) {
@@ -297,8 +293,8 @@ final class MemcachedRunner {
     }
 
     private void limitMemory(long megabytes) {
-        argument(0, configuringName, CONFIGURING.length());
-        argument(1, settingName, SETTING.length());
+        argument(0, CONFIGURING);
+        argument(1, SETTING);
         call.arguments(addresses, lengths, 0, 2);
         if (!dispatcher.permits(client(), dispatcher.resolve(), nowMs)) {
             reply("SERVER_ERROR CONFIG SET is not allowed");
@@ -317,8 +313,8 @@ final class MemcachedRunner {
 
     private boolean flush() {
         state.count(Counter.CMD_FLUSH);
-        argument(0, flushingName, FLUSHING.length());
-        argument(1, asynchronously, ASYNCHRONOUSLY.length());
+        argument(0, FLUSHING);
+        argument(1, ASYNCHRONOUSLY);
         call.arguments(addresses, lengths, 0, 2);
         // Without the right to flush, the command below says so.
         if (request.exptime() > 0 && dispatcher.permits(client(), flushing, nowMs)) {
