@@ -47,7 +47,7 @@ public final class Exposition {
         return add(Type.HISTOGRAM, name, name + suffix, help, value, labels);
     }
 
-    private Exposition add(Type type, String name, String sampleName, String help, Number value, String... labels) {
+    Exposition add(Type type, String name, String sampleName, String help, Number value, String... labels) {
         StringBuilder sample = new StringBuilder(sampleName);
         for (int i = 0; i < labels.length; i += 2) {
             sample.append(i == 0 ? '{' : ',')

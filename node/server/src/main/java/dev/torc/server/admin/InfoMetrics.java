@@ -196,11 +196,7 @@ final class InfoMetrics {
             Number value = info.number(field.info);
             if (value != null) {
                 String name = prefix + field.name;
-                if (field.type == Exposition.Type.COUNTER) {
-                    out.counter(name, field.help, value);
-                } else {
-                    out.gauge(name, field.help, value);
-                }
+                out.add(field.type, name, name, field.help, value);
             }
         }
     }
