@@ -81,7 +81,7 @@ public final class SnapshotLoader {
      *     something that this version cannot load
      * @throws IOException if the source failed
      */
-    public Result load(SnapshotSource source) throws IOException, InterruptedException {
+    public Result load(SnapshotSource source) throws IOException {
         long keysBefore = keys();
         Result result = merge(source);
         long twice = result.loaded() - (keys() - keysBefore);
@@ -93,7 +93,7 @@ public final class SnapshotLoader {
     }
 
     /** Loads a whole file like {@link #load}, and replaces keys that the keyspace already has. */
-    public Result merge(SnapshotSource source) throws IOException, InterruptedException {
+    public Result merge(SnapshotSource source) throws IOException {
         PeekedSource file = new PeekedSource(source, EntryFile.HEADER_BYTES);
         return EntryFile.begins(file.first()) ? entries(file) : rdb(file);
     }
@@ -125,11 +125,7 @@ public final class SnapshotLoader {
     }
 
     private long keys() {
-        long keys = 0;
-        for (int db = 0; db <= keyspace.hidden(); db++) {
-            keys += keyspace.size(db);
-        }
-        return keys;
+        return keyspace.size() + keyspace.size(keyspace.hidden());
     }
 
     /**

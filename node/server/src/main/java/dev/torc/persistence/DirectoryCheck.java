@@ -138,9 +138,6 @@ public final class DirectoryCheck {
             return new Start(Outcome.REFUSES, "refuses " + name + ": " + e.getMessage());
         } catch (MemoryExhaustedException e) {
             throw new IOException("no memory for the keys and collections of " + name + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while loading " + name, e);
         }
     }
 

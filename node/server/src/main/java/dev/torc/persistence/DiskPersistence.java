@@ -4,10 +4,12 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Persistence;
+import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalEnd;
 import dev.torc.settings.PersistenceSettings;
 import dev.torc.storage.Storage;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,7 +24,7 @@ import org.slf4j.Logger;
  *
  * <pre>
  *   DataDirectory                    where files lie, and unfinished ones
- *   StartLoad, Reload, LoadingState  loading: at a start, by DEBUG RELOAD and LOADAOF; how it gets on
+ *   Recovery, Reload, LoadingState   loading: at a start, by DEBUG RELOAD and LOADAOF; how it gets on
  *   Saves, SaveRules                 when a snapshot or a rewrite is made, one at a time; when by itself
  *   SnapshotMaker, JournalBase       making it; what is known of the last one
  *   SnapshotJob, Cutting, CopySlices one snapshot into a file; who cuts, who copies its records
@@ -76,7 +78,6 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
     private final Saves saves;
     private final JournalSwitch journalSwitch;
     private final Quiesce quiesce;
-    private final StartLoad startLoad;
     private final Reload reload;
     private final SnapshotTransfers transfers;
     private final ReplicationJournal replicationJournal;
@@ -101,7 +102,6 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
         saves = new Saves(maker, rules, settings, server::wallMs, server.log());
         journalSwitch = new JournalSwitch(server, data, loading, live, base, saves, loopsBarrier);
         quiesce = new Quiesce(loopsBarrier);
-        startLoad = new StartLoad(server, data, loading, maker, base, journalSwitch);
         reload = new Reload(server, data, loading, live, maker, saves, journalSwitch, backpressure, quiesce);
         transfers = new SnapshotTransfers(data, saves, server.log());
         replicationJournal = new ReplicationJournal(server, data, loading, live, base, saves, journalSwitch);
@@ -147,14 +147,42 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
     }
 
     /**
-     * Loads the data of the files, and continues the journal behind it.
+     * Loads the data of the files, and continues the journal behind it. Another thread may close meanwhile.
      *
      * @throws IOException if files are damaged, in use or cannot be read; the message says which and how
      */
     public void load() throws IOException {
         live.followFsync();
-        startLoad.run();
+        data.requireNoFolderInPlaceOfSnapshot();
+        Recovery recovery = new Recovery(server.keyspace(), settings, loading, log);
+        boolean hasJournal = settings.appendOnly.isOn();
+        try (Storage snapshots = data.openSnapshots()) {
+            if (hasJournal) {
+                JournalDirectory.handTo(data, directory -> loadJournal(recovery, directory, snapshots));
+            } else {
+                recovery.loadSnapshot(snapshots, server.wallMs());
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        data.removeUnfinished();
+        maker.loaded();
+        loading.end();
+        String refused = journalSwitch.follow(); // CONFIG SET may have come while data was loaded
+        if (refused != null) {
+            throw new IOException(refused);
+        }
         saves.start();
+    }
+
+    private void loadJournal(Recovery recovery, JournalDirectory directory, Storage snapshots) throws IOException {
+        JournalCheck check = recovery.loadJournal(directory, snapshots, server.wallMs());
+        if (check == null) {
+            journalSwitch.openAt(directory, base.writeFirst(directory, maker.newFirstBase()));
+        } else {
+            journalSwitch.open(directory, check);
+            base.loaded(directory, check);
+        }
     }
 
     /**

@@ -231,7 +231,7 @@ final class JournalSwitch {
             base.none();
             live.attach(inMemory, directory);
         } finally {
-            live.goOn(inMemory);
+            live.startThread(inMemory);
         }
     }
 

@@ -84,7 +84,7 @@ final class LiveJournal {
         startThread(next);
     }
 
-    private void startThread(Journal driven) {
+    void startThread(Journal driven) {
         JournalThread writer = new JournalThread(driven, () -> backpressure.afterRound(driven), server.log());
         thread = writer;
         writer.start();
@@ -180,7 +180,7 @@ final class LiveJournal {
 
     // ---- files that come and go while replicas follow
 
-    /** Pauses a journal until {@link #goOn}, and returns the position at which its files would begin. */
+    /** Pauses a journal until {@link #startThread}, and returns the position at which its files would begin. */
     long pause(Journal current) {
         stopThread();
         return current.writtenPosition();
@@ -190,10 +190,6 @@ final class LiveJournal {
     void attach(Journal current, JournalDirectory opened) throws IOException {
         current.attach(opened.storage());
         directory = opened;
-    }
-
-    void goOn(Journal current) {
-        startThread(current);
     }
 
     /** Writes and syncs the journal, closes its files, and continues in memory. */

@@ -96,10 +96,10 @@ final class LoadingState {
 
     // ---- the last load
 
-    /** Called when a load has succeeded. */
-    void loaded(Recovery recovery) {
-        loadedKeys = recovery.loaded();
-        loadedExpired = recovery.expired();
+    /** Called when a snapshot or a base is loaded. */
+    void loaded(long keys, long expired) {
+        loadedKeys = keys;
+        loadedExpired = expired;
     }
 
     /** Returns how many keys were loaded. */

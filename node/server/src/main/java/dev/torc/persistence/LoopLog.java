@@ -4,7 +4,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.journal.Journal;
 import dev.torc.snapshot.Snapshot;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One event loop's view of journal and snapshot: room for a command's changes, groups, when replies may go, and the
@@ -35,10 +34,7 @@ public final class LoopLog implements WriteLog {
         if (sink != null && !hasRoomFor(sink.journal(), bytes)) {
             return false;
         }
-        return hasRoom(maker.underWay());
-    }
-
-    static boolean hasRoom(@Nullable Snapshot snapshot) {
+        Snapshot snapshot = maker.underWay();
         return snapshot == null || snapshot.hasRoom();
     }
 

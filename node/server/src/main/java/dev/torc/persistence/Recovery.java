@@ -27,22 +27,12 @@ final class Recovery {
     private final LoadingState loading;
     private final Logger log;
     private final Throttle throttle = new Throttle();
-    private long loaded;
-    private long expired;
 
     Recovery(Keyspace keyspace, PersistenceSettings settings, LoadingState loading, Logger log) {
         this.keyspace = keyspace;
         this.settings = settings;
         this.loading = loading;
         this.log = log;
-    }
-
-    long loaded() {
-        return loaded;
-    }
-
-    long expired() {
-        return expired;
     }
 
     /**
@@ -180,21 +170,17 @@ final class Recovery {
             FileSource source = new FileSource(file, loading::reached);
             SnapshotLoader.Result result = merge ? loader.merge(source) : loader.load(source);
             requireAll(result, name, storage);
-            loaded = result.loaded();
-            expired = result.expired();
+            loading.loaded(result.loaded(), result.expired());
             log.info(
                     "{} loaded: {} keys, {} expired, {} bytes in {} ms",
                     name,
-                    loaded,
-                    expired,
+                    result.loaded(),
+                    result.expired(),
                     size,
                     (System.nanoTime() - startNs) / 1_000_000);
             return result;
         } catch (RdbFormatException e) {
             throw new IOException("snapshot '" + name + "' in " + storage.location() + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while loading " + name, e);
         }
     }
 

@@ -222,9 +222,7 @@ final class Reload {
         }
         keyspace.unlockAll();
         try {
-            Recovery recovery = new Recovery(keyspace, server.settings().persistence, loading, log);
-            files.load(recovery);
-            loading.loaded(recovery);
+            files.load(new Recovery(keyspace, server.settings().persistence, loading, log));
             return null;
         } catch (IOException | RuntimeException e) {
             log.error("{}", e.getMessage());

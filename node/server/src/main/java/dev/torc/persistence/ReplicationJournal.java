@@ -137,9 +137,7 @@ public final class ReplicationJournal {
 
     /** Makes this server a replica from its start on. Called before {@link DiskPersistence#load}. */
     public void startAsReplica() {
-        synchronized (journalSwitch) {
-            journalSwitch.enter(State.FOLLOWING);
-        }
+        journalSwitch.enter(State.FOLLOWING);
     }
 
     /**

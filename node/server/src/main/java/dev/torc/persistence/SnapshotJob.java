@@ -6,7 +6,6 @@ import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +32,10 @@ final class SnapshotJob {
     private final @Nullable Runnable callLoop;
     private final Speed speed;
     private final Runnable onRoom;
-    private final Consumer<Snapshot> onCut;
     private final Throttle throttle = new Throttle();
     private volatile boolean cancelled;
     private volatile @Nullable Cutting<Snapshot> cutting;
+    private volatile @Nullable Snapshot underWay;
     private volatile @Nullable CopySlices slices;
 
     private long unsynced;
@@ -57,21 +56,19 @@ final class SnapshotJob {
      * @param callLoop has an event loop call {@link #copySlice} until there is nothing to do; null if loops take no
      *     part
      * @param onRoom called repeatedly while the snapshot's buffer has room, so that waiting commands go on
-     * @param onCut gets the snapshot
      */
     SnapshotJob(
-            Keyspace keyspace,
-            Snapshot.Options options,
-            @Nullable Runnable callLoop,
-            Speed speed,
-            Runnable onRoom,
-            Consumer<Snapshot> onCut) {
+            Keyspace keyspace, Snapshot.Options options, @Nullable Runnable callLoop, Speed speed, Runnable onRoom) {
         this.keyspace = keyspace;
         this.options = options;
         this.callLoop = callLoop;
         this.speed = speed;
         this.onRoom = onRoom;
-        this.onCut = onCut;
+    }
+
+    /** Returns the snapshot from its cut on, or null. */
+    @Nullable Snapshot underWay() {
+        return underWay;
     }
 
     /** Makes {@link #run} fail soon; from any thread. */
@@ -139,7 +136,7 @@ final class SnapshotJob {
         try {
             atCut.run();
             Snapshot snapshot = Snapshot.begin(keyspace, options, nowMs);
-            onCut.accept(snapshot);
+            underWay = snapshot;
             return snapshot;
         } finally {
             keyspace.unlockAll();

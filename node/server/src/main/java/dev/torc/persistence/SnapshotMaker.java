@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +43,6 @@ final class SnapshotMaker {
     private volatile boolean cancelled;
 
     private volatile @Nullable SnapshotJob job;
-    private volatile @Nullable Snapshot underWay;
     private volatile long lastSaveMs;
     private volatile DataDirectory.@Nullable SnapshotPlace latest;
     private volatile long changesAtSave;
@@ -72,8 +70,7 @@ final class SnapshotMaker {
                 byLoops ? this::callLoop : null,
                 new SnapshotJob.Speed(
                         settings.snapshotRate::longValue, () -> Throttle.keyNs(settings.saveKeyDelay.longValue())),
-                backpressure::releaseWaiting,
-                cut -> underWay = cut);
+                backpressure::releaseWaiting);
         job = made;
         if (cancelled) {
             made.cancel(); // cancelled before the job was stored here
@@ -87,7 +84,6 @@ final class SnapshotMaker {
             }
         } finally {
             job = null;
-            underWay = null;
             backpressure.releaseWaiting();
         }
     }
@@ -99,15 +95,10 @@ final class SnapshotMaker {
 
     /** Creates the job for the base that a start writes. It is not slowed down. */
     SnapshotJob newFirstBase() {
-        return newJob(true, null, SnapshotJob.Speed.FULL, () -> {}, _ -> {});
+        return newJob(true, null, SnapshotJob.Speed.FULL, () -> {});
     }
 
-    private SnapshotJob newJob(
-            boolean isBase,
-            @Nullable Runnable callLoop,
-            SnapshotJob.Speed speed,
-            Runnable onRoom,
-            Consumer<Snapshot> onCut) {
+    private SnapshotJob newJob(boolean isBase, @Nullable Runnable callLoop, SnapshotJob.Speed speed, Runnable onRoom) {
         Map<String, String> aux = new LinkedHashMap<>();
         aux.put("redis-ver", RedisVersion.TEXT);
         aux.put("redis-bits", "64");
@@ -117,7 +108,7 @@ final class SnapshotMaker {
         Snapshot.Options options = isBase
                 ? new Snapshot.Options(true, settings.rdbCompression.isOn(), true, Map.of(JournalLoad.EXACT, "1"))
                 : new Snapshot.Options(settings.rdbCompression.isOn(), settings.rdbChecksum.isOn(), aux);
-        return new SnapshotJob(keyspace, options, callLoop, speed, onRoom, onCut);
+        return new SnapshotJob(keyspace, options, callLoop, speed, onRoom);
     }
 
     private void makeSnapshot(SnapshotJob made) throws IOException {
@@ -181,11 +172,12 @@ final class SnapshotMaker {
 
     /** Returns the current snapshot from its cut on, or null. */
     @Nullable Snapshot underWay() {
-        return underWay;
+        SnapshotJob current = job;
+        return current == null ? null : current.underWay();
     }
 
     Progress progress() {
-        Snapshot current = underWay;
+        Snapshot current = underWay();
         return current == null
                 ? new Progress(0, 0, 0)
                 : new Progress(current.keysSaved(), current.keysAtCut(), current.bufferBytesMax());

@@ -4,7 +4,7 @@
  * <pre>
  *   commands ──▶ DiskPersistence ──▶ Saves ──▶ SnapshotMaker, JournalBase ──▶ SnapshotJob ──▶ files  (thread torc-save)
  *   loops ──▶ LoopLog, JournalSink ──▶ Journal, in LiveJournal ◀── JournalThread ──▶ files           (thread torc-journal)
- *   start ──▶ StartLoad ──▶ Recovery ──▶ keyspace                                                    (threads torc-load)
+ *   start ──▶ DiskPersistence ──▶ Recovery ──▶ keyspace                                              (threads torc-load)
  * </pre>
  *
  * {@link DiskPersistence} lists its parts and the order of their locks.
