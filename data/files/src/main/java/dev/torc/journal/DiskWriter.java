@@ -288,7 +288,7 @@ final class DiskWriter implements FrameKeeper {
         }
         StorageFile created =
                 isAlways() ? storage.create(next.name()) : storage.createDirect(next.name(), buffer, BUFFER);
-        segments.add(next);
+        segments.size(next, 0);
         segment = next;
         file = created;
         fileBytes = 0;

@@ -4,8 +4,8 @@ import dev.torc.memory.PageHeap;
 import dev.torc.storage.Storage;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The log of all changes. Frames go to a ring in memory, and from there to files if the log has any.
@@ -34,7 +34,7 @@ public final class Journal implements AutoCloseable {
     private final PageHeap pages = new PageHeap(PageHeap.RANGE);
     private final Ring ring;
     private final LargeFrames large;
-    private final OpenReaders readers = new OpenReaders();
+    private final List<JournalReader> readers = new CopyOnWriteArrayList<>();
     private final GatherPause pause = new GatherPause();
     private final Runnable wake;
     private final LongConsumer onSynced;
@@ -46,8 +46,8 @@ public final class Journal implements AutoCloseable {
     private volatile FsyncPolicy policy;
     private volatile EpochTable epochs;
 
-    /** The newest replica's appender. Guarded by this object's monitor. */
-    private @Nullable ReplicaAppender replicaAppender;
+    /** The word in the ring that each replica's appender takes over, or 0. Guarded by this object's monitor. */
+    private long replicaWord;
 
     private volatile boolean closed;
 
@@ -68,7 +68,7 @@ public final class Journal implements AutoCloseable {
         ring = new Ring(pages, settings.ringBytes(), start);
         large = new LargeFrames(pages, settings.largeBytesMax(), start);
         segments = Segments.NONE;
-        keeper = new RingKeeper(ring, large, settings.largeKeptMax(), start, readers::leastPosition, onSynced);
+        keeper = new RingKeeper(ring, large, settings.largeKeptMax(), start, this::leastRead, onSynced);
     }
 
     /**
@@ -128,8 +128,7 @@ public final class Journal implements AutoCloseable {
      */
     public void detach() throws IOException {
         FrameKeeper ended = keeper;
-        keeper =
-                new RingKeeper(ring, large, settings.largeKeptMax(), ended.written(), readers::leastPosition, onSynced);
+        keeper = new RingKeeper(ring, large, settings.largeKeptMax(), ended.written(), this::leastRead, onSynced);
         segments = Segments.NONE;
         ended.close();
     }
@@ -202,11 +201,10 @@ public final class Journal implements AutoCloseable {
      * @param databases number of databases in the keyspace
      */
     public synchronized ReplicaAppender replicaAppender(int databases) {
-        ReplicaAppender next = replicaAppender == null
-                ? new ReplicaAppender(this, ring, large, databases)
-                : new ReplicaAppender(replicaAppender);
-        replicaAppender = next;
-        return next;
+        if (replicaWord == 0) {
+            replicaWord = ring.addAppender();
+        }
+        return new ReplicaAppender(this, ring, large, replicaWord, databases);
     }
 
     /** Called after each append. Wakes the journal's thread and readers if they wait. */
@@ -226,7 +224,7 @@ public final class Journal implements AutoCloseable {
             sleeping = false;
             wake.run();
         }
-        readers.wake();
+        readers.forEach(JournalReader::wake);
     }
 
     /**
@@ -310,6 +308,15 @@ public final class Journal implements AutoCloseable {
             throw new PositionGoneException(0, Long.MAX_VALUE);
         }
         return endPosition();
+    }
+
+    /** Returns the position of the reader that is furthest behind, or {@link Long#MAX_VALUE} if there is none. */
+    private long leastRead() {
+        long least = Long.MAX_VALUE;
+        for (JournalReader reader : readers) {
+            least = Math.min(least, reader.reached());
+        }
+        return least;
     }
 
     /** Called when a reader is closed. */
@@ -435,7 +442,7 @@ public final class Journal implements AutoCloseable {
             if (readers.isEmpty()) {
                 pages.close();
             }
-            readers.wake();
+            readers.forEach(JournalReader::wake);
         }
     }
 }

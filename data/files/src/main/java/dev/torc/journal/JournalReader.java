@@ -218,9 +218,10 @@ public final class JournalReader implements Closeable {
 
     /** Returns a cursor that has just read the frame at the reader's position. */
     private SegmentCursor cursorAtPosition() throws PositionGoneException, IOException {
-        LogSegment segment = journal.segments()
-                .holding(position)
-                .orElseThrow(() -> new PositionGoneException(position, journal.oldestPosition()));
+        LogSegment segment = journal.segments().holding(position);
+        if (segment == null) {
+            throw new PositionGoneException(position, journal.oldestPosition());
+        }
         SegmentCursor current = cursor;
         if (current == null || !current.segment().equals(segment) || cursorPosition > position) {
             closeCursor();
@@ -270,11 +271,7 @@ public final class JournalReader implements Closeable {
     /** Whether the open file is no longer needed. It may have been deleted, and would still take space on the disk. */
     private boolean hasPassedFile() {
         SegmentCursor current = cursor;
-        return current != null
-                && journal.segments()
-                        .holding(position)
-                        .filter(current.segment()::equals)
-                        .isEmpty();
+        return current != null && !current.segment().equals(journal.segments().holding(position));
     }
 
     private void closeCursor() throws IOException {

@@ -28,22 +28,12 @@ public final class ReplicaAppender {
     private long checked;
 
     /** @param databases number of databases in the keyspace */
-    ReplicaAppender(Journal journal, Ring ring, LargeFrames large, int databases) {
+    ReplicaAppender(Journal journal, Ring ring, LargeFrames large, long claimWord, int databases) {
         this.journal = journal;
         this.ring = ring;
         this.large = large;
         this.check = new FrameCheck(databases);
-        claimWord = ring.addAppender();
-        end = journal.endPosition();
-    }
-
-    /** Creates an appender that replaces another one and continues at the end of the log. */
-    ReplicaAppender(ReplicaAppender before) {
-        journal = before.journal;
-        ring = before.ring;
-        large = before.large;
-        check = before.check;
-        claimWord = before.claimWord;
+        this.claimWord = claimWord;
         end = journal.endPosition();
     }
 

@@ -2,6 +2,7 @@ package dev.torc.journal;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
 import java.io.Closeable;
@@ -32,7 +33,7 @@ final class SegmentCursor implements Closeable {
     private static final long BUFFER = 1 << 20;
 
     private final LogSegment segment;
-    private final PageHeap pages;
+    private final Scratch memory;
     private final StorageFile file;
     private final Size size;
 
@@ -56,12 +57,12 @@ final class SegmentCursor implements Closeable {
     /** @param size number of valid bytes, which may grow; later bytes are ignored */
     SegmentCursor(Storage storage, LogSegment segment, PageHeap pages, Size size) throws IOException {
         this.segment = segment;
-        this.pages = pages;
+        this.memory = new Scratch(pages);
         this.size = size;
         file = storage.open(segment.name());
         fileBytes = size.of(file);
         bufferBytes = Math.clamp(fileBytes, LogSegment.HEADER, BUFFER);
-        buffer = pages.allocateBytes(bufferBytes);
+        buffer = memory.room(bufferBytes);
         checksum = new Checksum(buffer, bufferBytes);
     }
 
@@ -228,9 +229,8 @@ final class SegmentCursor implements Closeable {
             return false;
         }
         if (bytes > bufferBytes) {
-            pages.free(buffer, PageHeap.pages(bufferBytes));
             bufferBytes = bytes;
-            buffer = pages.allocateBytes(bufferBytes);
+            buffer = memory.room(bufferBytes);
             checksum = new Checksum(buffer, Math.min(bufferBytes, Integer.MAX_VALUE));
         }
         buffered = file.read(from, buffer, Math.min(bufferBytes, fileBytes - from));
@@ -240,7 +240,7 @@ final class SegmentCursor implements Closeable {
 
     @Override
     public void close() throws IOException {
-        pages.free(buffer, PageHeap.pages(bufferBytes));
+        memory.close();
         file.close();
     }
 }

@@ -4,12 +4,10 @@ import dev.torc.memory.PageHeap;
 import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The files of the log in order. The journal's thread changes the list, and readers use it. */
@@ -18,12 +16,12 @@ final class Segments {
     static final Segments NONE = new Segments();
 
     private final @Nullable Storage storage;
-    private final List<LogSegment> files;
-    private final Map<LogSegment, Long> sizes = new HashMap<>();
+
+    /** The bytes that were written to each file. */
+    private final NavigableMap<LogSegment, Long> sizes = new TreeMap<>(LogSegment.ORDER);
 
     Segments(Storage storage, List<LogSegment> files) throws IOException {
         this.storage = storage;
-        this.files = new ArrayList<>(files);
         for (LogSegment file : files) {
             sizes.put(file, storage.size(file.name()));
         }
@@ -31,7 +29,6 @@ final class Segments {
 
     private Segments() {
         storage = null;
-        files = List.of();
     }
 
     private Storage storage() {
@@ -76,22 +73,12 @@ final class Segments {
 
     /** Returns the name of the next file that starts at a position. */
     synchronized LogSegment next(long firstPosition) {
-        int attempt = 0;
-        for (LogSegment file : files) {
-            if (file.firstPosition() == firstPosition) {
-                attempt = file.attempt() + 1;
-            }
-        }
+        LogSegment last = holding(firstPosition);
+        int attempt = last != null && last.firstPosition() == firstPosition ? last.attempt() + 1 : 0;
         return new LogSegment(firstPosition, attempt);
     }
 
-    synchronized void add(LogSegment file) {
-        files.add(file);
-        sizes.put(file, 0L);
-    }
-
     synchronized void remove(LogSegment file) {
-        files.remove(file);
         sizes.remove(file);
     }
 
@@ -105,6 +92,7 @@ final class Segments {
         }
     }
 
+    /** Notes a file's size, and adds the file if it is new. */
     synchronized void size(LogSegment file, long bytes) {
         sizes.put(file, bytes);
     }
@@ -126,18 +114,12 @@ final class Segments {
 
     /** Returns the first position in the files, or {@link Long#MAX_VALUE} if there are none. */
     synchronized long oldest() {
-        return files.isEmpty() ? Long.MAX_VALUE : files.getFirst().firstPosition();
+        return sizes.isEmpty() ? Long.MAX_VALUE : sizes.firstKey().firstPosition();
     }
 
-    /** Returns the file that contains a position, if there still is one. */
-    synchronized Optional<LogSegment> holding(long position) {
-        LogSegment found = null;
-        for (LogSegment file : files) {
-            if (file.firstPosition() <= position) {
-                found = file;
-            }
-        }
-        return Optional.ofNullable(found);
+    /** Returns the file that contains a position, or null if there is none any more. */
+    synchronized @Nullable LogSegment holding(long position) {
+        return sizes.floorKey(new LogSegment(position, Integer.MAX_VALUE));
     }
 
     /** Deletes files that only have frames before a position, as long as more than {@code retainedBytes} remain. */
@@ -145,13 +127,13 @@ final class Segments {
         while (true) {
             LogSegment first;
             synchronized (this) {
-                if (files.size() < 2
-                        || files.get(1).firstPosition() > before
-                        || bytes() - sizes.getOrDefault(files.getFirst(), 0L) < retainedBytes) {
+                LogSegment second = sizes.isEmpty() ? null : sizes.higherKey(sizes.firstKey());
+                if (second == null
+                        || second.firstPosition() > before
+                        || bytes() - sizes.firstEntry().getValue() < retainedBytes) {
                     return;
                 }
-                first = files.removeFirst();
-                sizes.remove(first);
+                first = sizes.pollFirstEntry().getKey();
             }
             storage().delete(first.name());
         }
