@@ -54,15 +54,20 @@ final class ChunkWindows implements AutoCloseable {
      */
     View next(View before, long used, long offset) throws IOException {
         long left = before.length - used;
-        if (left >= ITEM_BYTES_MAX) {
-            throw new RdbFormatException("an item longer than " + ITEM_BYTES_MAX + " bytes", offset);
-        }
+        requireItemFits(left, offset);
         if (left > HALF) {
             return doubled(before.address + used, left);
         }
         View piece = nextPiece();
         new MemoryRange().set(piece.address - HALF, HALF).copy(before.address + used, piece.address - left, left);
         return new View(piece.chunk, piece.address - left, left + piece.length, piece.isLast);
+    }
+
+    /** Throws if the beginning of an item is already longer than any valid item. */
+    static void requireItemFits(long bytes, long offset) {
+        if (bytes >= ITEM_BYTES_MAX) {
+            throw new RdbFormatException("an item longer than " + ITEM_BYTES_MAX + " bytes", offset);
+        }
     }
 
     /** Returns a window with the beginning of a long item and about as many bytes again. */

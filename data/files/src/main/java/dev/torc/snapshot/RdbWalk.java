@@ -1,6 +1,8 @@
 package dev.torc.snapshot;
 
+import dev.torc.memory.MemoryRange;
 import dev.torc.memory.PageHeap;
+import dev.torc.memory.Scratch;
 import dev.torc.snapshot.rdb.Crc64;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
@@ -31,16 +33,18 @@ public final class RdbWalk {
      */
     public record End(long bytes, boolean hasChecksum) {}
 
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    private final PageHeap pages;
     private final int databases;
     private final RdbReader reader = new RdbReader();
-    private final Window window;
-    private boolean atEnd;
-    private long sum;
+    private Scratch window;
 
     /** @param databases number of databases; entries of higher ones are refused */
     public RdbWalk(PageHeap pages, int databases) {
         this.databases = databases;
-        this.window = new Window(pages);
+        this.pages = pages;
+        this.window = new Scratch(pages);
     }
 
     /**
@@ -50,26 +54,43 @@ public final class RdbWalk {
      * @throws IOException if the source or the visitor failed
      */
     public End run(SnapshotSource source, Visitor visitor) throws IOException {
-        long offset = 0;
-        try (window) {
-            while (true) {
-                atEnd = atEnd || window.fill(source);
-                reader.window(window.address(), window.filled(), offset, atEnd);
-                Item item = items(visitor);
+        long size = WINDOW_BYTES;
+        long filled = 0;
+        long sum = 0;
+        try {
+            for (long offset = 0; ; offset = reader.offset()) {
+                long address = window.room(size);
+                filled += source.beginRead(address + filled, size - filled).complete();
+                boolean atEnd = filled < size;
+                reader.window(address, filled, offset, atEnd);
+                boolean isLast = items(visitor) == Item.END;
                 long used = reader.offset() - offset;
-                if (item == Item.END) {
-                    sum = Crc64.update(sum, window.address(), used - (reader.hasChecksum() ? Long.BYTES : 0));
-                    return end(source, used);
+                sum = Crc64.update(sum, address, used - (isLast && reader.hasChecksum() ? Long.BYTES : 0));
+                filled -= used;
+                if (isLast) {
+                    SnapshotLoader.requireEnd(source, atEnd, filled, reader.offset());
+                    SnapshotLoader.checkSum(reader.checksum(), sum, reader.offset());
+                    return new End(reader.offset(), reader.checksum() != 0);
+                } else if (used == 0) {
+                    size = grow(size);
+                } else {
+                    new MemoryRange().set(address, size).copy(address + used, address, filled);
                 }
-                if (used == 0) {
-                    window.grow(offset);
-                    continue;
-                }
-                sum = Crc64.update(sum, window.address(), used);
-                window.drop(used);
-                offset += used;
             }
+        } finally {
+            window.close();
         }
+    }
+
+    /** Doubles the full window, for an item that does not fit. Returns the new size. */
+    private long grow(long size) {
+        ChunkWindows.requireItemFits(size, reader.offset());
+        try (Scratch full = window) {
+            window = new Scratch(pages);
+            long address = window.room(2 * size);
+            new MemoryRange().set(address, 2 * size).copy(full.room(size), address, size);
+        }
+        return 2 * size;
     }
 
     private Item items(Visitor visitor) throws IOException {
@@ -90,12 +111,5 @@ public final class RdbWalk {
                 case RESIZE_DB, PASSED -> {}
             }
         }
-    }
-
-    private End end(SnapshotSource source, long used) throws IOException {
-        long end = reader.offset();
-        SnapshotLoader.requireEnd(source, atEnd, window.filled() - used, end);
-        SnapshotLoader.checkSum(reader.checksum(), sum, end);
-        return new End(end, reader.checksum() != 0);
     }
 }

@@ -117,4 +117,15 @@ class RdbCheckTest {
         assertThatThrownBy(() -> RdbCheck.run(Data.source(file), 9))
                 .hasMessageStartingWith("database, 9 (expected: below 9, see the setting databases)");
     }
+
+    @Test
+    void theWindowGrowsForALongValue() throws Exception {
+        try (Data data = new Data(4)) {
+            data.set(0, "long", "abc".repeat(WINDOW), Record.NEVER);
+            byte[] file = data.save(new Snapshot.Options(false, true, Data.PLAIN.aux()));
+            assertThat(check(file))
+                    .usingRecursiveComparison()
+                    .isEqualTo(new RdbCheck.Result(1, 0, file.length, true, new UnsupportedKeys()));
+        }
+    }
 }
