@@ -8,6 +8,7 @@ import dev.torc.store.types.ExpiringHashType;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import dev.torc.values.View;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -99,38 +100,29 @@ public final class PayloadDialects {
     private static int version(Dialect dialect, int code) {
         return switch (dialect.product()) {
             case TORC -> Rdb.versionFor(code);
-            case VALKEY -> code > Rdb.VALKEY ? Rdb.VERSION_VALKEY : Release.V7_2.rdbVersion;
+            case VALKEY -> code > Rdb.VALKEY ? Rdb.VERSION_VALKEY : Rdb.versionFor(Rdb.TYPE_STREAM_3);
             case REDIS -> Release.of(dialect).rdbVersion;
         };
     }
 
-    /** Releases of Redis that added encodings, the latest first. */
-    private enum Release {
-        V8_8(808, 14, Rdb.TYPE_ARRAY),
-        V8_6(806, 13, Rdb.TYPE_STREAM_4),
-        V7_4(704, 12, Rdb.TYPE_HASH_EXPIRING_LISTPACK),
-        V7_2(702, 11, Rdb.TYPE_STREAM_3),
-        V7_0(700, 10, Rdb.TYPE_STREAM_2),
-        V5_0(500, 9, Rdb.TYPE_STREAM),
-        EARLIER(0, 6, Rdb.TYPE_LIST_QUICKLIST);
-
-        private final int from;
-        private final int rdbVersion;
-        private final int lastCode;
-
-        Release(int from, int rdbVersion, int lastCode) {
-            this.from = from;
-            this.rdbVersion = rdbVersion;
-            this.lastCode = lastCode;
-        }
+    /** A release of Redis that added encodings. */
+    private record Release(int from, int rdbVersion, int lastCode) {
+        static final List<Release> LATEST_FIRST = List.of(
+                new Release(808, 14, Rdb.TYPE_ARRAY),
+                new Release(806, 13, Rdb.TYPE_STREAM_4),
+                new Release(704, 12, Rdb.TYPE_HASH_EXPIRING_LISTPACK),
+                new Release(702, 11, Rdb.TYPE_STREAM_3),
+                new Release(700, 10, Rdb.TYPE_STREAM_2),
+                new Release(500, 9, Rdb.TYPE_STREAM),
+                new Release(0, 6, Rdb.TYPE_LIST_QUICKLIST));
 
         static Release of(Dialect dialect) {
-            for (Release release : values()) {
+            for (Release release : LATEST_FIRST) {
                 if (dialect.version() >= release.from) {
                     return release;
                 }
             }
-            return EARLIER;
+            return LATEST_FIRST.getLast();
         }
     }
 }
