@@ -10,7 +10,6 @@ import dev.torc.store.Partition;
 import dev.torc.store.SsdTier;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Steps.</b> Call {@link #begin} with all partitions locked: this moment is the cut. Then any threads call
  * {@link #copy}, which copies a slice of the records under their partition's lock. Any threads call {@link #serialise},
- * which encodes the copies. One thread calls {@link #write} until the file is complete. {@link #step} copies and
- * serialises at once. {@link #cancel} ends a snapshot early, also after a failure.
+ * which encodes the copies. One thread calls {@link #write} until the file is complete. {@link #cancel} ends a snapshot
+ * early, also after a failure.
  *
  * <p><b>Memory.</b> Copies and encoded bytes use a fixed number of blocks. When all are in use, the walk pauses and
  * {@code copy} does nothing. A command that changes a record ahead of the walk neither waits nor copies: the snapshot
@@ -132,11 +131,7 @@ public final class Snapshot {
         this.keyspace = keyspace;
         this.options = options;
         this.cutMs = nowMs;
-        long keys = 0;
-        for (int db = 0; db <= keyspace.hidden(); db++) {
-            keys += keyspace.size(db);
-        }
-        this.keysAtCut = keys;
+        this.keysAtCut = keyspace.size() + keyspace.size(keyspace.hidden());
         this.retiredMax =
                 Math.max(RETIRED_BYTES, keyspace.memory().usedBytes() / DATA_PER_EXTRA - BUFFER_BYTES - EXTRA_SLACK);
         this.blocks = new BlockQueue(keyspace.pages(), (int) (BUFFER_BYTES / Block.BYTES));
@@ -180,45 +175,21 @@ public final class Snapshot {
                 }
             }
             head.used = (int) (rdb.position() - head.address);
+            for (Notes.Note note : keyspace.invalidations().notesOfSnapshot()) {
+                if (head.room() < note.text().length() + 2 * RdbWriter.ITEM_ROOM) {
+                    blocks.seal(head);
+                    head = Objects.requireNonNull(blocks.take());
+                }
+                rdb.to(head.address + head.used, head.room()).note(note);
+                head.used = (int) (rdb.position() - head.address);
+            }
             blocks.seal(head);
-            writeNotes();
         } catch (RuntimeException e) {
             failure = e; // no cleanup here, as the caller holds all locks: cancel undoes the cut
         }
     }
 
-    private void writeNotes() {
-        List<Notes.Note> notes = keyspace.invalidations().notesOfSnapshot();
-        if (notes.isEmpty()) {
-            return;
-        }
-        Block block = Objects.requireNonNull(blocks.take());
-        RdbWriter rdb = new RdbWriter(false);
-        for (Notes.Note note : notes) {
-            if (block.room() < note.text().length() + 2 * RdbWriter.ITEM_ROOM) {
-                blocks.seal(block);
-                block = Objects.requireNonNull(blocks.take());
-            }
-            rdb.to(block.address + block.used, block.room()).note(note);
-            block.used = (int) (rdb.position() - block.address);
-        }
-        blocks.seal(block);
-    }
-
     // ---- the walk
-
-    /**
-     * Copies a slice of records and serialises it. Any thread may call this while it holds no partition's lock.
-     *
-     * @param budget approximate number of bytes of records to copy
-     * @return true if nothing can be done now: all records are copied, the buffer is full, or other threads work on the
-     *     rest
-     */
-    public boolean step(long budget) {
-        makeCopies();
-        boolean hasCopied = copy(budget) >= 0;
-        return !serialise() && !hasCopied;
-    }
 
     /**
      * Copies a slice of records for {@link #serialise}. Any thread may call this while it holds no partition's lock.
@@ -321,7 +292,7 @@ public final class Snapshot {
     }
 
     /** Allocates memory for one more {@link Copies}, up to the maximum. */
-    private void makeCopies() {
+    void makeCopies() {
         synchronized (this) {
             if (closed || walkComplete || failure() != null || copies == COPIES_MAX) {
                 return;

@@ -136,12 +136,19 @@ final class Data implements AutoCloseable {
         }
     }
 
+    /** Copies about so many bytes of records and serialises them. Returns true if nothing can be done now. */
+    static boolean step(Snapshot snapshot, long budget) {
+        snapshot.makeCopies();
+        boolean hasCopied = snapshot.copy(budget) >= 0;
+        return !snapshot.serialise() && !hasCopied;
+    }
+
     /** The whole as a file. */
     byte[] save(Snapshot.Options options) throws IOException {
         Snapshot snapshot = begin(options);
         FileBytes file = new FileBytes();
         while (snapshot.write(file) != Snapshot.Written.ALL) {
-            snapshot.step(64 << 10);
+            step(snapshot, 64 << 10);
         }
         return file.toByteArray();
     }

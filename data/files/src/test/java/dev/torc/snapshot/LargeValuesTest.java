@@ -59,7 +59,7 @@ class LargeValuesTest {
             Data.FileBytes file = new Data.FileBytes();
             int[] writes = new int[1];
             for (int i = 0; i < stepsBefore; i++) {
-                snapshot.step(1_000);
+                Data.step(snapshot, 1_000);
             }
             changeAll(data);
             // Again while the file's writer is at one of them.
@@ -71,7 +71,7 @@ class LargeValuesTest {
                 file.write(address + length / 2, length - length / 2);
             };
             while (snapshot.write(sink) != Snapshot.Written.ALL) {
-                snapshot.step(1_000);
+                Data.step(snapshot, 1_000);
             }
             try (Data copy = new Data(31)) {
                 copy.load(file.toByteArray());

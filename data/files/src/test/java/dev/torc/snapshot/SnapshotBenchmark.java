@@ -157,7 +157,7 @@ final class SnapshotBenchmark {
         CountDownLatch done = new CountDownLatch(1);
         Thread walker = new Thread(() -> {
             while (!snapshot.isWalkComplete()) {
-                if (snapshot.step(STEP_BYTES)) {
+                if (Data.step(snapshot, STEP_BYTES)) {
                     Thread.yield();
                 }
             }

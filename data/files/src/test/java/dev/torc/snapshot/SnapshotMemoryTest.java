@@ -33,7 +33,7 @@ class SnapshotMemoryTest {
 
     private static void finish(Snapshot snapshot, SnapshotSink sink) throws IOException {
         while (snapshot.write(sink) != Snapshot.Written.ALL) {
-            snapshot.step(64 << 10);
+            Data.step(snapshot, 64 << 10);
         }
     }
 
@@ -42,7 +42,7 @@ class SnapshotMemoryTest {
         try (Data data = filled(30_000, 50)) {
             long used = data.keyspace.memory().usedBytesNow();
             Snapshot first = data.begin(Data.PLAIN);
-            first.step(1_000);
+            Data.step(first, 1_000);
             for (int i = 0; i < 10_000; i++) {
                 data.set(0, "key:" + i, "other".repeat(10), Record.NEVER);
             }
@@ -104,7 +104,7 @@ class SnapshotMemoryTest {
         try (Data data = filled(3_000, 20_000)) {
             Snapshot snapshot = data.begin(BARE);
             int steps = 0;
-            while (!snapshot.step(64 << 10)) {
+            while (!Data.step(snapshot, 64 << 10)) {
                 steps++;
             }
             assertThat(steps).isGreaterThan(60);
@@ -159,7 +159,7 @@ class SnapshotMemoryTest {
             }
             Snapshot snapshot = data.begin(BARE);
             for (int i = 0; i < last; i++) {
-                snapshot.step(1);
+                Data.step(snapshot, 1);
             }
             data.keyspace.partition(last).lock();
             Thread copying = Thread.ofPlatform().start(() -> snapshot.copy(1_000));
@@ -198,11 +198,11 @@ class SnapshotMemoryTest {
             }
             assertThat(changed).isBetween(30_000, 34_000);
             Data.FileBytes file = new Data.FileBytes();
-            snapshot.step(64 << 10);
+            Data.step(snapshot, 64 << 10);
             assertThat(snapshot.hasRoom()).as("for a few only").isFalse();
             for (int i = 0; i < 100; i++) {
                 snapshot.write(file);
-                snapshot.step(64 << 10);
+                Data.step(snapshot, 64 << 10);
             }
             assertThat(snapshot.hasRoom()).isTrue();
             assertThat(snapshot.keysSavedEarly()).as("first what was replaced").isEqualTo(snapshot.keysSaved());

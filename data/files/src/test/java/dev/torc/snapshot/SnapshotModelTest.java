@@ -32,7 +32,7 @@ class SnapshotModelTest {
                         changes.one(now++);
                     }
                     if (random.nextBoolean()) {
-                        snapshot.step(random.nextInt(1, 20_000));
+                        Data.step(snapshot, random.nextInt(1, 20_000));
                     }
                 }
                 assertThat(snapshot.keysSaved()).isEqualTo(atCut.size());

@@ -21,12 +21,12 @@ class SnapshotTurnsTest {
             Snapshot snapshot = data.begin(Data.PLAIN);
             int partitions = data.keyspace.partitions();
             for (int i = 0; i < 3 * partitions; i++) {
-                snapshot.step(1);
+                Data.step(snapshot, 1);
             }
             assertThat(snapshot.keysSaved()).isEqualTo(3L * partitions);
             Data.FileBytes file = new Data.FileBytes();
             while (snapshot.write(file) != Snapshot.Written.ALL) {
-                snapshot.step(64 << 10);
+                Data.step(snapshot, 64 << 10);
             }
             List<Integer> order = partitionsOfEntries(data, file.toByteArray());
             for (int round = 0; round < 3; round++) {
