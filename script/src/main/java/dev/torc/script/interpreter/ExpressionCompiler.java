@@ -181,7 +181,8 @@ class ExpressionCompiler {
                 links = 1;
             }
             Node right = compile(binary.right());
-            if (isReadLate(binary.left(), binary.right())) {
+            boolean shortCircuits = binary.operator() == Operator.AND || binary.operator() == Operator.OR;
+            if (!shortCircuits && isReadLate(binary.left(), binary.right())) {
                 int slot = slots++;
                 left = new Logic.ReadLate(left, right, slot);
                 right = new Variables.Local(slot);
@@ -256,7 +257,8 @@ class ExpressionCompiler {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable
+        Object eval(Frame frame) {
             double result = number(frame);
             return Double.isNaN(result) ? frame.behindNaN(result) : LuaNumber.of(result);
         }
