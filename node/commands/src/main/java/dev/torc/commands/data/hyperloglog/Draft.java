@@ -1,6 +1,7 @@
 package dev.torc.commands.data.hyperloglog;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.memory.Memory;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
@@ -26,7 +27,6 @@ final class Draft {
     private long string;
     private final long sparseMax;
     private int length;
-    private boolean damaged;
 
     /** @param record the key's record; 0 makes an empty HyperLogLog */
     Draft(Call call, long record) {
@@ -39,8 +39,7 @@ final class Draft {
         } else {
             long layout = Record.layout(record);
             length = Record.valueLength(layout);
-            damaged = length > Math.max(Sparse.LENGTH_MAX, Dense.LENGTH);
-            length = damaged ? Header.LENGTH : length;
+            requireIntact(length <= Math.max(Sparse.LENGTH_MAX, Dense.LENGTH));
             Memory.copy(Record.valueAddress(record, layout), string, length);
         }
     }
@@ -49,17 +48,18 @@ final class Draft {
         return Header.form(string) == Header.SPARSE;
     }
 
-    /** Whether the string lacks registers that a change needed. The draft must not be used then. */
-    boolean isDamaged() {
-        return damaged;
+    private static void requireIntact(boolean isIntact) {
+        if (!isIntact) {
+            throw new CommandException(HyperLogLogErrors.DAMAGED_HYPERLOGLOG);
+        }
     }
 
     /** Gives a register a rank unless it has a higher one. Returns whether that changed anything. */
     boolean raise(int register, int rank) {
         if (isSparse()) {
             int before = Sparse.rank(string, length, register);
-            damaged |= before < 0;
-            if (damaged || before >= rank) {
+            requireIntact(before >= 0);
+            if (before >= rank) {
                 return false;
             }
             int after = Sparse.raise(string, length, register, rank, sparseMax);
@@ -68,9 +68,6 @@ final class Draft {
                 return true;
             }
             makeDense();
-            if (damaged) {
-                return false;
-            }
         }
         if (Dense.rank(string, register) >= rank) {
             return false;
@@ -83,10 +80,7 @@ final class Draft {
         if (!isSparse()) {
             return;
         }
-        if (!Sparse.isValid(string, length)) {
-            damaged = true;
-            return;
-        }
+        requireIntact(Sparse.isValid(string, length));
         long dense = call.scratch() + DENSE_COPY;
         Memory.fill(dense, Dense.LENGTH, 0);
         Header.write(dense, Header.DENSE);

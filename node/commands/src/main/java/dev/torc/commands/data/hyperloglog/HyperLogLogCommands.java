@@ -75,9 +75,6 @@ public final class HyperLogLogCommands {
             long hash = Element.hash(call.address(i), call.length(i));
             changed |= draft.raise(Element.register(hash), Element.rank(hash));
         }
-        if (draft.isDamaged()) {
-            throw new CommandException(HyperLogLogErrors.DAMAGED_HYPERLOGLOG);
-        }
         if (changed) {
             draft.makeStale();
             draft.store(key, record);

@@ -39,7 +39,7 @@ final class Sparse {
     /** Whether the runs have exactly all registers. */
     static boolean isValid(long string, int length) {
         long end = string + length;
-        int registers = 0;
+        long registers = 0;
         for (long at = string + Header.LENGTH; at < end; at += size(at)) {
             if (at + size(at) > end) {
                 return false;
