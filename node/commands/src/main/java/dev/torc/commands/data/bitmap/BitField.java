@@ -42,8 +42,9 @@ final class BitField {
         long longest = 0;
         for (int i = 2; i + 3 < call.count(); i++) {
             if (call.is(i, "set") || call.is(i, "incrby")) {
-                long offset = offset(call, i + 2, 64);
-                longest = Math.max(longest, offset < 0 ? 0 : offset / 8 + 9);
+                int bits = bits(call, i + 1);
+                long offset = offset(call, i + 2, bits);
+                longest = Math.max(longest, offset < 0 ? 0 : (offset + bits + 7) / 8);
             }
         }
         return longest == 0 || longest > StringCommands.maxLength(call) ? 0 : BitmapCommands.growthTo(call, longest);
