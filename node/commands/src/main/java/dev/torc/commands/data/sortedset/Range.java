@@ -91,7 +91,7 @@ final class Range {
             return 0;
         }
         double stripped = Numbers.parseDouble(digits);
-        boolean isDecimal = digits.matches("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
+        boolean isDecimal = digits.matches("[+-]?(\\d++\\.?\\d*+|\\.\\d+)([eE][+-]?\\d+)?");
         return Double.isNaN(stripped) && isDecimal ? Double.parseDouble(digits) : stripped;
     }
 
