@@ -199,7 +199,7 @@ public final class Dispatcher {
         Client.ReplyMode now = client.replyMode();
         if (now == Client.ReplyMode.SKIP_NEXT) {
             client.replyMode(Client.ReplyMode.SKIP);
-        } else if (now == Client.ReplyMode.SKIP && before == Client.ReplyMode.SKIP) {
+        } else if (now == Client.ReplyMode.SKIP && before == Client.ReplyMode.SKIP && !client.postponed()) {
             client.replyMode(Client.ReplyMode.ON);
         }
         reply.output().resume();

@@ -1,0 +1,29 @@
+package dev.torc.commands.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.client.Client;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class DispatcherTest {
+    @Test
+    void aSkippedReplyStaysSkippedWhenItsCommandComesAgain() {
+        AtomicBoolean isAway = new AtomicBoolean(true);
+        CommandRegistry registry = CommandRegistry.builder()
+                .on("get", call -> {
+                    call.client().postponed(isAway.getAndSet(false));
+                    call.reply().ok();
+                })
+                .build();
+        try (CommandFixture commands = new CommandFixture(registry)) {
+            commands.client().replyMode(Client.ReplyMode.SKIP);
+            assertThat(commands.run("get", "k")).isEmpty();
+            commands.client().postponed(false);
+            assertThat(commands.run("get", "k")).isEmpty();
+            assertThat(commands.run("get", "next")).isEqualTo("+OK\r\n");
+        }
+    }
+}
