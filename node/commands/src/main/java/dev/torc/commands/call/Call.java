@@ -637,6 +637,18 @@ public final class Call implements Arguments {
         return found;
     }
 
+    /**
+     * Deletes a key, and returns whether it existed. A value that a client is loading for it is out of date either way.
+     */
+    public boolean delete(Key of) {
+        // The look-up deletes an expired key, which then does not count.
+        if (findKey(of, Partition.Access.PEEK) == 0) {
+            partition(of).outdate(db(), of);
+            return false;
+        }
+        return partition(of).delete(db(), of);
+    }
+
     /** Finds a key whose name is not among the arguments. */
     public long findCopy(byte[] name, Partition.Access access) {
         if (name.length <= SCRATCH_BYTES) {

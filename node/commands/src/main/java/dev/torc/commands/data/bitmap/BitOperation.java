@@ -58,9 +58,7 @@ final class BitOperation {
         }
         Key target = call.key(2);
         if (longest == 0) {
-            if (call.findKey(target, Access.PEEK) != 0) {
-                call.partition(target).delete(call.db(), target);
-            }
+            call.delete(target);
         } else {
             try (NativeBuffer buffer = NativeBuffer.confined((long) longest + Long.BYTES)) {
                 long result = buffer.address();

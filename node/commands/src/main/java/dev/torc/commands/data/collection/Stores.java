@@ -3,7 +3,6 @@ package dev.torc.commands.data.collection;
 import dev.torc.commands.call.Call;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Key;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import java.util.function.Function;
@@ -30,8 +29,8 @@ public final class Stores {
         int count = result.collection().count();
         if (count > 0) {
             result.store(call.db(), key, call.partition(key), Record.NEVER, call.nowMs());
-        } else if (call.findKey(key, Access.PEEK) != 0) {
-            call.partition(key).delete(call.db(), key);
+        } else {
+            call.delete(key);
         }
         call.reply().integer(count);
     }

@@ -60,6 +60,7 @@ final class Expiry {
         long record = call.findKey(key, Access.WRITE);
         if (record == 0 && expireAtMs <= call.nowMs()) {
             Declaration.of(call).keyChanged();
+            call.partition(key).outdate(call.db(), key);
         }
         if (record == 0 || options != 0 && !applies(record, expireAtMs, options)) {
             return false;

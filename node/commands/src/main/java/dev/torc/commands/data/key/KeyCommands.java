@@ -49,16 +49,9 @@ public final class KeyCommands {
     }
 
     private static void delete(Call call) {
-        Key key = call.key();
         long deleted = 0;
         for (int i = 1; i < call.count(); i++) {
-            call.key(i, key);
-            // The look-up deletes an expired key, which then does not count.
-            if (call.findKey(key, Access.PEEK) == 0) {
-                call.partition(key).outdate(call.db(), key);
-            } else if (call.partition(key).delete(call.db(), key)) {
-                deleted++;
-            }
+            deleted += call.delete(call.key(i)) ? 1 : 0;
         }
         call.reply().integer(deleted);
     }

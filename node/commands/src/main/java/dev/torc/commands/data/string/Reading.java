@@ -20,6 +20,8 @@ final class Reading {
         StringCommands.replyValue(call, record);
         if (record != 0) {
             call.partition(key).delete(call.db(), key);
+        } else {
+            call.partition(key).outdate(call.db(), key);
         }
     }
 
@@ -31,6 +33,7 @@ final class Reading {
         if (record == 0) {
             if (Options.isPast(call, options)) {
                 Declaration.of(call).keyChanged();
+                call.partition(key).outdate(call.db(), key);
             }
             call.reply().nullValue();
             return;

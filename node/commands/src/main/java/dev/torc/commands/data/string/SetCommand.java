@@ -59,7 +59,7 @@ final class SetCommand {
         long until = keep && record != 0 ? Record.expireAtMs(record, Record.layout(record)) : expireAtMs;
         long kept = (keep || keepsFlags) && record != 0 ? Record.extension(record, Record.layout(record)) : 0;
         if (expireAtMs != Record.NEVER && expireAtMs <= call.nowMs()) {
-            delete(call, key);
+            call.delete(key);
         } else if (Options.has(options, Options.LEASE)) {
             call.partition(key).load(() -> storeExtended(call, options, kept, freshUntilMs, until, lastInvalidation));
         } else if (kept != 0 || Options.has(options, Options.EXTENSIONS)) {
@@ -69,15 +69,6 @@ final class SetCommand {
         }
         if (!get) {
             call.reply().ok();
-        }
-    }
-
-    /** Runs a SET whose time has passed already. */
-    private static void delete(Call call, Key key) {
-        if (call.findKey(key, Access.PEEK) == 0) {
-            call.partition(key).outdate(call.db(), key);
-        } else {
-            call.partition(key).delete(call.db(), key);
         }
     }
 
