@@ -139,9 +139,7 @@ public final class StructLibrary {
 
     /** Removes the last result and returns it as a number. It is the length of a string with the format {@code c0}. */
     private static int previousSize(List<@Nullable Object> results) {
-        Object last = results.isEmpty() ? null : results.removeLast();
-        Double size =
-                last instanceof LuaString text ? Values.parse(text) : last instanceof Double number ? number : null;
+        Double size = results.isEmpty() ? null : Values.toNumber(results.removeLast());
         if (size == null) {
             throw new LuaError("format 'c0' needs a previous size");
         }

@@ -6,6 +6,7 @@ import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,11 +50,7 @@ abstract class Arithmetic extends Operands {
     }
 
     static LuaString event(Operator operator) {
-        LuaString event = EVENTS.get(operator);
-        if (event == null) {
-            throw new IllegalArgumentException(operator + " is no arithmetic");
-        }
-        return event;
+        return Objects.requireNonNull(EVENTS.get(operator));
     }
 
     static double compute(Operator operator, double a, double b) {

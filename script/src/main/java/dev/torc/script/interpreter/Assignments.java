@@ -63,25 +63,6 @@ final class Assignments {
         }
     }
 
-    /** {@code local function name() ... end}. The function can call itself. */
-    static final class DeclareFunction extends Step {
-        private final int slot;
-        private final Node function;
-
-        DeclareFunction(int slot, Node function) {
-            this.slot = slot;
-            this.function = function;
-        }
-
-        @Override
-        @Nullable Object run(Frame frame) {
-            Cell cell = new Cell(null);
-            frame.slots[slot] = cell;
-            cell.value = function.eval(frame);
-            return null;
-        }
-    }
-
     static final class SetCaptured extends Step implements Target {
         private final int slot;
         private final Node value;

@@ -1,6 +1,5 @@
 package dev.torc.script.interpreter;
 
-import dev.torc.script.value.LuaFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Blocks, {@code if}, {@code return} and {@code break}. */
@@ -111,7 +110,7 @@ final class Blocks {
 
         @Override
         Object run(Frame frame) {
-            return values.length == 0 ? LuaFunction.NONE : Calls.evalAll(frame, values, 0, lastIsMultiple);
+            return Calls.evalAll(frame, values, 0, lastIsMultiple);
         }
     }
 }

@@ -32,7 +32,6 @@ abstract class Calls extends Node {
             return new Many(function, args, true, site, called);
         }
         return switch (args.length) {
-            case 0 -> new None(function, site, called);
             case 1 -> new One(function, args[0], site, called);
             case 2 -> new Two(function, args[0], args[1], site, called);
             case 3 -> new Three(function, args[0], args[1], args[2], site, called);
@@ -43,7 +42,7 @@ abstract class Calls extends Node {
     /** Returns the values of some expressions. The last expression may have several values. */
     static @Nullable Object[] evalAll(Frame frame, Node[] nodes, int before, boolean lastIsMultiple) {
         int fixed = lastIsMultiple ? nodes.length - 1 : nodes.length;
-        @Nullable Object[] values = new Object[before + fixed];
+        @Nullable Object[] values = before + fixed == 0 ? LuaFunction.NONE : new Object[before + fixed];
         for (int i = 0; i < fixed; i++) {
             values[before + i] = nodes[i].eval(frame);
         }
@@ -68,10 +67,7 @@ abstract class Calls extends Node {
     /** Calls a value that is not a function. */
     final @Nullable Object callOther(Frame frame, @Nullable Object value, @Nullable Object... args) {
         LuaFunction function = Metamethods.callable(frame.lua, value, site, called);
-        @Nullable Object[] all = new Object[args.length + 1];
-        all[0] = value;
-        System.arraycopy(args, 0, all, 1, args.length);
-        return call(frame, function, all);
+        return call(frame, function, LuaFunction.prepend(value, args));
     }
 
     final @Nullable Object call(Frame frame, LuaFunction function, @Nullable Object[] args) {
@@ -87,33 +83,6 @@ abstract class Calls extends Node {
             return new Closure.TailCall(closure, args);
         }
         return value instanceof LuaFunction function ? call(frame, function, args) : callOther(frame, value, args);
-    }
-
-    private static final class None extends Calls {
-        private final Node function;
-
-        None(Node function, Site site, Expression called) {
-            super(site, called);
-            this.function = function;
-        }
-
-        @Override
-        @Nullable Object evalAll(Frame frame) {
-            Object value = function.eval(frame);
-            if (!(value instanceof LuaFunction callable)) {
-                return callOther(frame, value);
-            }
-            try {
-                return callable.call(frame.lua);
-            } catch (LuaError error) {
-                throw site.leaving(error, called);
-            }
-        }
-
-        @Override
-        @Nullable Object evalLast(Frame frame) {
-            return callLast(frame, function.eval(frame));
-        }
     }
 
     private static final class One extends Calls {

@@ -1,5 +1,6 @@
 package dev.torc.script.interpreter;
 
+import dev.torc.script.syntax.Operator;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.Values;
 import org.jspecify.annotations.Nullable;
@@ -18,99 +19,37 @@ abstract class Comparison extends Operands {
         return test(frame);
     }
 
-    /** {@code a < b} */
-    static final class Less extends Comparison {
-        Less(Node left, Node right, Site site) {
+    /** {@code a < b}, {@code a <= b}, {@code a > b} and {@code a >= b} */
+    static final class Order extends Comparison {
+        private final boolean descends;
+        private final boolean allowsEqual;
+
+        Order(Operator operator, Node left, Node right, Site site) {
             super(left, right, site);
+            descends = operator == Operator.GREATER || operator == Operator.AT_LEAST;
+            allowsEqual = operator == Operator.AT_MOST || operator == Operator.AT_LEAST;
         }
 
         @Override
         boolean test(Frame frame) {
             double a = left(frame);
             if (Double.isNaN(a)) {
-                Object first = frame.behindNaN(a);
-                Object second = right.eval(frame);
-                return Metamethods.less(frame.lua, first, second, site);
+                return general(frame, frame.behindNaN(a), right.eval(frame));
             }
             double b = right(frame);
             if (Double.isNaN(b)) {
-                Object first = a;
-                Object second = frame.behindNaN(b);
-                return Metamethods.less(frame.lua, first, second, site);
+                return general(frame, a, frame.behindNaN(b));
             }
-            return a < b;
-        }
-    }
-
-    /** {@code a <= b} */
-    static final class AtMost extends Comparison {
-        AtMost(Node left, Node right, Site site) {
-            super(left, right, site);
+            return a == b ? allowsEqual : (a > b) == descends;
         }
 
-        @Override
-        boolean test(Frame frame) {
-            double a = left(frame);
-            if (Double.isNaN(a)) {
-                Object first = frame.behindNaN(a);
-                Object second = right.eval(frame);
-                return Metamethods.atMost(frame.lua, first, second, site);
-            }
-            double b = right(frame);
-            if (Double.isNaN(b)) {
-                Object first = a;
-                Object second = frame.behindNaN(b);
-                return Metamethods.atMost(frame.lua, first, second, site);
-            }
-            return a <= b;
-        }
-    }
-
-    /** {@code a > b} */
-    static final class Greater extends Comparison {
-        Greater(Node left, Node right, Site site) {
-            super(left, right, site);
-        }
-
-        @Override
-        boolean test(Frame frame) {
-            double a = left(frame);
-            if (Double.isNaN(a)) {
-                Object first = frame.behindNaN(a);
-                Object second = right.eval(frame);
-                return Metamethods.less(frame.lua, second, first, site);
-            }
-            double b = right(frame);
-            if (Double.isNaN(b)) {
-                Object first = a;
-                Object second = frame.behindNaN(b);
-                return Metamethods.less(frame.lua, second, first, site);
-            }
-            return a > b;
-        }
-    }
-
-    /** {@code a >= b} */
-    static final class AtLeast extends Comparison {
-        AtLeast(Node left, Node right, Site site) {
-            super(left, right, site);
-        }
-
-        @Override
-        boolean test(Frame frame) {
-            double a = left(frame);
-            if (Double.isNaN(a)) {
-                Object first = frame.behindNaN(a);
-                Object second = right.eval(frame);
-                return Metamethods.atMost(frame.lua, second, first, site);
-            }
-            double b = right(frame);
-            if (Double.isNaN(b)) {
-                Object first = a;
-                Object second = frame.behindNaN(b);
-                return Metamethods.atMost(frame.lua, second, first, site);
-            }
-            return a >= b;
+        /** Compares operands of any type. */
+        private boolean general(Frame frame, @Nullable Object a, @Nullable Object b) {
+            Object low = descends ? b : a;
+            Object high = descends ? a : b;
+            return allowsEqual
+                    ? Metamethods.atMost(frame.lua, low, high, site)
+                    : Metamethods.less(frame.lua, low, high, site);
         }
     }
 

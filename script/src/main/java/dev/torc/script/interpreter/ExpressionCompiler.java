@@ -209,10 +209,7 @@ class ExpressionCompiler {
             case OR -> new Logic.Or(left, right);
             case EQUAL -> equal(left, right, site);
             case NOT_EQUAL -> new Logic.Not(equal(left, right, site));
-            case LESS -> new Comparison.Less(left, right, site);
-            case AT_MOST -> new Comparison.AtMost(left, right, site);
-            case GREATER -> new Comparison.Greater(left, right, site);
-            case AT_LEAST -> new Comparison.AtLeast(left, right, site);
+            case LESS, AT_MOST, GREATER, AT_LEAST -> new Comparison.Order(binary.operator(), left, right, site);
             default -> {
                 if (left instanceof Logic.NumberConstant a && right instanceof Logic.NumberConstant b) {
                     double result = Arithmetic.compute(binary.operator(), a.value(), b.value());
@@ -257,8 +254,7 @@ class ExpressionCompiler {
         }
 
         @Override
-        @Nullable
-        Object eval(Frame frame) {
+        @Nullable Object eval(Frame frame) {
             double result = number(frame);
             return Double.isNaN(result) ? frame.behindNaN(result) : LuaNumber.of(result);
         }

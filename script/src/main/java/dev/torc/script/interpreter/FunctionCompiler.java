@@ -34,10 +34,7 @@ final class FunctionCompiler extends ExpressionCompiler {
         return switch (statement) {
             case Statement.Block block -> block(block);
             case Statement.Declaration declaration -> declaration(declaration);
-            case Statement.LocalFunction(Variable name, FunctionBody body) ->
-                name.isCaptured()
-                        ? new Assignments.DeclareFunction(name.slot(), closure(body))
-                        : new Assignments.SetLocal(name.slot(), closure(body));
+            case Statement.LocalFunction(Variable name, FunctionBody body) -> localFunction(name, closure(body));
             case Statement.Assignment assignment -> assignment(assignment);
             case Statement.CallStatement(Expression call) -> new Blocks.Call(compile(call));
             case Statement.If condition -> condition(condition);
@@ -71,6 +68,13 @@ final class FunctionCompiler extends ExpressionCompiler {
                 .map(name -> (Assignments.Target) declare(name, NIL))
                 .toArray(Assignments.Target[]::new);
         return new Assignments.Multiple(targets, compileAll(values), endsMultiple(values));
+    }
+
+    /** Declares the variable before the function is made, if the function may call itself. */
+    private static Step localFunction(Variable name, Node function) {
+        return name.isCaptured()
+                ? new Blocks.Block(new Step[] {declare(name, NIL), new Assignments.SetCaptured(name.slot(), function)})
+                : declare(name, function);
     }
 
     private static Step declare(Variable variable, Node value) {

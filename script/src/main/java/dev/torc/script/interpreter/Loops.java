@@ -4,6 +4,7 @@ import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaTable;
+import dev.torc.script.value.Values;
 import org.jspecify.annotations.Nullable;
 
 /** Loops. Each round is a step of the budget. */
@@ -94,7 +95,7 @@ final class Loops {
         }
 
         private double check(@Nullable Object value, String what) {
-            Double number = Metamethods.toNumber(value);
+            Double number = Values.toNumber(value);
             if (number == null) {
                 throw site.error("'for' " + what + " must be a number");
             }

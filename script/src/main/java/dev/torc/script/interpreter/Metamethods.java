@@ -8,7 +8,6 @@ import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
-import dev.torc.script.value.LuaUserdata;
 import dev.torc.script.value.Values;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +31,7 @@ final class Metamethods {
         if (value instanceof LuaTable table) {
             return table.metatable();
         }
-        if (value instanceof LuaString) {
-            return lua.stringMetatable();
-        }
-        return value instanceof LuaUserdata userdata ? userdata.metatable() : null;
+        return value instanceof LuaString ? lua.stringMetatable() : null;
     }
 
     static @Nullable Object find(LuaState lua, @Nullable Object value, LuaString event) {
@@ -134,8 +130,8 @@ final class Metamethods {
             Site site,
             Expression left,
             Expression right) {
-        Double x = toNumber(a);
-        Double y = toNumber(b);
+        Double x = Values.toNumber(a);
+        Double y = Values.toNumber(b);
         if (x != null && y != null) {
             return LuaNumber.of(Arithmetic.compute(operator, x, y));
         }
@@ -150,13 +146,6 @@ final class Metamethods {
         throw x == null
                 ? site.typeError("perform arithmetic on", a, left)
                 : site.typeError("perform arithmetic on", b, right);
-    }
-
-    static @Nullable Double toNumber(@Nullable Object value) {
-        if (value instanceof Double number) {
-            return number;
-        }
-        return value instanceof LuaString string ? Values.parse(string) : null;
     }
 
     static @Nullable Object length(LuaState lua, @Nullable Object value, Site site, Expression operand) {
@@ -191,7 +180,7 @@ final class Metamethods {
         if (Values.rawEquals(a, b)) {
             return true;
         }
-        if (!(a instanceof LuaTable && b instanceof LuaTable || a instanceof LuaUserdata && b instanceof LuaUserdata)) {
+        if (!(a instanceof LuaTable && b instanceof LuaTable)) {
             return false;
         }
         Object handler = sharedHandler(lua, a, b, EQUAL);

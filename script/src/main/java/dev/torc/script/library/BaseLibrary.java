@@ -133,11 +133,7 @@ final class BaseLibrary {
     private static @Nullable Object toNumber(Arguments args) {
         int base = args.smallInteger(2, 10);
         if (base == 10) {
-            return switch (args.any(1)) {
-                case Double number -> number;
-                case LuaString text -> Values.parse(text);
-                case null, default -> null;
-            };
+            return Values.toNumber(args.any(1));
         }
         LuaString text = args.string(1);
         if (base < 2 || base > 36) {
@@ -202,7 +198,7 @@ final class BaseLibrary {
             LuaState lua, @Nullable Object function, @Nullable Object[] args, @Nullable Object handler) {
         Object failure;
         try {
-            return Results.prepend(true, lua.call(function, args));
+            return LuaFunction.prepend(true, lua.call(function, args));
         } catch (LuaError error) {
             failure = error.value();
         } catch (StackOverflowError tooDeep) {
@@ -215,8 +211,7 @@ final class BaseLibrary {
             return LuaFunction.values(false, textOf(failure));
         }
         try {
-            @Nullable Object[] results = LuaFunction.all(lua.call(handler, failure));
-            return LuaFunction.values(false, results.length == 0 ? null : results[0]);
+            return LuaFunction.values(false, LuaFunction.first(lua.call(handler, failure)));
         } catch (LuaError error) {
             return LuaFunction.values(false, LuaString.of("error in error handling"));
         }

@@ -23,7 +23,7 @@ final class CoroutineLibrary {
                 return LuaFunction.values(false, refusal(coroutine));
             }
             try {
-                return Results.prepend(true, coroutine.resume(args.from(2)));
+                return LuaFunction.prepend(true, coroutine.resume(args.from(2)));
             } catch (LuaError error) {
                 return LuaFunction.values(false, error.value());
             }

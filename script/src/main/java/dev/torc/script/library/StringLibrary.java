@@ -152,7 +152,7 @@ final class StringLibrary {
                     return matcher.captures(at, end);
                 }
                 @Nullable Object[] captures = matcher.captureCount() == 0 ? LuaFunction.NONE : matcher.captures(at, end);
-                return Results.prepend(LuaNumber.of(at + 1), Results.prepend(LuaNumber.of(end), captures));
+                return LuaFunction.prepend(LuaNumber.of(at + 1), LuaFunction.prepend(LuaNumber.of(end), captures));
             }
             if (anchored) {
                 break;

@@ -113,9 +113,7 @@ abstract class ExpressionParser {
                 scope.usesVarargs = true;
                 yield new Expression.Varargs();
             }
-            case '{' -> {
-                yield table();
-            }
+            case '{' -> table();
             case Token.FUNCTION -> {
                 lexer.next();
                 FunctionBody body = functionBody(false, lexer.line());

@@ -60,7 +60,7 @@ public final class Arguments {
             return number;
         }
         lua.poll();
-        Double converted = value instanceof LuaString string ? Values.parse(string) : null;
+        Double converted = Values.toNumber(value);
         if (converted == null) {
             throw wrongType(index, "number");
         }

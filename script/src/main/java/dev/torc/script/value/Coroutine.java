@@ -99,13 +99,18 @@ public final class Coroutine {
     private @Nullable Object[] result() {
         Throwable thrown = failure;
         failure = null;
+        rethrow(thrown);
+        return transfer;
+    }
+
+    /** Throws what another thread has caught, if anything. */
+    static void rethrow(@Nullable Throwable thrown) {
         if (thrown instanceof RuntimeException exception) {
             throw exception;
         }
         if (thrown instanceof Error error) {
             throw error;
         }
-        return transfer;
     }
 
     private void run() {

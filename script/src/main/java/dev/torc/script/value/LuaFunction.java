@@ -22,10 +22,6 @@ public abstract class LuaFunction extends LuaObject {
     /** Calls the function with any number of arguments. The caller must not change the array afterwards. */
     public abstract @Nullable Object invoke(LuaState lua, @Nullable Object[] args);
 
-    public @Nullable Object call(LuaState lua) {
-        return invoke(lua, NONE);
-    }
-
     public @Nullable Object call(LuaState lua, @Nullable Object first) {
         return invoke(lua, new Object[] {first});
     }
@@ -70,6 +66,15 @@ public abstract class LuaFunction extends LuaObject {
     /** Returns all values of a result. The array must not be changed. */
     public static @Nullable Object[] all(@Nullable Object result) {
         return result instanceof Object[] several ? several : new Object[] {result};
+    }
+
+    /** Returns the values of a result with one more before them. */
+    public static @Nullable Object[] prepend(@Nullable Object first, @Nullable Object result) {
+        @Nullable Object[] rest = all(result);
+        @Nullable Object[] all = new Object[rest.length + 1];
+        all[0] = first;
+        System.arraycopy(rest, 0, all, 1, rest.length);
+        return all;
     }
 
     private static final class JavaFunction extends LuaFunction {

@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -156,13 +158,16 @@ public final class LuaState {
         if (coroutine == null) {
             return task.get();
         }
-        HostTask wrapped = new HostTask(task);
+        FutureTask<@Nullable Object> wrapped = new FutureTask<>(task::get);
         coroutine.runOnHost(() -> {
             current = null;
             wrapped.run();
             current = coroutine;
         });
-        return wrapped.result();
+        if (wrapped.state() == Future.State.FAILED) {
+            Coroutine.rethrow(wrapped.exceptionNow());
+        }
+        return wrapped.resultNow();
     }
 
     /**
@@ -294,34 +299,5 @@ public final class LuaState {
 
     void threadEnded(Coroutine coroutine) {
         alive.remove(coroutine);
-    }
-
-    /** A task whose result or error is taken by another thread. */
-    private static final class HostTask {
-        private final Supplier<@Nullable Object> task;
-        private @Nullable Object value;
-        private @Nullable Throwable failure;
-
-        HostTask(Supplier<@Nullable Object> task) {
-            this.task = task;
-        }
-
-        void run() {
-            try {
-                value = task.get();
-            } catch (RuntimeException | Error thrown) {
-                failure = thrown;
-            }
-        }
-
-        @Nullable Object result() {
-            if (failure instanceof RuntimeException exception) {
-                throw exception;
-            }
-            if (failure instanceof Error error) {
-                throw error;
-            }
-            return value;
-        }
     }
 }

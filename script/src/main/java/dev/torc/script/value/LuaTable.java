@@ -112,10 +112,8 @@ public final class LuaTable extends LuaObject {
 
     public @Nullable Object get(double key) {
         int whole = (int) key;
-        if (whole == key) {
-            if (whole - 1 >= 0 && whole - 1 < array.length) {
-                return array[whole - 1];
-            }
+        if (whole == key && whole - 1 >= 0 && whole - 1 < array.length) {
+            return array[whole - 1];
         }
         int node = findNumber(key);
         return node == NONE ? null : nodes[2 * node + 1];

@@ -60,6 +60,14 @@ public final class Values {
         return NumberParser.parse(text);
     }
 
+    /** Returns a number itself, or the number that a string contains. Returns null for all other values. */
+    public static @Nullable Double toNumber(@Nullable Object value) {
+        if (value instanceof Double number) {
+            return number;
+        }
+        return value instanceof LuaString string ? parse(string) : null;
+    }
+
     /** Returns a number without its fraction, converted as in C. Numbers that do not fit become the smallest long. */
     public static long toLong(double number) {
         return number >= -0x1p63 && number < 0x1p63 ? (long) number : Long.MIN_VALUE;
