@@ -230,8 +230,6 @@ public final class KeyFinder {
                 i += 2;
             }
         }
-        for (int i = first; i <= last; i++) {
-            keys.add(i, MIGRATE_FLAGS);
-        }
+        add(first, last, 1, MIGRATE_FLAGS, args, keys);
     }
 }

@@ -10,12 +10,7 @@ import java.util.List;
  * @param unnamed whether the command may use keys that are not among its arguments
  */
 record KeyRange(int first, int last, int step, boolean movable, boolean unnamed) {
-    private static final KeyRange NONE = new KeyRange(0, 0, 0, false, false);
-
     static KeyRange of(List<KeySpec> specs) {
-        if (specs.isEmpty()) {
-            return NONE;
-        }
         boolean incomplete = false;
         boolean unnamed = false;
         for (KeySpec spec : specs) {
@@ -30,17 +25,15 @@ record KeyRange(int first, int last, int step, boolean movable, boolean unnamed)
         boolean movable = incomplete;
         int first = Integer.MAX_VALUE;
         int last = 0;
-        int previousLast = 0;
         for (KeySpec spec : specs) {
             if (spec.begin() instanceof KeySpec.Index index
                     && spec.find() instanceof KeySpec.Range range
                     && range.step() == 1
-                    && (previousLast == 0 || previousLast == index.position() - 1)) {
+                    && (last == 0 || last == index.position() - 1)) {
                 first = Math.min(first, index.position());
                 // Counted from the end (negative) is after any position counted from the start: hence unsigned.
                 int absolute = absoluteLast(index, range);
                 last = Integer.compareUnsigned(last, absolute) > 0 ? last : absolute;
-                previousLast = last;
             } else {
                 movable = true;
             }

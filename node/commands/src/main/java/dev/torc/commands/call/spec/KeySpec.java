@@ -1,7 +1,6 @@
 package dev.torc.commands.call.spec;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The positions of some of a command's keys, in Redis's terms: begin_search finds where the first key may be, find_keys
@@ -19,14 +18,8 @@ public record KeySpec(BeginSearch begin, FindKeys find, int flags) {
     /**
      * Starts behind a keyword, in any case. The keyword is searched from argument {@code startFrom} on, or backwards if
      * that is negative.
-     *
-     * @param word the keyword in lower case, to compare arguments with
      */
-    public record Keyword(String keyword, String word, int startFrom) implements BeginSearch {
-        static Keyword of(String keyword, int startFrom) {
-            return new Keyword(keyword, keyword.toLowerCase(Locale.ROOT), startFrom);
-        }
-    }
+    public record Keyword(String keyword, int startFrom) implements BeginSearch {}
 
     /** Finds which arguments are keys. */
     public sealed interface FindKeys {}
@@ -61,7 +54,7 @@ public record KeySpec(BeginSearch begin, FindKeys find, int flags) {
         int at = 0;
         BeginSearch begin = switch (words[at++]) {
             case "index" -> new Index(Integer.parseInt(words[at++]));
-            case "keyword" -> Keyword.of(words[at++], Integer.parseInt(words[at++]));
+            case "keyword" -> new Keyword(words[at++], Integer.parseInt(words[at++]));
             case "unknown" -> new Unknown();
             default -> throw new IllegalArgumentException("unknown begin_search in: " + line);
         };

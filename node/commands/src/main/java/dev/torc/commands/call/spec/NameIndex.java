@@ -1,6 +1,7 @@
 package dev.torc.commands.call.spec;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,33 +62,40 @@ final class NameIndex {
         this.shift = 64 - bits;
         this.entries = new long[WORDS_PER_ENTRY << bits];
         this.specs = new CommandSpec[1 << bits];
-        byName.forEach((name, spec) -> add(name.getBytes(StandardCharsets.ISO_8859_1), spec));
+        try (NativeBuffer room = NativeBuffer.confined(NAME_LENGTH_MAX)) {
+            byName.forEach((name, spec) -> add(name.getBytes(StandardCharsets.ISO_8859_1), room.address(), spec));
+        }
     }
 
-    private void add(byte[] name, CommandSpec spec) {
-        int length = name.length;
+    /** @param name an address with room for a short name */
+    private void add(byte[] text, long name, CommandSpec spec) {
+        int length = text.length;
         if (length > NAME_LENGTH_MAX) {
-            longNames.add(new LongName(name, spec));
+            longNames.add(new LongName(text, spec));
             return;
         }
-        byte[] exact = new byte[length];
-        for (int i = 0; i < length; i++) {
-            boolean letter = name[i] >= 'a' && name[i] <= 'z';
-            exact[i] = (byte) (letter ? ~0x20 : ~0);
-        }
-        int slot = slot(head(name), tail(name), length);
+        Memory.copy(text, 0, name, length);
+        int slot = slot(head(name, length), tail(name, length), length);
         while (specs[slot] != null) {
             slot = (slot + 1) & (specs.length - 1);
         }
         specs[slot] = spec;
         int at = slot * WORDS_PER_ENTRY;
-        entries[at] = head(name);
-        entries[at + 1] = head(exact);
-        entries[at + 2] = tail(name);
-        entries[at + 3] = tail(exact);
-        entries[at + 4] = middle(name);
-        entries[at + 5] = middle(exact);
+        putWord(at, head(name, length));
+        putWord(at + 2, tail(name, length));
+        putWord(at + 4, middle(name, length));
         entries[at + 6] = length;
+    }
+
+    /** Stores a word of a name, and behind it the bits that must be equal: all but the case bits of letters. */
+    private void putWord(int at, long word) {
+        long caseBits = 0;
+        for (int bit = 0; bit < Long.SIZE; bit += Byte.SIZE) {
+            byte c = (byte) (word >>> bit);
+            caseBits |= c >= 'a' && c <= 'z' ? 0x20L << bit : 0;
+        }
+        entries[at] = word;
+        entries[at + 1] = ~caseBits;
     }
 
     @Nullable CommandSpec find(long address, int length) {
@@ -154,34 +162,5 @@ final class NameIndex {
 
     private static long middle(long address, int length) {
         return length > 16 ? Memory.getLong(address + 8) : 0;
-    }
-
-    // The same words of a name on the heap.
-
-    private static long head(byte[] name) {
-        int length = name.length;
-        if (length >= 8) {
-            return word(name, 0, 8);
-        }
-        if (length >= 4) {
-            return word(name, 0, 4) | word(name, length - 4, 4) << 32;
-        }
-        return word(name, 0, 1) | word(name, length >> 1, 1) << 8 | word(name, length - 1, 1) << 16;
-    }
-
-    private static long tail(byte[] name) {
-        return name.length > 8 ? word(name, name.length - 8, 8) : 0;
-    }
-
-    private static long middle(byte[] name) {
-        return name.length > 16 ? word(name, 8, 8) : 0;
-    }
-
-    private static long word(byte[] name, int from, int bytes) {
-        long word = 0;
-        for (int i = 0; i < bytes; i++) {
-            word |= (name[from + i] & 0xFFL) << (8 * i);
-        }
-        return word;
     }
 }

@@ -3,6 +3,7 @@ package dev.torc.commands.call.spec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +100,8 @@ final class SpecReader {
                     }
                     case "acl" -> {
                         for (String category : words(lines.rest())) {
-                            block.categories |= categoryBit(category);
+                            block.categories |= AclCategory.valueOf(category.toUpperCase(Locale.ROOT))
+                                    .bit();
                         }
                     }
                     case "traits" -> {
@@ -119,14 +121,6 @@ final class SpecReader {
                 }
             }
             throw new IllegalStateException("no docs for " + block.fullName);
-        }
-
-        private static int categoryBit(String name) {
-            AclCategory category = AclCategory.of(name);
-            if (category == null) {
-                throw new IllegalStateException("unknown ACL category " + name);
-            }
-            return category.bit();
         }
 
         private static String[] words(String line) {
