@@ -98,10 +98,8 @@ public final class Call implements Arguments {
     /** Points at the arguments of a {@link KeptRequest}. */
     public void arguments(long kept) {
         int arguments = KeptRequest.count(kept);
-        long[] keptAddresses = new long[arguments];
-        int[] keptLengths = new int[arguments];
-        KeptRequest.find(kept, keptAddresses, keptLengths);
-        arguments(keptAddresses, keptLengths, 0, arguments);
+        arguments(new long[arguments], new int[arguments], 0, arguments);
+        KeptRequest.find(kept, addresses, lengths);
     }
 
     /**
@@ -199,7 +197,7 @@ public final class Call implements Arguments {
      */
     public void await(int type, int firstKey, int keys, long timeoutMs, KeyWaiter waiter) {
         if (mayWait()) {
-            waits().begin(type, firstKey, keys, timeoutMs, waiter);
+            Objects.requireNonNull(waits).begin(type, firstKey, keys, timeoutMs, waiter);
         } else {
             waiter.timeOver(this);
         }
@@ -212,10 +210,6 @@ public final class Call implements Arguments {
 
     public boolean isWaiting() {
         return waiting;
-    }
-
-    private KeyWaiting waits() {
-        return Objects.requireNonNull(waits);
     }
 
     /** Set once by the dispatcher. */
@@ -255,10 +249,17 @@ public final class Call implements Arguments {
 
     /** Returns argument {@code i} as a 64-bit integer, or throws Redis's error. */
     public long requireInteger(int i) {
-        if (!isInteger(i)) {
-            throw new CommandException(Errors.NOT_AN_INTEGER);
-        }
-        return integer(i);
+        return Options.integer(address(i), length(i), Errors.NOT_AN_INTEGER);
+    }
+
+    /** Whether two arguments have the same bytes. */
+    public boolean areEqual(int i, int j) {
+        return length(i) == length(j) && Memory.equal(address(i), address(j), length(i));
+    }
+
+    /** Whether argument {@code i} begins with a character. */
+    public boolean startsWith(int i, char c) {
+        return length(i) > 0 && Memory.getByte(address(i)) == c;
     }
 
     /** Whether argument {@code i} is a 32-bit integer. */
@@ -380,6 +381,11 @@ public final class Call implements Arguments {
             throw new IllegalStateException(spec() + " is not for administrators, so it must name its keys");
         }
         return new Key().set(address(i), length(i), hash(i));
+    }
+
+    /** Returns the hash of a command's key if it has exactly one, else 0. */
+    public long hashOfKey(CommandSpec of) {
+        return server.commands().locking(of) == Locking.KEY ? hash(of.firstKey()) : 0;
     }
 
     /** Makes argument {@code i} the result of {@link #key()}. Called before the handler runs. */
@@ -651,22 +657,16 @@ public final class Call implements Arguments {
 
     /** Finds a key whose name is not among the arguments. */
     public long findCopy(byte[] name, Partition.Access access) {
-        if (name.length <= SCRATCH_BYTES) {
-            return findCopy(name, scratch.address(), access);
-        }
-        try (NativeBuffer copy = NativeBuffer.confined(name.length)) {
-            return findCopy(name, copy.address(), access);
+        try (NativeBuffer large = name.length <= SCRATCH_BYTES ? null : NativeBuffer.confined(name.length)) {
+            long copy = large == null ? scratch() : large.address();
+            Memory.copy(name, 0, copy, name.length);
+            return find(other.set(copy, name.length, server.keyspace().hasher()), access);
         }
     }
 
     /** Returns the partition of the key that {@link #findCopy} found last. */
     public Partition partitionOfCopy() {
         return partition(other);
-    }
-
-    private long findCopy(byte[] name, long to, Partition.Access access) {
-        Memory.copy(name, 0, to, name.length);
-        return find(other.set(to, name.length, server.keyspace().hasher()), access);
     }
 
     private static Partition.Access withoutTouch(Partition.Access access) {

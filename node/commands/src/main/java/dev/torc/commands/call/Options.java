@@ -3,6 +3,7 @@ package dev.torc.commands.call;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
+import dev.torc.protocol.text.Numbers;
 import java.util.Locale;
 
 /**
@@ -10,6 +11,15 @@ import java.util.Locale;
  */
 public final class Options {
     private Options() {}
+
+    /** Returns the 64-bit integer whose text is at an address. */
+    public static long integer(long digits, int length, ErrorReply error) {
+        long value = Numbers.parseLong(digits, length);
+        if (value == Numbers.INVALID && !Numbers.isLong(digits, length)) {
+            throw new CommandException(error);
+        }
+        return value;
+    }
 
     /** Returns argument {@code i}, an integer of at least 0. */
     public static long positive(Call call, int i) {

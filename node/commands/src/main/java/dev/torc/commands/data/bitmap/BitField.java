@@ -83,7 +83,7 @@ final class BitField {
             if (action == null) {
                 throw new CommandException(Errors.SYNTAX);
             }
-            boolean signed = startsWith(call, i + 1, 'i');
+            boolean signed = call.startsWith(i + 1, 'i');
             int bits = bits(call, i + 1);
             if (bits == 0) {
                 throw new CommandException(BitmapErrors.BAD_BITFIELD_TYPE);
@@ -103,37 +103,20 @@ final class BitField {
         return operations;
     }
 
-    private static boolean startsWith(Call call, int i, char c) {
-        return call.length(i) > 0 && Memory.getByte(call.address(i)) == c;
-    }
-
     /** Returns the width of a type, i1 to i64 or u1 to u63; 0 if the argument is no type. */
     private static int bits(Call call, int i) {
-        boolean signed = startsWith(call, i, 'i');
-        int length = call.length(i) - 1;
-        if (!signed && !startsWith(call, i, 'u') || length < 1 || length > 2) {
+        boolean signed = call.startsWith(i, 'i');
+        if (!signed && !call.startsWith(i, 'u')) {
             return 0;
         }
-        int bits = 0;
-        for (int d = 1; d <= length; d++) {
-            int digit = Memory.getByte(call.address(i) + d) - '0';
-            if (digit < 0 || digit > 9 || d == 1 && digit == 0) {
-                return 0;
-            }
-            bits = bits * 10 + digit;
-        }
-        return bits > (signed ? 64 : 63) ? 0 : bits;
+        long bits = Numbers.parseLong(call.address(i) + 1, call.length(i) - 1);
+        return bits < 1 || bits > (signed ? 64 : 63) ? 0 : (int) bits;
     }
 
     /** Returns the offset of a bit, or of a field if {@code #} precedes its number; -1 if the argument is no offset. */
     private static long offset(Call call, int i, int bits) {
-        int skipped = startsWith(call, i, '#') ? 1 : 0;
-        long address = call.address(i) + skipped;
-        int length = call.length(i) - skipped;
-        if (!Numbers.isLong(address, length)) {
-            return -1;
-        }
-        long number = Numbers.parseLong(address, length);
+        int skipped = call.startsWith(i, '#') ? 1 : 0;
+        long number = Numbers.parseLong(call.address(i) + skipped, call.length(i) - skipped);
         long most = Long.MAX_VALUE / 128;
         return number < 0 || number > most ? -1 : skipped == 0 ? number : number * bits;
     }

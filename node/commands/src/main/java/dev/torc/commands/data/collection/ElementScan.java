@@ -1,8 +1,6 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.CommandException;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
 import dev.torc.protocol.text.Numbers;
@@ -27,10 +25,7 @@ public final class ElementScan {
 
     /** Runs the command for a key of a type. */
     public static void scan(Call call, int type) {
-        if (!Numbers.isCursor(call.address(2), call.lengthToZero(2))) {
-            throw new CommandException(Errors.BAD_CURSOR);
-        }
-        long cursor = Numbers.parseCursor(call.address(2), call.lengthToZero(2));
+        long cursor = ScanOptions.cursor(call, 2);
         Collection of = call.open(call.key(), type, Access.READ);
         Reply reply = call.reply();
         if (of.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Partition.Access;
 import dev.torc.values.Collection;
 
@@ -28,5 +29,15 @@ public final class Elements {
             removed += from.remove(call.address(i), call.length(i)) ? 1 : 0;
         }
         call.reply().integer(removed);
+    }
+
+    /** Writes a list's element, a set's member or a hash's field. */
+    public static void replyName(Reply to, Collection from, long entry) {
+        to.bulk(from.name(entry), from.nameLength(entry));
+    }
+
+    public static void replyNameAndScore(Reply to, Collection set, long entry) {
+        replyName(to, set, entry);
+        to.doubleValue(set.score(entry));
     }
 }

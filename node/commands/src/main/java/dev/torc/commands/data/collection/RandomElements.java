@@ -29,28 +29,19 @@ public final class RandomElements {
         }
         Collection from = call.open(call.key(), type, Access.READ);
         if (call.count() == 4) {
-            reply(call, from, true, type == Record.HASH ? RandomElements::withValue : RandomElements::withScore);
+            reply(call, from, true, type == Record.HASH ? RandomElements::withValue : Elements::replyNameAndScore);
         } else if (call.count() == 3) {
-            reply(call, from, false, RandomElements::name);
+            reply(call, from, false, Elements::replyName);
         } else if (from.isEmpty()) {
             call.reply().nullValue();
         } else {
-            name(call.reply(), from, from.random(call.server().random()));
+            Elements.replyName(call.reply(), from, from.random(call.server().random()));
         }
     }
 
-    private static void name(Reply to, Collection from, long entry) {
-        to.bulk(from.name(entry), from.nameLength(entry));
-    }
-
     private static void withValue(Reply to, Collection hash, long entry) {
-        name(to, hash, entry);
+        Elements.replyName(to, hash, entry);
         to.bulk(hash.value(entry), hash.valueLength(entry));
-    }
-
-    private static void withScore(Reply to, Collection set, long entry) {
-        name(to, set, entry);
-        to.doubleValue(set.score(entry));
     }
 
     /** Checks the arguments behind the key: a count, and perhaps an option that adds each entry's value or score. */

@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
+import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Record;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -57,5 +58,13 @@ public record ScanOptions(
             }
         }
         return new ScanOptions(count, pattern, onlyNames, type);
+    }
+
+    /** Returns the cursor in argument {@code i}. */
+    public static long cursor(Call call, int i) {
+        if (!Numbers.isCursor(call.address(i), call.lengthToZero(i))) {
+            throw new CommandException(Errors.BAD_CURSOR);
+        }
+        return Numbers.parseCursor(call.address(i), call.lengthToZero(i));
     }
 }

@@ -10,10 +10,8 @@ final class Decimals {
     static String of(double value, int decimals) {
         return Double.isInfinite(value)
                 ? value > 0 ? "inf" : "-inf"
-                : rounded(value, decimals).toPlainString();
-    }
-
-    private static BigDecimal rounded(double value, int decimals) {
-        return new BigDecimal(value).setScale(decimals, RoundingMode.HALF_EVEN);
+                : new BigDecimal(value)
+                        .setScale(decimals, RoundingMode.HALF_EVEN)
+                        .toPlainString();
     }
 }

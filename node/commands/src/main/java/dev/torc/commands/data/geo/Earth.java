@@ -10,24 +10,20 @@ final class Earth {
 
     private Earth() {}
 
-    static double radians(double degrees) {
-        return degrees * DEGREE;
-    }
-
     static double degrees(double radians) {
         return radians / DEGREE;
     }
 
     /** Returns the distance between two latitudes on one meridian. */
     static double northward(double latitude1, double latitude2) {
-        return RADIUS * Math.abs(radians(latitude2) - radians(latitude1));
+        return RADIUS * Math.abs(Math.toRadians(latitude2) - Math.toRadians(latitude1));
     }
 
     /** Returns a distance by the haversine formula. */
     static double distance(double longitude1, double latitude1, double longitude2, double latitude2) {
-        double latitude1Radians = radians(latitude1);
-        double latitude2Radians = radians(latitude2);
-        double v = Trigonometry.sin((radians(longitude2) - radians(longitude1)) / 2);
+        double latitude1Radians = Math.toRadians(latitude1);
+        double latitude2Radians = Math.toRadians(latitude2);
+        double v = Trigonometry.sin((Math.toRadians(longitude2) - Math.toRadians(longitude1)) / 2);
         if (Math.abs(v) <= SAME_MERIDIAN) {
             return northward(latitude1, latitude2);
         }

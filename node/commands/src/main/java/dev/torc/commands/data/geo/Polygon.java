@@ -21,10 +21,10 @@ final class Polygon implements Area {
         for (Corner corner : corners) {
             longitudes.accept(corner.longitude);
             latitudes.accept(corner.latitude);
-            double fromAxis = Trigonometry.cos(Earth.radians(corner.latitude));
-            x += fromAxis * Trigonometry.cos(Earth.radians(corner.longitude));
-            y += fromAxis * Trigonometry.sin(Earth.radians(corner.longitude));
-            z += Trigonometry.sin(Earth.radians(corner.latitude));
+            double fromAxis = Trigonometry.cos(Math.toRadians(corner.latitude));
+            x += fromAxis * Trigonometry.cos(Math.toRadians(corner.longitude));
+            y += fromAxis * Trigonometry.sin(Math.toRadians(corner.longitude));
+            z += Trigonometry.sin(Math.toRadians(corner.latitude));
         }
         double latitude = Earth.degrees(Math.atan2(z, Math.sqrt(x * x + y * y)));
         center = new Corner(

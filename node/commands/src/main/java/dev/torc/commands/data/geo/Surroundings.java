@@ -45,7 +45,7 @@ record Surroundings(double longitude, double latitude, double width, double heig
      */
     private double longitudes() {
         double widest = latitude < 0 ? south() : north();
-        return Earth.degrees(width / Earth.RADIUS / Trigonometry.cos(Earth.radians(widest)));
+        return Earth.degrees(width / Earth.RADIUS / Trigonometry.cos(Math.toRadians(widest)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
@@ -16,13 +17,9 @@ final class FieldCounters {
         long by = call.requireInteger(3);
         Collection hash = HashCommands.write(call);
         long entry = hash.find(call.address(2), call.length(2));
-        long before = 0;
-        if (entry != 0) {
-            if (!Numbers.isLong(hash.value(entry), hash.valueLength(entry))) {
-                throw new CommandException(Errors.HASH_VALUE_NOT_AN_INTEGER);
-            }
-            before = Numbers.parseLong(hash.value(entry), hash.valueLength(entry));
-        }
+        long before = entry == 0
+                ? 0
+                : Options.integer(hash.value(entry), hash.valueLength(entry), Errors.HASH_VALUE_NOT_AN_INTEGER);
         long after = before + by;
         if (((before ^ after) & (by ^ after)) < 0) {
             throw new CommandException(Errors.OVERFLOW);

@@ -68,19 +68,14 @@ final class Dumps {
 
     private static void reply(Call call, int type, int encoding, PackedValue value, long extension) {
         long room = DumpPayload.room(call.rdbWriter(), type, value.address(), value.length());
-        if (room <= Call.SCRATCH_BYTES) {
-            reply(call, call.rdbWriter().to(call.scratch(), Call.SCRATCH_BYTES), type, encoding, value, extension);
-        } else {
-            try (NativeBuffer buffer = NativeBuffer.confined(room)) {
-                reply(call, call.rdbWriter().to(buffer), type, encoding, value, extension);
-            }
+        try (NativeBuffer large = room <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(room)) {
+            RdbWriter writer = large == null
+                    ? call.rdbWriter().to(call.scratch(), Call.SCRATCH_BYTES)
+                    : call.rdbWriter().to(large);
+            long start = writer.position();
+            DumpPayload.write(writer, type, encoding, value.address(), value.length(), extension);
+            call.reply().bulk(start, (int) (writer.position() - start));
         }
-    }
-
-    private static void reply(Call call, RdbWriter writer, int type, int encoding, PackedValue value, long extension) {
-        long start = writer.position();
-        DumpPayload.write(writer, type, encoding, value.address(), value.length(), extension);
-        call.reply().bulk(start, (int) (writer.position() - start));
     }
 
     /** RESTORE's options. */
@@ -174,12 +169,9 @@ final class Dumps {
         int length = reader.value().length();
         if (reader.value().isPlain()) {
             store(call, key, null, reader.value().address(), length, reader.extension(), options, expireAtMs);
-        } else if (length <= Call.SCRATCH_BYTES) {
-            reader.value().copyTo(call.scratch());
-            store(call, key, null, call.scratch(), length, reader.extension(), options, expireAtMs);
         } else {
-            try (NativeBuffer buffer = NativeBuffer.confined(length)) {
-                long value = buffer.address();
+            try (NativeBuffer large = length <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(length)) {
+                long value = large == null ? call.scratch() : large.address();
                 reader.value().copyTo(value);
                 store(call, key, null, value, length, reader.extension(), options, expireAtMs);
             }

@@ -2,7 +2,6 @@ package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Key;
@@ -28,7 +27,7 @@ final class Moves {
         if (record == 0) {
             throw new CommandException(Errors.NO_SUCH_KEY);
         }
-        boolean same = from.length() == to.length() && Memory.equal(from.address(), to.address(), from.length());
+        boolean same = call.areEqual(1, 2);
         if (!same) {
             // Looked up in any case: an old value whose time has passed expires, and counts as expired.
             if (call.findKey(to, Access.WRITE) != 0 && onlyIfNew) {
@@ -102,7 +101,7 @@ final class Moves {
         }
         Key from = call.key(1, new Key());
         Key to = call.key(2, new Key());
-        boolean same = from.length() == to.length() && Memory.equal(from.address(), to.address(), from.length());
+        boolean same = call.areEqual(1, 2);
         if (same && target == call.db()) {
             throw new CommandException(KeyErrors.SAME_OBJECT);
         }

@@ -1,14 +1,11 @@
 package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.data.collection.ScanOptions;
 import dev.torc.memory.Memory;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
-import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Keyspace;
 import dev.torc.store.KeyspaceWalks;
 import dev.torc.store.Record;
@@ -16,7 +13,6 @@ import dev.torc.store.Slots;
 import dev.torc.store.types.ValueType;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** SCAN, KEYS and RANDOMKEY. */
 final class Walks {
@@ -34,21 +30,13 @@ final class Walks {
     private Walks() {}
 
     static void scan(Call call) {
-        if (!Numbers.isCursor(call.address(1), call.lengthToZero(1))) {
-            throw new CommandException(Errors.BAD_CURSOR);
-        }
+        long cursor = ScanOptions.cursor(call, 1);
         ScanOptions options = ScanOptions.parse(call, 2, ScanOptions.KEYS);
-        collect(call, Numbers.parseCursor(call.address(1), call.lengthToZero(1)), options);
-    }
-
-    private static void collect(Call call, long from, ScanOptions options) {
-        Keyspace keyspace = call.keyspace();
-        Found found = new Found(call, options.pattern(), options.type());
-        long cursor = from;
+        Found found = new Found(call, options);
         long left = options.count();
         do {
             long step = Math.min(left, WALKED_AT_ONCE);
-            cursor = keyspace.walks().scan(call.db(), cursor, step, call.nowMs(), found);
+            cursor = call.keyspace().walks().scan(call.db(), cursor, step, call.nowMs(), found);
             left -= step;
         } while (cursor != 0 && left > 0 && found.bytes < COLLECTED_BYTES_MAX);
         Reply reply = call.reply();
@@ -63,12 +51,25 @@ final class Walks {
     /**
      * Whether a key may be shown. In a cluster a node may have keys of slots that are moving; only the slot's owner
      * shows them. Nobody shows the keys that INVALIDATE MATCH has yet to delete.
+     *
+     * @param pattern the argument with the pattern that the key must match, or 0
      */
-    private static boolean isShown(Call call, long record, long key, int length) {
+    private static boolean isShown(Call call, long record, int pattern) {
+        long key = keyAddress(record);
+        int length = keyLength(record);
         Cluster cluster = call.server().cluster();
         Keyspace keyspace = call.keyspace();
-        return (cluster == null || cluster.view().has(keyspace.whole().home(call.db(), Slots.of(key, length))))
+        return (pattern == 0 || Glob.matches(call.address(pattern), call.length(pattern), key, length, false))
+                && (cluster == null || cluster.view().has(keyspace.whole().home(call.db(), Slots.of(key, length))))
                 && !keyspace.isOutdated(call.db(), record, call.nowMs());
+    }
+
+    private static long keyAddress(long record) {
+        return Record.keyAddress(record, Record.layout(record));
+    }
+
+    private static int keyLength(long record) {
+        return Record.keyLength(Record.layout(record));
     }
 
     /** The keys that one SCAN collects. */
@@ -78,38 +79,23 @@ final class Walks {
         long bytes;
 
         private final Call call;
-        private final int pattern;
-        private final @Nullable String type;
+        private final ScanOptions options;
 
-        Found(Call call, int pattern, @Nullable String type) {
+        Found(Call call, ScanOptions options) {
             this.call = call;
-            this.pattern = pattern;
-            this.type = type;
+            this.options = options;
         }
 
         @Override
         public void visit(long record) {
-            if (!isMatched(record)) {
-                return;
-            }
-            if (type == null || ValueType.ofRecord(record).name().equals(type)) {
-                long layout = Record.layout(record);
-                byte[] key = Memory.toArray(Record.keyAddress(record, layout), Record.keyLength(layout));
+            if (isShown(call, record, options.pattern())
+                    && (options.type() == null
+                            || ValueType.ofRecord(record).name().equals(options.type()))) {
+                byte[] key = Memory.toArray(keyAddress(record), keyLength(record));
                 keys.add(key);
                 bytes += key.length + OBJECT_BYTES;
             }
         }
-
-        private boolean isMatched(long record) {
-            long layout = Record.layout(record);
-            long key = Record.keyAddress(record, layout);
-            int length = Record.keyLength(layout);
-            return (pattern == 0 || matches(call, pattern, key, length)) && isShown(call, record, key, length);
-        }
-    }
-
-    private static boolean matches(Call call, int pattern, long key, int length) {
-        return Glob.matches(call.address(pattern), call.length(pattern), key, length, false);
     }
 
     /** Runs KEYS while other threads change keys. A key that exists all the time is replied once. */
@@ -117,13 +103,10 @@ final class Walks {
         Reply reply = call.reply();
         long begin = reply.beginDeferred();
         long[] found = new long[1];
-        boolean all = Glob.matchesEverything(call.address(1), call.length(1));
+        int pattern = Glob.matchesEverything(call.address(1), call.length(1)) ? 0 : 1;
         call.keyspace().walks().forEach(call.db(), call.nowMs(), record -> {
-            long layout = Record.layout(record);
-            long address = Record.keyAddress(record, layout);
-            int length = Record.keyLength(layout);
-            if ((all || matches(call, 1, address, length)) && isShown(call, record, address, length)) {
-                reply.bulk(address, length);
+            if (isShown(call, record, pattern)) {
+                reply.bulk(keyAddress(record), keyLength(record));
                 found[0]++;
             }
         });
@@ -156,10 +139,8 @@ final class Walks {
 
         @Override
         public void visit(long record) {
-            long layout = Record.layout(record);
-            long key = Record.keyAddress(record, layout);
-            if (!hasReplied && isShown(call, record, key, Record.keyLength(layout))) {
-                call.reply().bulk(key, Record.keyLength(layout));
+            if (!hasReplied && isShown(call, record, 0)) {
+                call.reply().bulk(keyAddress(record), keyLength(record));
                 hasReplied = true;
             }
         }

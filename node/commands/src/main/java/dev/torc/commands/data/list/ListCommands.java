@@ -9,7 +9,6 @@ import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
@@ -51,12 +50,8 @@ public final class ListCommands {
         return call.open(call.key(), Record.LIST, Access.WRITE);
     }
 
-    private static void reply(Reply to, Collection list, long entry) {
-        to.bulk(list.name(entry), list.nameLength(entry));
-    }
-
     static void reply(Call call, Collection list, int position) {
-        reply(call.reply(), list, list.entry(position));
+        Elements.replyName(call.reply(), list, list.entry(position));
     }
 
     static boolean equals(Call call, int i, Collection list, int position) {
@@ -92,7 +87,7 @@ public final class ListCommands {
             int n = (int) Math.min(count, list.count());
             int from = left ? 0 : list.count() - n;
             call.reply().array(n);
-            EntriesReply.write(call, call.key(), list, from, from + n, !left, ListCommands::reply);
+            EntriesReply.write(call, call.key(), list, from, from + n, !left, Elements::replyName);
             list.cut(from, n);
         } else {
             popOne(call, list, left);
@@ -173,7 +168,7 @@ public final class ListCommands {
         int from = first(start, size);
         int to = last(stop, size);
         call.reply().array(Math.max(0, to - from + 1));
-        EntriesReply.write(call, call.key(), list, from, to + 1, false, ListCommands::reply);
+        EntriesReply.write(call, call.key(), list, from, to + 1, false, Elements::replyName);
     }
 
     /**
@@ -213,21 +208,12 @@ public final class ListCommands {
         Collection list = write(call);
         long wanted = count == 0 ? Long.MAX_VALUE : Math.abs(count);
         int removed = 0;
-        if (count >= 0) {
-            for (int i = 0; i < list.count() && removed < wanted; ) {
-                if (equals(call, 3, list, i)) {
-                    list.cut(i, 1);
-                    removed++;
-                } else {
-                    i++;
-                }
-            }
-        } else {
-            for (int i = list.count() - 1; i >= 0 && removed < wanted; i--) {
-                if (equals(call, 3, list, i)) {
-                    list.cut(i, 1);
-                    removed++;
-                }
+        int size = list.count();
+        for (int seen = 0; seen < size && removed < wanted; seen++) {
+            int position = count >= 0 ? seen - removed : size - 1 - seen;
+            if (equals(call, 3, list, position)) {
+                list.cut(position, 1);
+                removed++;
             }
         }
         call.reply().integer(removed);

@@ -59,8 +59,7 @@ final class Movements {
         if (from.isEmpty()) {
             return false;
         }
-        boolean same =
-                call.length(1) == call.length(2) && Memory.equal(call.address(1), call.address(2), call.length(1));
+        boolean same = call.areEqual(1, 2);
         Collection to = same ? from : call.open(call.key(2), Record.LIST, Access.WRITE);
         int position = fromLeft ? 0 : from.count() - 1;
         ListCommands.reply(call, from, position);
@@ -78,18 +77,11 @@ final class Movements {
     private static void rotate(Call call, Collection list, int position, boolean toLeft) {
         long entry = list.entry(position);
         int length = list.nameLength(entry);
-        if (length <= Call.SCRATCH_BYTES) {
-            rotate(list, position, toLeft, call.scratch(), length);
-        } else {
-            try (NativeBuffer copy = NativeBuffer.confined(length)) {
-                rotate(list, position, toLeft, copy.address(), length);
-            }
+        try (NativeBuffer large = length <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(length)) {
+            long copy = large == null ? call.scratch() : large.address();
+            Memory.copy(list.name(entry), copy, length);
+            list.cut(position, 1);
+            list.insert(toLeft ? 0 : list.count(), copy, length);
         }
-    }
-
-    private static void rotate(Collection list, int position, boolean toLeft, long copy, int length) {
-        Memory.copy(list.name(list.entry(position)), copy, length);
-        list.cut(position, 1);
-        list.insert(toLeft ? 0 : list.count(), copy, length);
     }
 }

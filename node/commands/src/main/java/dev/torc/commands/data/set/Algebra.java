@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.Difference;
+import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.SetOrder;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.protocol.reply.Errors;
@@ -28,7 +29,7 @@ final class Algebra {
         call.finish(sets, visited(operation, sets), copies -> {
             Collection set = result(call, operation, copies).collection();
             call.reply().set(set.count());
-            SetOrder.forEach(set, entry -> SetCommands.reply(call.reply(), set, entry));
+            SetOrder.forEach(set, entry -> Elements.replyName(call.reply(), set, entry));
         });
     }
 

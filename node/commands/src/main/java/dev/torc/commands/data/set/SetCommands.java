@@ -9,9 +9,7 @@ import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.commands.data.collection.RandomElements;
 import dev.torc.commands.data.collection.SetOrder;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
@@ -58,8 +56,7 @@ public final class SetCommands {
     }
 
     private static void move(Call call) {
-        boolean same =
-                call.length(1) == call.length(2) && Memory.equal(call.address(1), call.address(2), call.length(1));
+        boolean same = call.areEqual(1, 2);
         long source = call.find(call.key(1), Access.WRITE);
         long target = same ? source : call.find(call.key(2), Access.WRITE);
         if (source == 0) {
@@ -97,14 +94,10 @@ public final class SetCommands {
 
     private static void replyAll(Call call, Collection set) {
         if (SetOrder.needsSorting(set)) {
-            SetOrder.forEach(set, entry -> reply(call.reply(), set, entry));
+            SetOrder.forEach(set, entry -> Elements.replyName(call.reply(), set, entry));
         } else {
-            EntriesReply.write(call, call.key(), set, SetCommands::reply);
+            EntriesReply.write(call, call.key(), set, Elements::replyName);
         }
-    }
-
-    static void reply(Reply to, Collection set, long member) {
-        to.bulk(set.name(member), set.nameLength(member));
     }
 
     private static void pop(Call call) {

@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.Difference;
+import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -90,13 +91,9 @@ final class Combination {
 
     private void reply(Collection result) {
         Reply reply = call.reply();
-        boolean nested = withScores && reply.isResp3();
-        reply.array(withScores && !nested ? 2L * result.count() : result.count());
+        EntriesReply.EntryWriter writer = RangeCommand.beginReply(reply, result.count(), withScores);
         for (int i = 0; i < result.count(); i++) {
-            if (nested) {
-                reply.array(2);
-            }
-            SortedSetCommands.reply(reply, result, result.entry(i), withScores);
+            writer.write(reply, result, result.entry(i));
         }
     }
 

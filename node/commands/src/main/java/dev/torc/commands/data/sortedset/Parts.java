@@ -9,14 +9,14 @@ final class Parts {
     private Parts() {}
 
     static void count(Call call, By by) {
-        Range range = Range.parse(call, by, 2, 3);
-        call.reply().integer(range.in(SortedSetCommands.read(call)).size());
+        Range range = new Range(call, by, 2, 3);
+        call.reply().integer(range.in(SortedSetCommands.read(call), false).size());
     }
 
     static void remove(Call call, By by) {
-        Range range = Range.parse(call, by, 2, 3);
+        Range range = new Range(call, by, 2, 3);
         Collection set = SortedSetCommands.write(call);
-        int size = range.in(set).size();
+        int size = range.in(set, false).size();
         set.cut(range.first(), size);
         call.reply().integer(size);
     }

@@ -3,6 +3,7 @@ package dev.torc.commands.data.sortedset;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
+import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.commands.data.collection.FirstFilled;
 import dev.torc.protocol.reply.Errors;
@@ -75,7 +76,7 @@ final class Pops {
             if (nested) {
                 reply.array(2);
             }
-            SortedSetCommands.reply(reply, set, set.entry(greatest ? size - 1 - i : i), true);
+            Elements.replyNameAndScore(reply, set, set.entry(greatest ? size - 1 - i : i));
         }
         set.cut(greatest ? size - n : 0, n);
     }

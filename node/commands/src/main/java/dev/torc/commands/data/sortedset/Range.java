@@ -3,7 +3,6 @@ package dev.torc.commands.data.sortedset;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.data.sortedset.RangeCommand.By;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
@@ -24,37 +23,28 @@ final class Range {
     private final int max;
     private double least;
     private double most;
-    private boolean excludesLeast;
-    private boolean excludesMost;
+    private final boolean excludesLeast;
+    private final boolean excludesMost;
 
     /** The first position. It is greater than {@link #last} if the range is empty. */
     private int first;
 
     private int last;
 
-    private Range(Call call, By by, int min, int max) {
+    /** Reads the two arguments. */
+    Range(Call call, By by, int min, int max) {
         this.call = call;
         this.by = by;
         this.min = min;
         this.max = max;
-    }
-
-    /** Reads the two arguments. */
-    static Range parse(Call call, By by, int min, int max) {
-        Range range = new Range(call, by, min, max);
-        range.read();
-        return range;
-    }
-
-    private void read() {
+        excludesLeast = call.startsWith(min, '(');
+        excludesMost = call.startsWith(max, '(');
         switch (by) {
             case RANK -> {
                 call.requireInteger(min);
                 call.requireInteger(max);
             }
             case SCORE -> {
-                excludesLeast = startsWith(min, '(');
-                excludesMost = startsWith(max, '(');
                 least = number(min, excludesLeast);
                 most = number(max, excludesMost);
                 if (Double.isNaN(least) || Double.isNaN(most)) {
@@ -62,17 +52,11 @@ final class Range {
                 }
             }
             case LEX -> {
-                excludesLeast = startsWith(min, '(');
-                excludesMost = startsWith(max, '(');
                 if (!isName(min) || !isName(max)) {
                     throw new CommandException(SortedSetErrors.NOT_A_LEX_RANGE);
                 }
             }
         }
-    }
-
-    private boolean startsWith(int i, char c) {
-        return call.length(i) > 0 && Memory.getByte(call.address(i)) == c;
     }
 
     /**
@@ -96,13 +80,8 @@ final class Range {
     }
 
     private boolean isName(int i) {
-        boolean isInfinite = startsWith(i, '-') || startsWith(i, '+');
-        return isInfinite ? call.length(i) == 1 : startsWith(i, '(') || startsWith(i, '[');
-    }
-
-    /** Finds the range's positions in a set. */
-    Range in(Collection set) {
-        return in(set, false);
+        boolean isInfinite = call.startsWith(i, '-') || call.startsWith(i, '+');
+        return isInfinite ? call.length(i) == 1 : call.startsWith(i, '(') || call.startsWith(i, '[');
     }
 
     /**
@@ -134,8 +113,8 @@ final class Range {
      * equal.
      */
     private int compare(Collection set, int position, int i) {
-        if (call.length(i) == 1 && !startsWith(i, '(') && !startsWith(i, '[')) {
-            return startsWith(i, '-') ? 1 : -1;
+        if (call.length(i) == 1 && !call.startsWith(i, '(') && !call.startsWith(i, '[')) {
+            return call.startsWith(i, '-') ? 1 : -1;
         }
         long entry = set.entry(position);
         return Bytes.compare(set.name(entry), set.nameLength(entry), call.address(i) + 1, call.length(i) - 1);
@@ -203,10 +182,10 @@ final class Range {
 
     /** Whether the least name comes behind the greatest, so that the range is empty. */
     private boolean isReversed() {
-        if (startsWith(min, '-') || startsWith(max, '+')) {
-            return startsWith(min, '+') && !startsWith(max, '+');
+        if (call.startsWith(min, '-') || call.startsWith(max, '+')) {
+            return call.startsWith(min, '+') && !call.startsWith(max, '+');
         }
-        if (startsWith(min, '+') || startsWith(max, '-')) {
+        if (call.startsWith(min, '+') || call.startsWith(max, '-')) {
             return true;
         }
         int order =

@@ -2,6 +2,7 @@ package dev.torc.commands.data.sortedset;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.protocol.reply.Errors;
@@ -84,7 +85,7 @@ final class RangeCommand {
         By ends = readOptions();
         // Backwards by score or name the greater end comes first.
         boolean swapped = reverse && ends != By.RANK;
-        Range range = Range.parse(call, ends, key + (swapped ? 2 : 1), key + (swapped ? 1 : 2));
+        Range range = new Range(call, ends, key + (swapped ? 2 : 1), key + (swapped ? 1 : 2));
         Collection set = call.open(call.key(key), Record.SORTED_SET, Access.READ);
         range.in(set, reverse);
         int from = range.first();
@@ -103,22 +104,14 @@ final class RangeCommand {
     }
 
     private void reply(Collection set, int start, int n) {
-        Reply reply = call.reply();
-        boolean nested = withScores && reply.isResp3();
-        reply.array(withScores && !nested ? 2L * n : n);
         int from = reverse ? start - n + 1 : start;
-        EntriesReply.write(
-                call,
-                call.key(key),
-                set,
-                from,
-                from + n,
-                reverse,
-                withScores ? RangeCommand::replyWithScore : RangeCommand::reply);
+        EntriesReply.write(call, call.key(key), set, from, from + n, reverse, beginReply(call.reply(), n, withScores));
     }
 
-    private static void reply(Reply to, Collection set, long entry) {
-        SortedSetCommands.reply(to, set, entry, false);
+    /** Writes the header for {@code n} members, and returns what writes each of them. */
+    static EntriesReply.EntryWriter beginReply(Reply reply, int n, boolean withScores) {
+        reply.array(withScores && !reply.isResp3() ? 2L * n : n);
+        return withScores ? RangeCommand::replyWithScore : Elements::replyName;
     }
 
     /** Writes a member with its score, in RESP3 as an array of two. */
@@ -126,7 +119,7 @@ final class RangeCommand {
         if (to.isResp3()) {
             to.array(2);
         }
-        SortedSetCommands.reply(to, set, entry, true);
+        Elements.replyNameAndScore(to, set, entry);
     }
 
     private CollectionBuffer result(Collection set, int start, int n) {

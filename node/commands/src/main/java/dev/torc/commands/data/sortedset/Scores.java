@@ -17,17 +17,9 @@ final class Scores {
 
     private Scores() {}
 
-    static void add(Call call) {
-        add(call, 0);
-    }
-
-    /** Runs ZINCRBY, which accepts ZADD's options, as in Redis. */
-    static void incrBy(Call call) {
-        add(call, INCR);
-    }
-
-    private static void add(Call call, int given) {
-        int options = given;
+    /** @param increments true for ZINCRBY, which accepts ZADD's options, as in Redis */
+    static void add(Call call, boolean increments) {
+        int options = increments ? INCR : 0;
         int first = 2;
         for (int option = option(call, first); option != 0; option = option(call, first)) {
             options |= option;

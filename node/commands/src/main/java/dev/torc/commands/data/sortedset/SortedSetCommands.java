@@ -20,8 +20,8 @@ public final class SortedSetCommands {
     private SortedSetCommands() {}
 
     public static void register(CommandRegistry.Builder commands) {
-        commands.onCollections("zadd", Scores::add)
-                .onCollections("zincrby", Scores::incrBy)
+        commands.onCollections("zadd", call -> Scores.add(call, false))
+                .onCollections("zincrby", call -> Scores.add(call, true))
                 .onCollections("zrem", call -> Elements.remove(call, Record.SORTED_SET))
                 .onCollections("zcard", call -> Elements.count(call, Record.SORTED_SET))
                 .onCollections("zscore", SortedSetCommands::score)
@@ -63,14 +63,6 @@ public final class SortedSetCommands {
 
     static Collection write(Call call) {
         return call.open(call.key(), Record.SORTED_SET, Access.WRITE);
-    }
-
-    /** Writes a member, with its score behind it if asked for. */
-    static void reply(Reply reply, Collection set, long entry, boolean withScore) {
-        reply.bulk(set.name(entry), set.nameLength(entry));
-        if (withScore) {
-            reply.doubleValue(set.score(entry));
-        }
     }
 
     private static void score(Call call) {

@@ -32,10 +32,14 @@ final class EntryReplies {
         entry(to, stream.entry(stream.from(id)));
     }
 
-    /** Writes the entries from one position up to, not including, another. */
-    static void entries(Reply to, Stream stream, int from, int end) {
-        for (int i = from; i < end; i++) {
-            entry(to, stream.entry(i));
-        }
+    /** Writes a name and its value for XINFO. */
+    static void field(Reply to, String name, long value) {
+        to.bulk(name);
+        to.integer(value);
+    }
+
+    static void field(Reply to, String name, StreamId value) {
+        to.bulk(name);
+        id(to, value);
     }
 }

@@ -51,12 +51,9 @@ final class GroupInfo {
             Group group = stream.group().open(i);
             reply.map(6);
             name(reply, group, i);
-            reply.bulk("consumers");
-            reply.integer(group.endOfConsumers() - group.firstConsumer());
-            reply.bulk("pending");
-            reply.integer(pending(group));
-            reply.bulk("last-delivered-id");
-            EntryReplies.id(reply, group.lastDelivered());
+            EntryReplies.field(reply, "consumers", group.endOfConsumers() - group.firstConsumer());
+            EntryReplies.field(reply, "pending", pending(group));
+            EntryReplies.field(reply, "last-delivered-id", group.lastDelivered());
             progress(reply, stream, group);
         }
     }
@@ -74,10 +71,8 @@ final class GroupInfo {
         for (int i = first; i < end; i++) {
             reply.map(4);
             name(reply, group, i);
-            reply.bulk("pending");
-            reply.integer(pendingOf(group, group.consumer(i)));
-            reply.bulk("idle");
-            reply.integer(Math.max(0, call.nowMs() - group.seenMs(i)));
+            EntryReplies.field(reply, "pending", pendingOf(group, group.consumer(i)));
+            EntryReplies.field(reply, "idle", Math.max(0, call.nowMs() - group.seenMs(i)));
             reply.bulk("inactive");
             long activeMs = group.activeMs(i);
             reply.integer(activeMs == Group.NEVER ? -1 : Math.max(0, call.nowMs() - activeMs));
@@ -94,13 +89,10 @@ final class GroupInfo {
             Group group = stream.group().open(i);
             reply.map(8);
             name(reply, group, i);
-            reply.bulk("last-delivered-id");
-            EntryReplies.id(reply, group.lastDelivered());
+            EntryReplies.field(reply, "last-delivered-id", group.lastDelivered());
             progress(reply, stream, group);
-            reply.bulk("pel-count");
-            reply.integer(pending(group));
-            reply.bulk("nacked-count");
-            reply.integer(group.releasedCount());
+            EntryReplies.field(reply, "pel-count", pending(group));
+            EntryReplies.field(reply, "nacked-count", group.releasedCount());
             pendingOfGroup(reply, group, count);
             reply.bulk("consumers");
             int firstConsumer = group.firstConsumer();
@@ -131,12 +123,9 @@ final class GroupInfo {
         long consumer = group.consumer(position);
         reply.map(5);
         name(reply, group, position);
-        reply.bulk("seen-time");
-        reply.integer(group.seenMs(position));
-        reply.bulk("active-time");
-        reply.integer(group.activeMs(position));
-        reply.bulk("pel-count");
-        reply.integer(pendingOf(group, consumer));
+        EntryReplies.field(reply, "seen-time", group.seenMs(position));
+        EntryReplies.field(reply, "active-time", group.activeMs(position));
+        EntryReplies.field(reply, "pel-count", pendingOf(group, consumer));
         int first = group.firstPendingOf(consumer, StreamId.MIN);
         int n = (int) Math.min(pendingOf(group, consumer), count);
         reply.bulk("pending");

@@ -3,7 +3,6 @@ package dev.torc.commands.data.stream;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.KeyWaiter;
-import dev.torc.memory.Memory;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
@@ -109,7 +108,7 @@ final class GroupReading implements KeyWaiter {
         for (int i = 0; i < options.keys; i++) {
             int key = options.firstKey + i;
             Integer earlier = byHash == null ? null : byHash.putIfAbsent(call.hash(key), key);
-            stream = stream != null && earlier != null && isSame(call, earlier, key)
+            stream = stream != null && earlier != null && call.areEqual(earlier, key)
                     ? stream.open(rows[earlier - options.firstKey])
                     : call.openStream(call.key(key), Access.READ);
             if (!openGroup(call, stream)) {
@@ -120,11 +119,6 @@ final class GroupReading implements KeyWaiter {
             rows[i] = stream.rows();
         }
         return Objects.requireNonNull(stream);
-    }
-
-    private static boolean isSame(Call call, int one, int other) {
-        return call.length(one) == call.length(other)
-                && Memory.equal(call.address(one), call.address(other), call.length(one));
     }
 
     private void readId(Call call, int i) {

@@ -3,7 +3,6 @@ package dev.torc.commands.data.stream;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.ProducerSettings;
 import dev.torc.values.stream.Producers;
 import dev.torc.values.stream.Producers.Window;
@@ -95,10 +94,6 @@ final class Idempotency {
             throw new CommandException(StreamErrors.NO_SUCH_ENTRY);
         }
         StreamCommands.checkExtras(call);
-        record(call, stream, id);
-    }
-
-    private static void record(Call call, Stream stream, StreamId id) {
         Producers producers = stream.producers();
         long producer = producer(call, stream, PRODUCER);
         StreamId known = producers.entryOf(producer, call.address(MESSAGE), call.length(MESSAGE), call.nowMs());
@@ -127,16 +122,11 @@ final class Idempotency {
             messages += own;
         }
         Window window = window(call, stream);
-        field(call.reply(), "idmp-duration", window.durationS());
-        field(call.reply(), "idmp-maxsize", window.maxSize());
-        field(call.reply(), "pids-tracked", living);
-        field(call.reply(), "iids-tracked", messages);
-        field(call.reply(), "iids-added", producers.added());
-        field(call.reply(), "iids-duplicates", producers.duplicates());
-    }
-
-    private static void field(Reply reply, String name, long value) {
-        reply.bulk(name);
-        reply.integer(value);
+        EntryReplies.field(call.reply(), "idmp-duration", window.durationS());
+        EntryReplies.field(call.reply(), "idmp-maxsize", window.maxSize());
+        EntryReplies.field(call.reply(), "pids-tracked", living);
+        EntryReplies.field(call.reply(), "iids-tracked", messages);
+        EntryReplies.field(call.reply(), "iids-added", producers.added());
+        EntryReplies.field(call.reply(), "iids-duplicates", producers.duplicates());
     }
 }

@@ -16,7 +16,10 @@ final class Ids {
 
     /** Returns argument {@code i} as an id. */
     static StreamId one(Call call, int i) {
-        StreamId id = find(call, i);
+        return require(find(call, i));
+    }
+
+    private static StreamId require(@Nullable StreamId id) {
         if (id == null) {
             throw new CommandException(StreamErrors.BAD_STREAM_ID);
         }
@@ -73,11 +76,7 @@ final class Ids {
             return StreamId.MAX;
         }
         int open = isOpen(call, i) ? 1 : 0;
-        StreamId id = parse(call.address(i) + open, call.length(i) - open, missingSeq);
-        if (id == null) {
-            throw new CommandException(StreamErrors.BAD_STREAM_ID);
-        }
-        return id;
+        return require(parse(call.address(i) + open, call.length(i) - open, missingSeq));
     }
 
     private static @Nullable StreamId parse(long address, int length, long missingSeq) {

@@ -31,11 +31,8 @@ final class Ranges {
             int behind = stream.behind(end);
             int n = (int) Math.clamp((long) behind - from, 0, count);
             call.reply().array(n);
-            if (backwards) {
-                StreamReply.write(call, stream, behind - n, behind, true);
-            } else {
-                StreamReply.write(call, stream, from, from + n, false);
-            }
+            int first = backwards ? behind - n : from;
+            StreamReply.write(call, stream, first, first + n, backwards);
         }
     }
 }

@@ -60,7 +60,7 @@ final class Reading implements KeyWaiter {
                 int from = call.is(options.firstId() + i, "+") ? stream.end() - 1 : stream.from(after[i].next());
                 int n = (int) Math.min(stream.end() - from, options.count);
                 call.reply().array(n);
-                EntryReplies.entries(call.reply(), stream, from, from + n);
+                StreamReply.write(call.reply(), stream, from, from + n, false);
                 found++;
             }
         }

@@ -35,8 +35,7 @@ final class StreamInfo {
             GroupInfo.full(reply, stream, count == 0 ? Long.MAX_VALUE : count);
             return;
         }
-        reply.bulk("groups");
-        reply.integer(Group.end(stream) - Group.first(stream));
+        EntryReplies.field(reply, "groups", Group.end(stream) - Group.first(stream));
         reply.bulk("first-entry");
         entry(reply, stream, stream.first());
         reply.bulk("last-entry");
@@ -46,29 +45,19 @@ final class StreamInfo {
     private static void facts(Call call, Stream stream) {
         Reply reply = call.reply();
         int length = stream.length();
-        reply.bulk("length");
-        reply.integer(length);
+        EntryReplies.field(reply, "length", length);
         long blocks = blocks(stream.entriesAdded() - length, length, StreamCommands.blockEntries(call, stream));
-        reply.bulk("radix-tree-keys");
-        reply.integer(blocks);
-        reply.bulk("radix-tree-nodes");
-        reply.integer(Math.max(1, 2 * blocks));
-        reply.bulk("last-generated-id");
-        EntryReplies.id(reply, stream.lastId());
-        reply.bulk("max-deleted-entry-id");
-        EntryReplies.id(reply, stream.maxDeletedId());
-        reply.bulk("entries-added");
-        reply.integer(stream.entriesAdded());
-        reply.bulk("recorded-first-entry-id");
-        EntryReplies.id(reply, stream.firstId());
+        EntryReplies.field(reply, "radix-tree-keys", blocks);
+        EntryReplies.field(reply, "radix-tree-nodes", Math.max(1, 2 * blocks));
+        EntryReplies.field(reply, "last-generated-id", stream.lastId());
+        EntryReplies.field(reply, "max-deleted-entry-id", stream.maxDeletedId());
+        EntryReplies.field(reply, "entries-added", stream.entriesAdded());
+        EntryReplies.field(reply, "recorded-first-entry-id", stream.firstId());
     }
 
     /** Estimates how many blocks Redis would keep the stream in. */
     private static long blocks(long removed, long length, long blockEntries) {
-        if (length == 0 || blockEntries <= 0) {
-            return Math.min(length, 1);
-        }
-        return (removed + length - 1) / blockEntries - removed / blockEntries + 1;
+        return length == 0 ? 0 : (removed + length - 1) / blockEntries - removed / blockEntries + 1;
     }
 
     private static void entry(Reply reply, Stream stream, int position) {
@@ -84,6 +73,6 @@ final class StreamInfo {
         reply.bulk("entries");
         reply.array(n);
         int first = stream.first();
-        EntryReplies.entries(reply, stream, first, first + n);
+        StreamReply.write(reply, stream, first, first + n, false);
     }
 }

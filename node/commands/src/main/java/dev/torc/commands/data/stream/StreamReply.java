@@ -47,7 +47,8 @@ final class StreamReply implements LongReply {
         }
     }
 
-    private static void write(Reply reply, Stream stream, int from, int to, boolean backwards) {
+    /** Writes entries at once. */
+    static void write(Reply reply, Stream stream, int from, int to, boolean backwards) {
         for (int i = 0; i < to - from; i++) {
             EntryReplies.entry(reply, stream.entry(backwards ? to - 1 - i : from + i));
         }

@@ -16,13 +16,9 @@ final class Trimming {
     private static final long LIMIT_MIN = 10_000;
     private static final long LIMIT_MAX = 1_000_000;
 
-    private enum Rule {
-        NONE,
-        LENGTH,
-        ID
-    }
+    /** Whether MAXLEN or MINID was given. */
+    private boolean hasRule;
 
-    private Rule rule = Rule.NONE;
     private long maxLength;
     private @Nullable StreamId minId;
     private boolean roughly;
@@ -53,10 +49,10 @@ final class Trimming {
 
     /** Checks the combination of options. */
     void check(boolean adds) {
-        if (limit != 0 && rule == Rule.NONE) {
+        if (limit != 0 && !hasRule) {
             throw new CommandException(StreamErrors.LIMIT_WITHOUT_TRIMMING);
         }
-        if (!adds && rule == Rule.NONE) {
+        if (!adds && !hasRule) {
             throw new CommandException(StreamErrors.XTRIM_WITHOUT_RULE);
         }
         if (hasLimit && !roughly) {
@@ -66,9 +62,10 @@ final class Trimming {
 
     /** Reads MAXLEN or MINID. Returns the argument after it. */
     private int rule(Call call, int option) {
-        if (rule != Rule.NONE) {
+        if (hasRule) {
             throw new CommandException(StreamErrors.MAXLEN_AND_MINID);
         }
+        hasRule = true;
         int value = option + 1;
         roughly = call.is(value, "~");
         if (value + 1 < call.count() && (roughly || call.is(value, "="))) {
@@ -77,11 +74,9 @@ final class Trimming {
             roughly = false;
         }
         if (call.is(option, "minid")) {
-            rule = Rule.ID;
             minId = Ids.one(call, value);
             return value + 1;
         }
-        rule = Rule.LENGTH;
         maxLength = call.requireInteger(value);
         if (maxLength < 0) {
             throw new CommandException(StreamErrors.STREAM_MAXLEN_NEGATIVE);
@@ -94,16 +89,12 @@ final class Trimming {
      * number of removed entries.
      */
     int apply(Call call, Stream stream) {
-        if (rule == Rule.NONE) {
+        if (!hasRule) {
             return 0;
         }
         int length = stream.length();
-        StreamId from = minId;
-        long excess = switch (rule) {
-            case NONE -> 0;
-            case LENGTH -> Math.max(0, length - maxLength);
-            case ID -> from == null || length == 0 ? 0 : stream.from(from) - stream.first();
-        };
+        long excess =
+                minId == null ? Math.max(0, length - maxLength) : length == 0 ? 0 : stream.from(minId) - stream.first();
         if (references != null && references != References.KEEP && excess > 0) {
             return trimEach(call, stream, references, (int) excess);
         }
@@ -138,11 +129,11 @@ final class Trimming {
             if (gone.size() + block > most) {
                 break;
             }
-            goesOn = (rule == Rule.ID ? seen : gone.size()) + block <= excess;
+            goesOn = (minId != null ? seen : gone.size()) + block <= excess;
             for (int end = seen + block; seen < end; seen++) {
                 StreamId id =
                         stream.id(stream.end() - length + seen); // rows of pending entries come and go before them
-                if ((rule == Rule.ID ? seen : gone.size()) == excess || id.compareTo(last) > 0) {
+                if ((minId != null ? seen : gone.size()) == excess || id.compareTo(last) > 0) {
                     goesOn = false;
                     break;
                 }

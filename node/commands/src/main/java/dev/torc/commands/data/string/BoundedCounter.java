@@ -5,7 +5,6 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.ErrorReply;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.settings.KeyspaceEventsSetting;
@@ -66,13 +65,9 @@ final class BoundedCounter {
     }
 
     private static void addFloat(Call call, CounterOptions options, long record) {
-        LongDouble before = LongDouble.of(0);
-        if (record != 0) {
-            long layout = Record.layout(record);
-            before = LongDouble.parse(Record.valueAddress(record, layout), Record.valueLength(layout));
-        }
-        if (before == null || !before.isFinite()) {
-            throw new CommandException(before == null ? Errors.NOT_A_FLOAT : INFINITE_VALUE);
+        LongDouble before = Counters.number(record);
+        if (!before.isFinite()) {
+            throw new CommandException(INFINITE_VALUE);
         }
         if (!options.allows(record != 0)) {
             replyFloats(call, before, LongDouble.of(0));

@@ -72,21 +72,18 @@ final class CounterOptions {
 
     /** Notes the option at an argument; returns how many arguments it has, or 0 if it may not stand there. */
     private int parse(Call call, int i) {
-        if (call.is(i, "byint") || call.is(i, "byfloat")) {
-            boolean isFirst = byAt == 0;
+        if ((call.is(i, "byint") || call.is(i, "byfloat")) && byAt == 0) {
             byAt = i + 1;
             isFloat = call.is(i, "byfloat");
-            return isFirst ? 2 : 0;
+            return 2;
         }
-        if (call.is(i, "lbound")) {
-            boolean isFirst = leastAt == 0;
+        if (call.is(i, "lbound") && leastAt == 0) {
             leastAt = i + 1;
-            return isFirst ? 2 : 0;
+            return 2;
         }
-        if (call.is(i, "ubound")) {
-            boolean isFirst = mostAt == 0;
+        if (call.is(i, "ubound") && mostAt == 0) {
             mostAt = i + 1;
-            return isFirst ? 2 : 0;
+            return 2;
         }
         if (call.is(i, "saturate") && !saturates) {
             saturates = true;

@@ -2,6 +2,7 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
@@ -19,27 +20,15 @@ import dev.torc.store.Record;
 final class Counters {
     private Counters() {}
 
-    static void incr(Call call) {
-        add(call, 1);
-    }
-
-    static void decr(Call call) {
-        add(call, -1);
-    }
-
-    static void incrBy(Call call) {
-        add(call, StringCommands.integer(call, 2));
-    }
-
     static void decrBy(Call call) {
-        long by = StringCommands.integer(call, 2);
+        long by = call.requireInteger(2);
         if (by == Long.MIN_VALUE) {
             throw new CommandException(StringErrors.DECREMENT_OVERFLOW);
         }
         add(call, -by);
     }
 
-    private static void add(Call call, long by) {
+    static void add(Call call, long by) {
         Key key = call.key();
         long record = call.findString(key, Access.WRITE);
         long before = integer(record);
@@ -57,18 +46,13 @@ final class Counters {
             return 0;
         }
         long layout = Record.layout(record);
-        return StringCommands.integer(Record.valueAddress(record, layout), Record.valueLength(layout));
+        return Options.integer(Record.valueAddress(record, layout), Record.valueLength(layout), Errors.NOT_AN_INTEGER);
     }
 
     static void incrByFloat(Call call) {
         Key key = call.key();
         long record = call.findString(key, Access.WRITE);
-        LongDouble before = LongDouble.of(0);
-        if (record != 0) {
-            long layout = Record.layout(record);
-            before = number(Record.valueAddress(record, layout), Record.valueLength(layout));
-        }
-        LongDouble after = before.plus(number(call.address(2), call.length(2)));
+        LongDouble after = number(record).plus(number(call.address(2), call.length(2)));
         if (!after.isFinite()) {
             throw new CommandException(Errors.NAN_OR_INFINITY);
         }
@@ -76,6 +60,13 @@ final class Counters {
         Memory.copy(text, 0, call.scratch(), text.length);
         store(call, key, record, Record.EMBEDDED, text.length);
         call.reply().bulk(text);
+    }
+
+    /** Returns a string's value as a floating-point number, or 0 for a missing key. */
+    static LongDouble number(long record) {
+        return record == 0
+                ? LongDouble.of(0)
+                : number(Record.valueAddress(record, Record.layout(record)), Record.stringLength(record));
     }
 
     /** Reads the value as a floating-point number. */

@@ -36,7 +36,7 @@ public enum ExpiryOption {
      * @throws CommandException if it is not an integer, not positive, or out of range
      */
     public long expireAtMs(Call call, int at) {
-        long value = StringCommands.integer(call, at);
+        long value = call.requireInteger(at);
         if (value <= 0 || seconds && value > Long.MAX_VALUE / 1000) {
             throw invalid(call);
         }

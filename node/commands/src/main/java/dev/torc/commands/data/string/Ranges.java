@@ -27,7 +27,7 @@ final class Ranges {
     }
 
     static void setRange(Call call) {
-        long offset = StringCommands.integer(call, 2);
+        long offset = call.requireInteger(2);
         if (offset < 0) {
             throw new CommandException(StringErrors.OFFSET_OUT_OF_RANGE);
         }
@@ -79,8 +79,8 @@ final class Ranges {
     }
 
     static void getRange(Call call) {
-        long start = StringCommands.integer(call, 2);
-        long end = StringCommands.integer(call, 3);
+        long start = call.requireInteger(2);
+        long end = call.requireInteger(3);
         long record = call.findString(call.key(), Access.READ);
         long layout = record == 0 ? 0 : Record.layout(record);
         int length = record == 0 ? 0 : Record.valueLength(layout);

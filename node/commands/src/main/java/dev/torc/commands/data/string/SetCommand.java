@@ -134,15 +134,8 @@ final class SetCommand {
         call.reply().integer(1);
     }
 
-    static void setEx(Call call) {
-        setFor(call, ExpiryOption.EX);
-    }
-
-    static void pSetEx(Call call) {
-        setFor(call, ExpiryOption.PX);
-    }
-
-    private static void setFor(Call call, ExpiryOption unit) {
+    /** SETEX and PSETEX. */
+    static void setFor(Call call, ExpiryOption unit) {
         StringCommands.store(call, call.key(), 3, unit.expireAtMs(call, 2));
         call.reply().ok();
     }

@@ -4,7 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Key;
 import dev.torc.store.Record;
 
@@ -19,8 +18,8 @@ public final class StringCommands {
                 .on("strlen", Reading::strlen)
                 .on("set", SetCommand::set)
                 .on("setnx", SetCommand::setNx)
-                .on("setex", SetCommand::setEx)
-                .on("psetex", SetCommand::pSetEx)
+                .on("setex", call -> SetCommand.setFor(call, ExpiryOption.EX))
+                .on("psetex", call -> SetCommand.setFor(call, ExpiryOption.PX))
                 .on("getset", SetCommand::getSet)
                 .on("delex", Comparisons::delEx)
                 .on("delifeq", Comparisons::delete)
@@ -30,9 +29,9 @@ public final class StringCommands {
                 .on("msetnx", SeveralKeys::mSetNx)
                 .on("msetex", SeveralKeys::mSetEx)
                 .on("increx", BoundedCounter::increment)
-                .on("incr", Counters::incr)
-                .on("decr", Counters::decr)
-                .on("incrby", Counters::incrBy)
+                .on("incr", call -> Counters.add(call, 1))
+                .on("decr", call -> Counters.add(call, -1))
+                .on("incrby", call -> Counters.add(call, call.requireInteger(2)))
                 .on("decrby", Counters::decrBy)
                 .on("incrbyfloat", Counters::incrByFloat)
                 .on("append", Ranges::appendNeed, Ranges::append)
@@ -58,19 +57,6 @@ public final class StringCommands {
         if (Record.type(record) != Record.STRING) {
             throw new CommandException(Errors.WRONG_TYPE);
         }
-    }
-
-    /** Returns argument {@code i} like {@link Call#requireInteger}, but reads its digits only once. */
-    static long integer(Call call, int i) {
-        return integer(call.address(i), call.length(i));
-    }
-
-    static long integer(long digits, int length) {
-        long value = Numbers.parseLong(digits, length);
-        if (value == Numbers.INVALID && !Numbers.isLong(digits, length)) {
-            throw new CommandException(Errors.NOT_AN_INTEGER);
-        }
-        return value;
     }
 
     /** Stores argument {@code i} as the key's value, in place of any old one. */
