@@ -289,11 +289,6 @@ final class Admission {
         return flags == null || !flags.contains(ScriptFlag.NO_WRITES);
     }
 
-    /** Returns the hash of the call's key if the command has exactly one, else 0. */
-    long hashOfKey(CommandSpec spec) {
-        return registry.locking(spec) == Locking.KEY ? call.hash(spec.firstKey()) : 0;
-    }
-
     /**
      * Whether the client is postponed, because of a pause or because the journal has no room for the command's changes.
      */
@@ -411,12 +406,11 @@ final class Admission {
         call.arguments(command.request);
         // While its slots are frozen nobody changes its keys. It is checked again afterwards.
         Cluster cluster = Objects.requireNonNull(server.cluster());
-        return slots.refusal(cluster.view(), command.client, command.spec, call, hashOfKey(command.spec));
+        return slots.refusal(cluster.view(), command.client, command.spec, call, call.hashOfKey(command.spec));
     }
 
-    /** Returns why a command that has waited may no longer use its keys here, or null. Called on the client's loop. */
+    /** Returns why the call's command, which has waited, may no longer use its keys here, or null. */
     @Nullable String refusalAfterWaiting(BlockedCommand command) {
-        call.arguments(command.request);
         String denied = checks.refusal(command.client, command.spec, AdmissionCheck.Context.WAITED);
         return denied != null || server.cluster() == null ? denied : elsewhere(command);
     }

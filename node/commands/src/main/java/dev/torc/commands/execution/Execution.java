@@ -161,16 +161,6 @@ final class Execution {
     /**
      * Runs the call's command while the caller holds all locks that it needs. Errors count for this command, not for
      * the caller's.
-     */
-    void runLocked(CommandSpec spec, CommandHandler handler, long nowMs) {
-        if (registry.locking(spec) == Locking.KEY) {
-            call.placeKey(spec.firstKey(), call.hash(spec.firstKey()));
-        }
-        runNested(spec, handler, nowMs);
-    }
-
-    /**
-     * Runs the call's command under the caller's locks, without hashing its key again.
      *
      * @param hash the hash of its key; only used for {@link Locking#KEY}
      */
@@ -178,10 +168,6 @@ final class Execution {
         if (registry.locking(spec) == Locking.KEY) {
             call.placeKey(spec.firstKey(), hash);
         }
-        runNested(spec, handler, nowMs);
-    }
-
-    private void runNested(CommandSpec spec, CommandHandler handler, long nowMs) {
         long errorsBefore = errors();
         run(spec, handler, Locking.NONE, 0, nowMs);
         nestedErrors += errors() - errorsBefore;
@@ -197,18 +183,10 @@ final class Execution {
         nestedErrors--;
     }
 
-    /** Counts a waiting command that ends with an error. */
-    void refused(BlockedCommand command) {
+    /** Ends a waiting command with an error. */
+    void refuse(BlockedCommand command, String error) {
+        reply.error(error);
         stats.wentOn(command.spec, true, 0);
-    }
-
-    /** Runs the end of a command whose time to wait is over. */
-    void resume(BlockedCommand command, long nowMs) {
-        call.arguments(command.request);
-        call.resume(command.client, command.spec, nowMs);
-        Locking locking = registry.locking(command.spec, call);
-        long hash = locking == Locking.KEY ? call.hash(command.spec.firstKey()) : 0;
-        run(command.spec, CommandHandler.onCollections(command.waiter::timeOver), locking, hash, nowMs);
     }
 
     private void run(CommandSpec spec, CommandHandler handler, Locking locking, long hash, long nowMs) {
@@ -308,7 +286,10 @@ final class Execution {
             case NONE -> invoke(handler);
             case KEY -> runOnKey(spec, handler, hash);
             case KEYS -> runOnKeys(spec, handler);
-            case ALL -> runOnAll(spec, handler);
+            case ALL -> {
+                locks.addAll();
+                runUnderLocks(spec, handler);
+            }
         }
     }
 
@@ -427,11 +408,6 @@ final class Execution {
     private void lookAtOneOf(KeyPositions keys) {
         int i = keys.position(sampler.choose(keys.count()));
         look(i, call.hash(i));
-    }
-
-    private void runOnAll(CommandSpec spec, CommandHandler handler) {
-        locks.addAll();
-        runUnderLocks(spec, handler);
     }
 
     /** Runs a command under {@link #locks}. */

@@ -194,8 +194,7 @@ public final class KeyWaits implements KeyWaiting {
                     TurnWrites.of(call).add(command.spec.writeKind());
                 }
                 case Outcome.Refused refused -> {
-                    call.reply().error(refused.error());
-                    execution.refused(command);
+                    execution.refuse(command, refused.error().text());
                     client.closeAfterReply(refused.last());
                 }
                 case Outcome.Plain.TIME_OVER -> timeOver(command, nowMs);
@@ -204,7 +203,7 @@ public final class KeyWaits implements KeyWaiting {
             }
         } finally {
             call.reply().output().resume();
-            close(command);
+            forget(command);
         }
         return position;
     }
@@ -212,12 +211,12 @@ public final class KeyWaits implements KeyWaiting {
     /** Ends a command whose time is over. Only one that loads a value uses its key then, so only that is checked. */
     private void timeOver(BlockedCommand command, long nowMs) {
         execution.begin();
+        call.arguments(command.request);
         String refusal = command.waiter instanceof ValueLoader ? admission.refusalAfterWaiting(command) : null;
         if (refusal == null) {
-            execution.resume(command, nowMs);
+            resume(command, command.waiter::timeOver, nowMs);
         } else {
-            call.reply().error(refusal);
-            execution.refused(command);
+            execution.refuse(command, refusal);
         }
     }
 
@@ -229,14 +228,16 @@ public final class KeyWaits implements KeyWaiting {
         String denied = isHeld ? null : admission.refusalAfterWaiting(command);
         String refusal = isHeld || denied != null ? denied : admission.refusal(command.spec, nowMs);
         if (refusal != null) {
-            call.reply().error(refusal);
-            execution.refused(command);
+            execution.refuse(command, refusal);
             return;
         }
         boolean mayRun = !isHeld && !isFrozen(command); // the check above lets slots pass that have frozen meanwhile
+        resume(command, c -> command.waiter.again(c, mayRun), nowMs);
+    }
+
+    private void resume(BlockedCommand command, CommandHandler handler, long nowMs) {
         call.resume(command.client, command.spec, nowMs);
-        CommandHandler handler = CommandHandler.onCollections(c -> command.waiter.again(c, mayRun));
-        execution.run(command.spec, handler, call.hash(call.keys().position(0)), nowMs);
+        execution.run(command.spec, CommandHandler.onCollections(handler), call.hashOfKey(command.spec), nowMs);
     }
 
     /** Returns whether the call's keys are in slots that are changing their owner. */
@@ -252,13 +253,9 @@ public final class KeyWaits implements KeyWaiting {
         return false;
     }
 
-    /** Forgets the command of a client that has disconnected. */
+    /** Forgets a command whose wait has ended, or whose client has disconnected. */
     void forget(BlockedCommand command) {
         byDeadline.remove(command);
-        close(command);
-    }
-
-    private void close(BlockedCommand command) {
         timed.remove(command);
         command.close();
         share.give(command.heapBytes);

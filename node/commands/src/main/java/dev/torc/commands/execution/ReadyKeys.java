@@ -164,7 +164,7 @@ final class ReadyKeys {
                 }
             });
             command.running(true);
-            execution.runLocked(command.spec, handler, nowMs);
+            execution.runLocked(command.spec, handler, call.hashOfKey(command.spec), nowMs);
             if (!call.isWaiting()) {
                 command.leave();
                 replies.add(new Served(command, ReplyCopy.of(output)));

@@ -89,7 +89,7 @@ final class ScriptedCommands implements InnerCommands {
                 reject(spec == null ? UNKNOWN : WRONG_ARITY, spec);
                 return false;
             }
-            long hash = admission.hashOfKey(spec);
+            long hash = call.hashOfKey(spec);
             String refusal = rules.admit(client, spec, hash, nowMs);
             if (refusal != null) {
                 reject(refusal, spec);
