@@ -4,6 +4,8 @@ import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Loans;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Numbers;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes replies in RESP2 or RESP3 to an {@link Output}. One per event loop, pointed at a connection when its turn
@@ -237,6 +239,14 @@ public final class Reply {
         lineEnd();
     }
 
+    public void bulkOrNull(@Nullable String text) {
+        if (text == null) {
+            nullValue();
+        } else {
+            bulk(text);
+        }
+    }
+
     /** Writes an integer as a bulk string, {@code $2 CRLF 42}. */
     public void bulkInteger(long value) {
         Output o = room(2 * LINE_ROOM);
@@ -347,6 +357,34 @@ public final class Reply {
         header('|', n);
     }
 
+    /** Writes one pair of a map: a name and a bulk string. */
+    public void field(String name, String value) {
+        bulk(name);
+        bulk(value);
+    }
+
+    /** Writes one pair of a map: a name and an integer. */
+    public void field(String name, long value) {
+        bulk(name);
+        integer(value);
+    }
+
+    /** Writes a whole array of bulk strings. Null becomes {@link #nullArray}. */
+    public void bulks(@Nullable Collection<byte[]> values) {
+        if (values == null) {
+            nullArray();
+        } else {
+            array(values.size());
+            values.forEach(this::bulk);
+        }
+    }
+
+    /** Writes a whole array of texts as bulk strings. */
+    public void texts(Collection<String> values) {
+        array(values.size());
+        values.forEach(this::bulk);
+    }
+
     // ---- aggregates whose count is known only when they are written
 
     /**
@@ -396,6 +434,15 @@ public final class Reply {
             line('-', line);
         }
         errors.errorReplied(ErrorReply.codeOf(line));
+    }
+
+    /** Writes the error, or OK if it is null. */
+    public void okOrError(@Nullable String error) {
+        if (error == null) {
+            ok();
+        } else {
+            error(error);
+        }
     }
 
     // ---- parts

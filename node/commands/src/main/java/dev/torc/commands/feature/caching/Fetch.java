@@ -117,11 +117,7 @@ final class Fetch implements ValueLoader {
             long layout = Record.layout(record);
             call.reply().storedBulk(record, Record.valueAddress(record, layout), Record.valueLength(layout));
         }
-        if (token == 0) {
-            call.reply().nullValue();
-        } else {
-            call.reply().bulk(Long.toString(token));
-        }
+        call.reply().bulkOrNull(token == 0 ? null : Long.toString(token));
     }
 
     @Override

@@ -78,20 +78,16 @@ final class Invalidate {
                 PatternInvalidations.of(call.server()).progress();
         Reply reply = call.reply();
         reply.map(2);
-        reply.bulk("tags");
-        reply.integer(call.keyspace().invalidations().figures().remembered());
+        reply.field("tags", call.keyspace().invalidations().figures().remembered());
         reply.bulk("patterns");
         reply.array(patterns.size());
         for (PatternInvalidations.Progress each : patterns) {
             reply.map(4);
             reply.bulk("pattern");
             reply.bulk(each.pattern());
-            reply.bulk("db");
-            reply.integer(each.db());
-            reply.bulk("percent");
-            reply.integer(each.percent());
-            reply.bulk("deleted");
-            reply.integer(each.deleted());
+            reply.field("db", each.db());
+            reply.field("percent", each.percent());
+            reply.field("deleted", each.deleted());
         }
     }
 }

@@ -133,12 +133,7 @@ public final class ClusterCommands {
             reply.error(ClusterErrors.NO_TAKEOVER);
         } else {
             Cluster cluster = call.server().cluster();
-            String error = cluster == null ? Errors.NO_CLUSTER.text() : cluster.failOver();
-            if (error == null) {
-                reply.ok();
-            } else {
-                reply.error(error);
-            }
+            reply.okOrError(cluster == null ? Errors.NO_CLUSTER.text() : cluster.failOver());
         }
     }
 }

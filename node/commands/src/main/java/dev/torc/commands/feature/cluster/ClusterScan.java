@@ -186,7 +186,6 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(next == null ? "0" : next.text());
-        reply.array(keys.size());
-        keys.forEach(reply::bulk);
+        reply.bulks(keys);
     }
 }

@@ -59,12 +59,7 @@ final class ShardReplies {
     /** Writes the preferred endpoint, the port, the id, and the other names of the node. */
     private void endpoint(Node node) {
         reply.array(4);
-        String host = endpoints.host(node);
-        if (host == null) {
-            reply.nullValue();
-        } else {
-            reply.bulk(host);
-        }
+        reply.bulkOrNull(endpoints.host(node));
         reply.integer(endpoints.port(node));
         reply.bulk(node.id());
         boolean address = !endpoints.prefers("ip");
@@ -73,16 +68,16 @@ final class ShardReplies {
         int whole = call.keyspace().whole().count();
         reply.map((address ? 1 : 0) + (name ? 1 : 0) + (zone ? 1 : 0) + (whole > 0 ? 1 : 0));
         if (whole > 0) {
-            field(WholeDatabases.FIELD, Integer.toString(whole));
+            reply.field(WholeDatabases.FIELD, Integer.toString(whole));
         }
         if (address) {
-            field("ip", node.host());
+            reply.field("ip", node.host());
         }
         if (name) {
-            field("hostname", node.hostname());
+            reply.field("hostname", node.hostname());
         }
         if (zone) {
-            field("availability-zone", node.zone());
+            reply.field("availability-zone", node.zone());
         }
     }
 
@@ -126,34 +121,27 @@ final class ShardReplies {
         boolean zone = !node.zone().isEmpty();
         boolean myself = node.id().equals(view.myself().id());
         reply.map(6L + (plain ? 1 : 0) + (tls ? 1 : 0) + (named ? 1 : 0) + (zone ? 1 : 0));
-        field("id", node.id());
+        reply.field("id", node.id());
         if (plain) {
-            reply.bulk("port");
-            reply.integer(node.port());
+            reply.field("port", node.port());
         }
         if (tls) {
-            reply.bulk("tls-port");
-            reply.integer(node.tlsPort());
+            reply.field("tls-port", node.tlsPort());
         }
-        field("ip", node.host());
+        reply.field("ip", node.host());
         String host = endpoints.host(node);
-        field("endpoint", host == null ? "" : host);
+        reply.field("endpoint", host == null ? "" : host);
         if (named) {
-            field("hostname", node.hostname());
+            reply.field("hostname", node.hostname());
         }
-        field("role", role);
-        reply.bulk("replication-offset");
+        reply.field("role", role);
         // A node knows only its own offset.
-        reply.integer(myself ? Math.max(0, call.server().replication().history().offset()) : 0);
+        long offset = myself ? call.server().replication().history().offset() : 0;
+        reply.field("replication-offset", Math.max(0, offset));
         boolean loading = myself && call.server().persistence().loading() != null;
-        field("health", node.failed() ? "fail" : loading ? "loading" : "online");
+        reply.field("health", node.failed() ? "fail" : loading ? "loading" : "online");
         if (zone) {
-            field("availability-zone", node.zone());
+            reply.field("availability-zone", node.zone());
         }
-    }
-
-    private void field(String name, String value) {
-        reply.bulk(name);
-        reply.bulk(value);
     }
 }

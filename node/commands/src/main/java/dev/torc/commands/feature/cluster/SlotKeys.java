@@ -43,8 +43,7 @@ final class SlotKeys {
                 return keys.size() >= most;
             }
         });
-        call.reply().array(keys.size());
-        keys.forEach(call.reply()::bulk);
+        call.reply().bulks(keys);
     }
 
     /** Returns the slot in an argument, or -1 if it is none. */

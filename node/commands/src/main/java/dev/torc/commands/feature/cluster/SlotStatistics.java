@@ -126,10 +126,7 @@ final class SlotStatistics {
             reply.array(2);
             reply.integer(slot);
             reply.map(figures.size());
-            figures.forEach((name, figure) -> {
-                reply.bulk(name);
-                reply.integer(figure.applyAsLong(slot));
-            });
+            figures.forEach((name, figure) -> reply.field(name, figure.applyAsLong(slot)));
         }
     }
 

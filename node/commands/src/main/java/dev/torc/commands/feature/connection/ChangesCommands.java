@@ -10,7 +10,6 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
-import java.util.List;
 
 /** CLIENT POSITION and MISSED: let a client with a near cache recover from a broken link. */
 final class ChangesCommands {
@@ -58,13 +57,7 @@ final class ChangesCommands {
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(missed.position());
-        List<byte[]> keys = missed.keys();
-        if (keys == null || missed.tags() && !looksForItsKeys(call)) {
-            reply.nullArray();
-        } else {
-            reply.array(keys.size());
-            keys.forEach(reply::bulk);
-        }
+        reply.bulks(missed.tags() && !looksForItsKeys(call) ? null : missed.keys());
     }
 
     /**

@@ -38,11 +38,8 @@ public final class ClientOptions {
     }
 
     private static void getName(ConnectionCall call) {
-        if (call.client().name().isEmpty()) {
-            call.reply().nullValue();
-        } else {
-            call.reply().bulk(call.client().name());
-        }
+        String name = call.client().name();
+        call.reply().bulkOrNull(name.isEmpty() ? null : name);
     }
 
     private static void setName(ConnectionCall call) {

@@ -57,23 +57,16 @@ public final class Hello {
         reply.protocol(protocol);
         ConnectionCall.Identity identity = call.identity();
         reply.map(FIELDS + (identity.zone().isEmpty() ? 0 : 1));
-        reply.bulk("server");
-        reply.bulk("redis");
-        reply.bulk("version");
-        reply.bulk(identity.version());
-        reply.bulk("proto");
-        reply.integer(protocol);
-        reply.bulk("id");
-        reply.integer(call.client().id());
-        reply.bulk("mode");
-        reply.bulk(identity.mode());
-        reply.bulk("role");
-        reply.bulk(identity.role());
+        reply.field("server", "redis");
+        reply.field("version", identity.version());
+        reply.field("proto", protocol);
+        reply.field("id", call.client().id());
+        reply.field("mode", identity.mode());
+        reply.field("role", identity.role());
         reply.bulk("modules");
         reply.array(0);
         if (!identity.zone().isEmpty()) {
-            reply.bulk("availability_zone");
-            reply.bulk(identity.zone());
+            reply.field("availability_zone", identity.zone());
         }
     }
 }

@@ -12,7 +12,6 @@ import dev.torc.protocol.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -214,12 +213,9 @@ final class TrackingCommands {
         List<String> flags = flags(how);
         reply.set(flags.size());
         flags.forEach(reply::bulk);
-        reply.bulk("redirect");
-        reply.integer(how == null ? -1 : how.redirect());
+        reply.field("redirect", how == null ? -1 : how.redirect());
         reply.bulk("prefixes");
-        Collection<byte[]> prefixes = how == null ? List.of() : how.prefixes();
-        reply.array(prefixes.size());
-        prefixes.forEach(reply::bulk);
+        reply.bulks(how == null ? List.of() : how.prefixes());
     }
 
     private static List<String> flags(@Nullable ClientTracking how) {

@@ -141,8 +141,7 @@ public final class PubSubCommands {
         List<byte[]> names = pubSub(call).names(kind).stream()
                 .filter(name -> pattern == null || Glob.matches(pattern, name, false))
                 .toList();
-        call.reply().array(names.size());
-        names.forEach(call.reply()::bulk);
+        call.reply().bulks(names);
     }
 
     private static void count(Call call, Kind kind) {

@@ -208,22 +208,14 @@ public final class RegionCommands {
         Reply reply = call.reply();
         RegionFigures figures = regions.figures();
         reply.map(9);
-        reply.bulk("region");
-        reply.bulk(config.name());
-        reply.bulk("number");
-        reply.integer(config.number());
-        reply.bulk("last-stamp");
-        reply.integer(regions.clock.last());
-        field(reply, "events-applied", figures.applied());
-        field(reply, "events-known", figures.known());
-        field(reply, "events-refused", figures.refused());
-        field(reply, "values-too-large", figures.tooLarge());
-        field(reply, "missing-keys-bytes", figures.missingBytes());
-        field(reply, "missing-keys-forgotten", figures.forgotten());
-    }
-
-    private static void field(Reply reply, String name, long value) {
-        reply.bulk(name);
-        reply.integer(value);
+        reply.field("region", config.name());
+        reply.field("number", config.number());
+        reply.field("last-stamp", regions.clock.last());
+        reply.field("events-applied", figures.applied());
+        reply.field("events-known", figures.known());
+        reply.field("events-refused", figures.refused());
+        reply.field("values-too-large", figures.tooLarge());
+        reply.field("missing-keys-bytes", figures.missingBytes());
+        reply.field("missing-keys-forgotten", figures.forgotten());
     }
 }

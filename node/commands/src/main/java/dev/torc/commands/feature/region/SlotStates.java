@@ -76,8 +76,7 @@ final class SlotStates {
         TurnWrites.of(call).addTelling();
         call.reply().array(2);
         call.reply().bulk(Long.toString(slice.next == 0 ? 0 : slice.next - first));
-        call.reply().array(slice.events.size());
-        slice.events.forEach(call.reply()::bulk);
+        call.reply().bulks(slice.events);
     }
 
     /** The replicated keys of a slot from a hash on, as many as fit under one lock. */

@@ -99,29 +99,21 @@ final class FunctionCommands {
 
     private static void describe(Reply reply, Library library, boolean withCode) {
         reply.map(withCode ? 4 : 3);
-        reply.bulk("library_name");
-        reply.bulk(library.name());
-        reply.bulk("engine");
-        reply.bulk("LUA");
+        reply.field("library_name", library.name());
+        reply.field("engine", "LUA");
         reply.bulk("functions");
         reply.array(library.functions().size());
         for (Function function : library.functions().values()) {
             reply.map(3);
-            reply.bulk("name");
-            reply.bulk(function.name());
+            reply.field("name", function.name());
             reply.bulk("description");
-            if (function.description() == null) {
-                reply.nullValue();
-            } else {
-                reply.bulk(function.description());
-            }
+            reply.bulkOrNull(function.description());
             reply.bulk("flags");
             reply.set(function.flags().size());
             function.flags().forEach(flag -> reply.simple(flag.text()));
         }
         if (withCode) {
-            reply.bulk("library_code");
-            reply.bulk(library.source());
+            reply.field("library_code", library.source());
         }
     }
 
@@ -139,23 +131,17 @@ final class FunctionCommands {
             reply.nullValue();
         } else {
             reply.map(3);
-            reply.bulk("name");
-            reply.bulk(running.name());
+            reply.field("name", running.name());
             reply.bulk("command");
-            List<String> words = running.command();
-            reply.array(words.size());
-            words.forEach(reply::bulk);
-            reply.bulk("duration_ms");
-            reply.integer((call.server().nanoTime() - running.startNs()) / 1_000_000);
+            reply.texts(running.command());
+            reply.field("duration_ms", (call.server().nanoTime() - running.startNs()) / 1_000_000);
         }
         reply.bulk("engines");
         reply.map(1);
         reply.bulk("LUA");
         reply.map(2);
-        reply.bulk("libraries_count");
-        reply.integer(libraries.all().size());
-        reply.bulk("functions_count");
-        reply.integer(libraries.functionCount());
+        reply.field("libraries_count", libraries.all().size());
+        reply.field("functions_count", libraries.functionCount());
     }
 
     // ---- dumps

@@ -40,12 +40,7 @@ final class ScriptCommand {
     }
 
     static void kill(Call call, ScriptKind kind) {
-        String refusal = RunningScripts.of(call.server()).kill(kind);
-        if (refusal == null) {
-            call.reply().ok();
-        } else {
-            call.reply().error(refusal);
-        }
+        call.reply().okOrError(RunningScripts.of(call.server()).kill(kind));
     }
 
     static void debug(Call call) {

@@ -11,7 +11,6 @@ import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.LaterArguments;
-import dev.torc.memory.MemoryRange;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +67,7 @@ public final class CommandCommand {
         }
         reply.array(args.count() - 2);
         for (int i = 2; i < args.count(); i++) {
-            CommandSpec spec = table.lookupFullName(text(args, i));
+            CommandSpec spec = table.lookupFullName(args.text(i));
             if (spec == null) {
                 reply.nullValue();
             } else {
@@ -78,16 +78,7 @@ public final class CommandCommand {
 
     /** COMMAND DOCS [name ...]. Unknown names are left out. */
     public static void docs(CommandTable<?> table, Arguments args, Reply reply) {
-        List<CommandSpec> specs = new ArrayList<>();
-        if (args.count() == 2) {
-            specs.addAll(table.all());
-        }
-        for (int i = 2; i < args.count(); i++) {
-            CommandSpec spec = table.lookupFullName(text(args, i));
-            if (spec != null) {
-                specs.add(spec);
-            }
-        }
+        List<CommandSpec> specs = named(table, args);
         reply.map(specs.size());
         for (CommandSpec spec : specs) {
             CommandDocsReply.writeEntry(spec, reply);
@@ -101,21 +92,11 @@ public final class CommandCommand {
             reply.error(Errors.SYNTAX);
             return;
         }
-        List<String> names = new ArrayList<>();
-        for (CommandSpec spec : table.all()) {
-            if (wanted.test(spec)) {
-                names.add(spec.fullName());
-            }
-            for (CommandSpec subcommand : spec.subcommands()) {
-                if (wanted.test(subcommand)) {
-                    names.add(subcommand.fullName());
-                }
-            }
-        }
-        reply.array(names.size());
-        for (String name : names) {
-            reply.bulk(name);
-        }
+        reply.texts(table.all().stream()
+                .flatMap(CommandCommand::withSubcommands)
+                .filter(wanted)
+                .map(CommandSpec::fullName)
+                .toList());
     }
 
     /** Returns the filter, or null if the arguments are none. */
@@ -126,7 +107,7 @@ public final class CommandCommand {
         if (args.count() != 5 || !args.is(2, "filterby")) {
             return null;
         }
-        String value = text(args, 4);
+        String value = args.text(4);
         if (args.is(3, "module")) {
             return _ -> false;
         }
@@ -171,7 +152,19 @@ public final class CommandCommand {
         }
     }
 
-    private static String text(Arguments args, int i) {
-        return new MemoryRange().set(args.address(i), args.length(i)).toLatin1();
+    /** Returns the commands that the arguments from 2 on name, or all if there are none. Unknown names are left out. */
+    static List<CommandSpec> named(CommandTable<?> table, Arguments args) {
+        List<CommandSpec> specs = new ArrayList<>(args.count() == 2 ? table.all() : List.of());
+        for (int i = 2; i < args.count(); i++) {
+            CommandSpec spec = table.lookupFullName(args.text(i));
+            if (spec != null) {
+                specs.add(spec);
+            }
+        }
+        return specs;
+    }
+
+    static Stream<CommandSpec> withSubcommands(CommandSpec spec) {
+        return Stream.concat(Stream.of(spec), spec.subcommands().stream());
     }
 }

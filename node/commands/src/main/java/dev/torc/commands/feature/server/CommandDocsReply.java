@@ -76,8 +76,7 @@ final class CommandDocsReply {
             text("type", argument.type(), reply);
             text("display_text", argument.arguments().isEmpty() ? argument.displayText() : null, reply);
             if (hasKey) {
-                reply.bulk("key_spec_index");
-                reply.integer(argument.keySpec());
+                reply.field("key_spec_index", argument.keySpec());
             }
             text("token", argument.token(), reply);
             text("since", argument.since(), reply);
@@ -97,8 +96,7 @@ final class CommandDocsReply {
 
     private static void text(String name, @Nullable String value, Reply reply) {
         if (value != null) {
-            reply.bulk(name);
-            reply.bulk(value);
+            reply.field(name, value);
         }
     }
 

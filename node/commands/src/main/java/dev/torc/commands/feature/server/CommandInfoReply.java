@@ -49,13 +49,12 @@ final class CommandInfoReply {
         switch (key.begin()) {
             case KeySpec.Index index -> {
                 typed("index", 1, reply);
-                field("index", index.position(), reply);
+                reply.field("index", index.position());
             }
             case KeySpec.Keyword keyword -> {
                 typed("keyword", 2, reply);
-                reply.bulk("keyword");
-                reply.bulk(keyword.keyword());
-                field("startfrom", keyword.startFrom(), reply);
+                reply.field("keyword", keyword.keyword());
+                reply.field("startfrom", keyword.startFrom());
             }
             case KeySpec.Unknown _ -> typed("unknown", 0, reply);
         }
@@ -63,15 +62,15 @@ final class CommandInfoReply {
         switch (key.find()) {
             case KeySpec.Range range -> {
                 typed("range", 3, reply);
-                field("lastkey", range.lastKey(), reply);
-                field("keystep", range.step(), reply);
-                field("limit", range.limit(), reply);
+                reply.field("lastkey", range.lastKey());
+                reply.field("keystep", range.step());
+                reply.field("limit", range.limit());
             }
             case KeySpec.KeyNum keyNum -> {
                 typed("keynum", 3, reply);
-                field("keynumidx", keyNum.countAt(), reply);
-                field("firstkey", keyNum.firstKey(), reply);
-                field("keystep", keyNum.step(), reply);
+                reply.field("keynumidx", keyNum.countAt());
+                reply.field("firstkey", keyNum.firstKey());
+                reply.field("keystep", keyNum.step());
             }
             case KeySpec.Unknown _ -> typed("unknown", 0, reply);
         }
@@ -80,15 +79,9 @@ final class CommandInfoReply {
     /** Writes a type and begins the map of its spec, whose fields follow. */
     private static void typed(String type, int fields, Reply reply) {
         reply.map(2);
-        reply.bulk("type");
-        reply.bulk(type);
+        reply.field("type", type);
         reply.bulk("spec");
         reply.map(fields);
-    }
-
-    private static void field(String name, int value, Reply reply) {
-        reply.bulk(name);
-        reply.integer(value);
     }
 
     static void simpleSet(List<String> names, Reply reply) {

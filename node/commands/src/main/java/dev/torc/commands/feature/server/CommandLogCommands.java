@@ -101,8 +101,7 @@ public final class CommandLogCommands {
         reply.integer(entry.id());
         reply.integer(command.unixSeconds());
         reply.integer(entry.value());
-        reply.array(command.arguments().size());
-        command.arguments().forEach(reply::bulk);
+        reply.bulks(command.arguments());
         reply.bulk(command.clientAddress());
         reply.bulk(command.clientName());
     }

@@ -16,8 +16,7 @@ final class ConfigCommand {
         Reply reply = call.reply();
         reply.map(found.size());
         for (Settings.Pair pair : found) {
-            reply.bulk(pair.name());
-            reply.bulk(pair.value());
+            reply.field(pair.name(), pair.value());
         }
     }
 
@@ -28,7 +27,7 @@ final class ConfigCommand {
             }
         }
         boolean local = call.client().connection().isLocal();
-        ServerErrors.okOrError(call, call.server().settings().set(words(call), local));
+        call.reply().okOrError(call.server().settings().set(words(call), local));
     }
 
     static void resetStatistics(Call call) {
@@ -37,7 +36,7 @@ final class ConfigCommand {
     }
 
     static void rewrite(Call call) {
-        ServerErrors.okOrError(call, call.server().process().rewriteConfig());
+        call.reply().okOrError(call.server().process().rewriteConfig());
     }
 
     /** Returns the arguments behind the subcommand. */

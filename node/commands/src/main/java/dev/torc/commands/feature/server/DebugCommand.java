@@ -49,8 +49,7 @@ final class DebugCommand {
             case "digest" -> digest(call);
             case "digest-value" -> call.reply().array(0);
             case "reload" -> reload(call);
-            case "loadaof" ->
-                ServerErrors.okOrError(call, call.server().persistence().reloadJournal());
+            case "loadaof" -> call.reply().okOrError(call.server().persistence().reloadJournal());
             case "change-repl-id", "jmap", "config-rewrite-force-all" ->
                 call.reply().ok();
             default -> {
@@ -138,7 +137,7 @@ final class DebugCommand {
         for (int i = 2; i < call.count(); i++) {
             options.add(Options.oneOf(call, i, ReloadOption.values(), BAD_RELOAD_OPTION));
         }
-        ServerErrors.okOrError(call, call.server().persistence().reload(options));
+        call.reply().okOrError(call.server().persistence().reload(options));
     }
 
     private static void digest(Call call) {

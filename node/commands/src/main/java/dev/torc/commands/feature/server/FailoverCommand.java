@@ -63,7 +63,7 @@ final class FailoverCommand {
             call.reply().error(ServerErrors.FAILOVER_FORCE);
         } else {
             Maintenance.of(call.server()).keep(call.client());
-            ServerErrors.okOrError(call, replication.failOver(host, port, timeoutMs, force));
+            call.reply().okOrError(replication.failOver(host, port, timeoutMs, force));
         }
     }
 }

@@ -39,21 +39,9 @@ final class LatencyHistogram {
      */
     private static List<CommandSpec> asked(Call call) {
         CommandTable<?> table = call.server().commands().table();
-        List<CommandSpec> asked = new ArrayList<>();
-        if (call.count() == 2) {
-            for (CommandSpec spec : table.all()) {
-                asked.add(spec);
-                asked.addAll(spec.subcommands());
-            }
-        }
-        for (int i = 2; i < call.count(); i++) {
-            CommandSpec spec = table.lookupFullName(call.text(i));
-            if (spec != null) {
-                asked.add(spec);
-                asked.addAll(spec.subcommands());
-            }
-        }
-        return asked;
+        return CommandCommand.named(table, call).stream()
+                .flatMap(CommandCommand::withSubcommands)
+                .toList();
     }
 
     private static void describe(Histogram histogram, Reply reply) {
@@ -66,8 +54,7 @@ final class LatencyHistogram {
             }
         }
         reply.map(2);
-        reply.bulk("calls");
-        reply.integer(histogram.getTotalCount());
+        reply.field("calls", histogram.getTotalCount());
         reply.bulk("histogram_usec");
         reply.map(steps.size());
         for (Bucket step : steps) {

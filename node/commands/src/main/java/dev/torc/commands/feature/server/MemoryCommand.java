@@ -58,54 +58,49 @@ final class MemoryCommand {
             databases += keyspace.size(db) > 0 ? 1 : 0;
         }
         reply.map(FIELDS + databases);
-        field(reply, "peak.allocated", memory.peak());
-        field(reply, "total.allocated", memory.used());
-        field(reply, "startup.allocated", 0);
-        field(reply, "replication.backlog", 0);
-        field(reply, "replica.fullsync.buffer", 0);
-        field(reply, "clients.slaves", 0);
-        field(reply, "clients.normal", memory.network());
-        field(reply, "clients.normal.shared", 0);
-        field(reply, "clients.normal.unshared", 0);
-        field(reply, "cluster.links", 0);
-        field(reply, "aof.buffer", 0);
+        reply.field("peak.allocated", memory.peak());
+        reply.field("total.allocated", memory.used());
+        reply.field("startup.allocated", 0);
+        reply.field("replication.backlog", 0);
+        reply.field("replica.fullsync.buffer", 0);
+        reply.field("clients.slaves", 0);
+        reply.field("clients.normal", memory.network());
+        reply.field("clients.normal.shared", 0);
+        reply.field("clients.normal.unshared", 0);
+        reply.field("cluster.links", 0);
+        reply.field("aof.buffer", 0);
         ScriptFigures scripts = ScriptFigures.of(call.server());
-        field(reply, "lua.caches", scripts.cachedBytes());
-        field(reply, "functions.caches", scripts.libraries().bytes());
-        field(reply, "script.VMs", 0);
+        reply.field("lua.caches", scripts.cachedBytes());
+        reply.field("functions.caches", scripts.libraries().bytes());
+        reply.field("script.VMs", 0);
         for (int db = 0; db < keyspace.databases(); db++) {
             if (keyspace.size(db) > 0) {
                 reply.bulk("db." + db);
                 reply.map(3);
                 // The index is one for all databases and for expiry: each is shown its keys' part of it.
-                field(reply, "overhead.hashtable.main", memory.index() * keyspace.size(db) / Math.max(1, keys));
-                field(reply, "overhead.hashtable.expires", 0);
-                field(reply, "overhead.hashtable.slot-to-keys", 0);
+                reply.field("overhead.hashtable.main", memory.index() * keyspace.size(db) / Math.max(1, keys));
+                reply.field("overhead.hashtable.expires", 0);
+                reply.field("overhead.hashtable.slot-to-keys", 0);
             }
         }
-        field(reply, "overhead.db.hashtable.lut", memory.index());
-        field(reply, "overhead.db.hashtable.rehashing", 0);
-        field(reply, "overhead.total", memory.overhead());
-        field(reply, "db.dict.rehashing.count", 0);
-        field(reply, "keys.count", keys);
-        field(reply, "keys.bytes-per-key", keys == 0 ? 0 : memory.used() / keys);
-        field(reply, "dataset.bytes", memory.records());
+        reply.field("overhead.db.hashtable.lut", memory.index());
+        reply.field("overhead.db.hashtable.rehashing", 0);
+        reply.field("overhead.total", memory.overhead());
+        reply.field("db.dict.rehashing.count", 0);
+        reply.field("keys.count", keys);
+        reply.field("keys.bytes-per-key", keys == 0 ? 0 : memory.used() / keys);
+        reply.field("dataset.bytes", memory.records());
         ratio(reply, "dataset.percentage", memory.used() == 0 ? 0 : 100.0 * memory.records() / memory.used());
         ratio(reply, "peak.percentage", memory.peak() == 0 ? 0 : 100.0 * memory.used() / memory.peak());
-        field(reply, "allocator.allocated", memory.used());
-        field(reply, "allocator.active", memory.held());
-        field(reply, "allocator.resident", memory.resident());
-        field(reply, "allocator.muzzy", 0);
+        reply.field("allocator.allocated", memory.used());
+        reply.field("allocator.active", memory.held());
+        reply.field("allocator.resident", memory.resident());
+        reply.field("allocator.muzzy", 0);
         compare(reply, "allocator-fragmentation", memory.held(), memory.used());
         compare(reply, "allocator-rss", memory.resident(), memory.held());
         compare(reply, "rss-overhead", memory.process(), memory.resident());
         ratio(reply, "fragmentation", memory.fragmentation());
-        field(reply, "fragmentation.bytes", memory.held() - memory.used());
-    }
-
-    private static void field(Reply reply, String name, long value) {
-        reply.bulk(name);
-        reply.integer(value);
+        reply.field("fragmentation.bytes", memory.held() - memory.used());
     }
 
     private static void ratio(Reply reply, String name, double value) {
@@ -115,7 +110,7 @@ final class MemoryCommand {
 
     private static void compare(Reply reply, String name, long larger, long smaller) {
         ratio(reply, name + ".ratio", smaller <= 0 ? 1 : (double) larger / smaller);
-        field(reply, name + ".bytes", larger - smaller);
+        reply.field(name + ".bytes", larger - smaller);
     }
 
     static void doctor(Call call) {

@@ -54,13 +54,7 @@ final class RelayCommands {
         reply.bulk(shard(call));
         reply.bulk(own.position());
         reply.integer(own.asOfMs());
-        List<byte[]> keys = own.keys();
-        if (keys == null) {
-            reply.nullArray();
-        } else {
-            reply.array(keys.size());
-            keys.forEach(reply::bulk);
-        }
+        reply.bulks(own.keys());
         reply.array(own.tags().size());
         own.tags().keySet().stream().map(Long::intValue).forEach(reply::integer);
         reply.integer(own.emptied() ? 1 : 0);
@@ -81,8 +75,7 @@ final class RelayCommands {
                 !call.server().settings().regions.replicated.value().isEmpty();
         List<String> keepers =
                 own.wentBack() && replicates ? RegionClocks.of(call.server()).others() : List.of();
-        reply.array(keepers.size());
-        keepers.forEach(reply::bulk);
+        reply.texts(keepers);
     }
 
     /**

@@ -74,7 +74,7 @@ public final class ReplicationCommands {
             call.reply().simple("OK Already connected to specified master");
             return;
         }
-        ServerErrors.okOrError(call, replication.follow(host, port));
+        call.reply().okOrError(replication.follow(host, port));
     }
 
     private static void role(Call call) {

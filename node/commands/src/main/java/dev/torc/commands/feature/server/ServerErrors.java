@@ -1,8 +1,6 @@
 package dev.torc.commands.feature.server;
 
-import dev.torc.commands.call.Call;
 import dev.torc.protocol.reply.ErrorReply;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Errors of the commands about the server, its files and its replicas. Texts that Redis has too are worded as there.
@@ -52,15 +50,6 @@ final class ServerErrors {
             ErrorReply.of("ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.");
 
     private ServerErrors() {}
-
-    /** Replies with the error, or with OK if it is null. */
-    static void okOrError(Call call, @Nullable String error) {
-        if (error == null) {
-            call.reply().ok();
-        } else {
-            call.reply().error(error);
-        }
-    }
 
     /** Error for DEBUG and MODULE if a protected setting forbids them. */
     static String protectedCommand(String upperName, String setting) {

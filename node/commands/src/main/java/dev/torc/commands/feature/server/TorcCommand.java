@@ -76,20 +76,15 @@ final class TorcCommand {
         for (HotKeys.Entry entry : hottest) {
             reply.map(5);
             keyFields(reply, entry.key(), entry.db());
-            reply.bulk("uses-per-second");
-            reply.integer(Math.round(entry.perSecond()));
-            reply.bulk("uses-per-second-at-least");
-            reply.integer(Math.round(entry.atLeast()));
+            reply.field("uses-per-second", Math.round(entry.perSecond()));
+            reply.field("uses-per-second-at-least", Math.round(entry.atLeast()));
         }
     }
 
     private static void keyFields(Reply reply, String key, int db) {
-        reply.bulk("key");
-        reply.bulk(key);
-        reply.bulk("db");
-        reply.integer(db);
-        reply.bulk("slot");
-        reply.integer(Slots.of(key.getBytes(StandardCharsets.ISO_8859_1)));
+        reply.field("key", key);
+        reply.field("db", db);
+        reply.field("slot", Slots.of(key.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     // ---- BIGKEYS
@@ -121,8 +116,7 @@ final class TorcCommand {
         for (BigKeys.Entry entry : largest) {
             reply.map(4);
             keyFields(reply, entry.key(), entry.db());
-            reply.bulk("bytes");
-            reply.integer(entry.bytes());
+            reply.field("bytes", entry.bytes());
         }
     }
 
@@ -160,12 +154,9 @@ final class TorcCommand {
         reply.array(busiest.length);
         for (int slot : busiest) {
             reply.map(3);
-            reply.bulk("slot");
-            reply.integer(slot);
-            reply.bulk("operations");
-            reply.integer(operations[slot]);
-            reply.bulk("keys");
-            reply.integer(keys[slot]);
+            reply.field("slot", slot);
+            reply.field("operations", operations[slot]);
+            reply.field("keys", keys[slot]);
         }
     }
 

@@ -70,16 +70,12 @@ public final class UserCommands {
     // ---- who there is
 
     private static void users(Call call) {
-        List<String> names = new ArrayList<>();
-        Users.of(call.server()).all().forEach(user -> names.add(user.name()));
-        call.reply().array(names.size());
-        names.forEach(call.reply()::bulk);
+        List<User> all = Users.of(call.server()).all();
+        call.reply().texts(all.stream().map(User::name).toList());
     }
 
     private static void list(Call call) {
-        List<String> lines = Users.of(call.server()).list();
-        call.reply().array(lines.size());
-        lines.forEach(call.reply()::bulk);
+        call.reply().texts(Users.of(call.server()).list());
     }
 
     private static void getUser(Call call) {
@@ -96,11 +92,9 @@ public final class UserCommands {
         reply.set(user.flags().size());
         user.flags().forEach(reply::bulk);
         reply.bulk("passwords");
-        reply.array(user.passwordHashes().size());
-        user.passwordHashes().forEach(reply::bulk);
+        reply.texts(user.passwordHashes());
         if (!limits.isEmpty()) {
-            reply.bulk("limits");
-            reply.bulk(limits);
+            reply.field("limits", limits);
         }
         describe(reply, rights.getFirst());
         reply.bulk("selectors");
@@ -117,15 +111,11 @@ public final class UserCommands {
     }
 
     private static void describe(Reply reply, List<String> rights) {
-        reply.bulk("commands");
-        reply.bulk(rights.get(0));
-        reply.bulk("keys");
-        reply.bulk(rights.get(1));
-        reply.bulk("channels");
-        reply.bulk(rights.get(2));
+        reply.field("commands", rights.get(0));
+        reply.field("keys", rights.get(1));
+        reply.field("channels", rights.get(2));
         if (!rights.get(3).isEmpty()) {
-            reply.bulk("databases");
-            reply.bulk(rights.get(3));
+            reply.field("databases", rights.get(3));
         }
     }
 
@@ -241,8 +231,7 @@ public final class UserCommands {
                 spec.subcommands().forEach(subcommand -> addIfIn(subcommand, category, names));
             }
         }
-        call.reply().array(names.size());
-        names.forEach(call.reply()::bulk);
+        call.reply().texts(names);
     }
 
     private static void addIfIn(CommandSpec spec, AclCategory category, List<String> to) {
@@ -286,26 +275,17 @@ public final class UserCommands {
 
     private static void describe(Reply reply, RefusalLog.Entry entry, long nowMs) {
         reply.map(10);
-        reply.bulk("count");
-        reply.integer(entry.count());
-        reply.bulk("reason");
-        reply.bulk(entry.reason());
-        reply.bulk("context");
-        reply.bulk(entry.context());
-        reply.bulk("object");
-        reply.bulk(entry.object());
-        reply.bulk("username");
-        reply.bulk(entry.user());
+        reply.field("count", entry.count());
+        reply.field("reason", entry.reason());
+        reply.field("context", entry.context());
+        reply.field("object", entry.object());
+        reply.field("username", entry.user());
         reply.bulk("age-seconds");
         reply.doubleValue((nowMs - entry.atMs()) / 1000.0);
-        reply.bulk("client-info");
-        reply.bulk(entry.client());
-        reply.bulk("entry-id");
-        reply.integer(entry.id());
-        reply.bulk("timestamp-created");
-        reply.integer(entry.firstMs());
-        reply.bulk("timestamp-last-updated");
-        reply.integer(entry.atMs());
+        reply.field("client-info", entry.client());
+        reply.field("entry-id", entry.id());
+        reply.field("timestamp-created", entry.firstMs());
+        reply.field("timestamp-last-updated", entry.atMs());
     }
 
     private static void dryRun(Call call) {
@@ -322,7 +302,8 @@ public final class UserCommands {
             throw new CommandException(
                     "ERR wrong number of arguments for '" + spec.fullName().toLowerCase(Locale.ROOT) + "' command");
         }
-        @Nullable String refusal = new RightsCheck(call.server(), unlogged -> "").dryRun(user, spec, command, call.db());
+        @Nullable
+        String refusal = new RightsCheck(call.server(), unlogged -> "").dryRun(user, spec, command, call.db());
         if (refusal == null) {
             call.reply().ok();
         } else {
