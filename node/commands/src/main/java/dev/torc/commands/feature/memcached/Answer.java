@@ -14,16 +14,14 @@ final class Answer {
 
     private final NativeBuffer line = NativeBuffer.permanent(LINE_BYTES);
     private long at;
-    private Reply reply;
+    private final Reply reply;
 
     Answer(Reply reply) {
         this.reply = reply;
     }
 
-    Answer begin(Reply to) {
-        reply = to;
+    void begin() {
         at = line.address();
-        return this;
     }
 
     Answer text(String ascii) {
@@ -56,14 +54,7 @@ final class Answer {
 
     /** Ends the line. */
     Answer end() {
-        return bytes('\r', '\n');
-    }
-
-    private Answer bytes(char first, char second) {
-        Memory.putByte(at, first);
-        Memory.putByte(at + 1, second);
-        at += 2;
-        return this;
+        return text("\r\n");
     }
 
     /** Sends the line. */

@@ -57,7 +57,7 @@ final class Exchange {
     static Exchange of(Call call) {
         Exchange exchange = call.states().get(KEY);
         exchange.record = 0;
-        exchange.answer.begin(call.reply());
+        exchange.answer.begin();
         exchange.request.read(call.address(2), call.length(2));
         return exchange;
     }
@@ -78,12 +78,8 @@ final class Exchange {
         return call().nowMs();
     }
 
-    MemcachedState state() {
-        return state;
-    }
-
     void count(Counter counter) {
-        state().count(counter);
+        state.count(counter);
     }
 
     // ---- the entry
@@ -239,13 +235,17 @@ final class Exchange {
                         nowMs());
     }
 
+    /** Returns whether a time to live is over already: it is negative, or a Unix time that has passed. */
+    boolean isOver(long exptime) {
+        return exptime != 0 && expireAtMs(exptime) <= nowMs();
+    }
+
     /** Sets another time to live. The entry exists. */
     void touch(long exptime) {
-        long expireAtMs = expireAtMs(exptime);
-        if (expireAtMs != Record.NEVER && expireAtMs <= nowMs()) {
+        if (isOver(exptime)) {
             delete();
-        } else if (expireAtMs != expireAtMs()) {
-            record = partition().setExpiry(call().db(), key(), record, expireAtMs);
+        } else if (expireAtMs(exptime) != expireAtMs()) {
+            record = partition().setExpiry(call().db(), key(), record, expireAtMs(exptime));
         }
     }
 

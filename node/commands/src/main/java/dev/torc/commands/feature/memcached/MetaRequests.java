@@ -55,12 +55,12 @@ final class MetaRequests {
             x.record = x.call().find(x.key(), Access.PEEK);
             numberAsAsked(x, flags);
         }
-        boolean ends = flags.has('T') && flags.exptime() < 0;
+        boolean ends = flags.has('T') && x.isOver(flags.exptime());
         if (x.record == 0) {
             if (ends) {
                 x.declareChange();
             }
-            miss(x, flags);
+            reply(x, flags.has('q') ? "" : "EN");
             return;
         }
         String load = whoLoads(x, flags);
@@ -111,14 +111,6 @@ final class MetaRequests {
         }
         boolean taken = wanted || x.isLeased();
         return !taken ? "" : stale ? " Z X" : " Z";
-    }
-
-    private static void miss(Exchange x, MetaFlags flags) {
-        if (flags.has('q')) {
-            x.answer.send(Exchange.NOTHING);
-        } else {
-            reply(x, "EN");
-        }
     }
 
     private static boolean isUsed(Exchange x, int state) {

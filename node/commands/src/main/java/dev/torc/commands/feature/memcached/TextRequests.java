@@ -52,7 +52,7 @@ final class TextRequests {
             x.count(x.record == 0 ? Counter.TOUCH_MISSES : Counter.TOUCH_HITS);
         }
         if (x.record == 0) {
-            if (touches && x.request.exptime() < 0) {
+            if (touches && x.isOver(x.request.exptime())) {
                 x.declareChange();
             }
             x.answer.send(END);
@@ -152,7 +152,7 @@ final class TextRequests {
         x.record = x.call().find(x.key(), Access.WRITE);
         x.count(x.record == 0 ? Counter.TOUCH_MISSES : Counter.TOUCH_HITS);
         if (x.record == 0) {
-            if (x.request.exptime() < 0) {
+            if (x.isOver(x.request.exptime())) {
                 x.declareChange();
             }
             reply(x, NOT_FOUND);

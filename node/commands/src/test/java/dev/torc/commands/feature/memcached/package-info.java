@@ -1,0 +1,4 @@
+@NullMarked
+package dev.torc.commands.feature.memcached;
+
+import org.jspecify.annotations.NullMarked;
