@@ -1,3 +1,15 @@
 package dev.torc.commands.feature.events;
 
-public record ChangedKey(int db, byte[] name) {}
+import java.util.Arrays;
+
+record ChangedKey(int db, byte[] name) {
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ChangedKey key && db == key.db && Arrays.equals(name, key.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(name);
+    }
+}

@@ -2,12 +2,11 @@ package dev.torc.commands.feature.events;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.feature.interest.KeyInterests;
 import dev.torc.commands.feature.tracking.Tracking;
 import dev.torc.memory.Memory;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChangedKeys {
     private static final ThreadLocal<ChangedKeys> OF_THREAD = ThreadLocal.withInitial(ChangedKeys::new);
 
-    private final List<ChangedKey> keys = new ArrayList<>();
+    private SequencedSet<ChangedKey> keys = new LinkedHashSet<>();
     private final SortedMap<byte[], @Nullable Client> toBroadcast = new TreeMap<>(Arrays::compareUnsigned);
 
     private @Nullable Client client;
@@ -34,17 +33,20 @@ public final class ChangedKeys {
     }
 
     /** Returns the client whose command this thread runs, or null. */
-    @Nullable Client client() {
+    @Nullable
+    Client client() {
         return client;
     }
 
     /** Returns the command that this thread runs, or null. */
-    @Nullable CommandSpec command() {
+    @Nullable
+    CommandSpec command() {
         return command;
     }
 
     /** Begins a command, perhaps one of a transaction. Returns the client of the outer command, for {@link #end}. */
-    @Nullable Client begin(Client of, CommandSpec spec) {
+    @Nullable
+    Client begin(Client of, CommandSpec spec) {
         Client outer = client;
         client = of;
         command = spec;
@@ -53,21 +55,18 @@ public final class ChangedKeys {
 
     /** Ends a command. */
     void end(@Nullable Client outer) {
-        keys.clear();
+        if (!keys.isEmpty()) {
+            keys = new LinkedHashSet<>(); // clearing would cost each later command the size of the largest table
+        }
         client = outer;
     }
 
     void add(int db, long key, int length) {
-        for (ChangedKey known : keys) {
-            if (known.db() == db && KeyInterests.equal(known.name(), key, length)) {
-                return;
-            }
-        }
         keys.add(new ChangedKey(db, Memory.toArray(key, length)));
     }
 
     /** Returns the keys that the running command has changed so far. */
-    List<ChangedKey> keys() {
+    SequencedSet<ChangedKey> keys() {
         return keys;
     }
 

@@ -49,9 +49,7 @@ final class EventNames {
         add(of -> moveElement(of, "rpop", "lpush"), "rpoplpush", "brpoplpush");
         add(
                 of -> moveElement(
-                        of,
-                        of.arguments.is(3, "left") ? "lpop" : "rpop",
-                        of.arguments.is(4, "left") ? "lpush" : "rpush"),
+                        of, of.call().is(3, "left") ? "lpop" : "rpop", of.call().is(4, "left") ? "lpush" : "rpush"),
                 "lmove",
                 "blmove");
         add(EventNames::moveMember, "smove");
@@ -61,15 +59,15 @@ final class EventNames {
     }
 
     /** Publishes the events of a command that has just run. */
-    static void tell(KeyEvents events, CommandRun run) {
-        switch (run.command().event()) {
-            case EventSpec.Stores event -> store(new CommandEvents(events, run), event);
-            case EventSpec.Takes event -> take(new CommandEvents(events, run), classOf(event.type()), event.name());
+    static void tell(CommandEvents of) {
+        switch (of.call().spec().event()) {
+            case EventSpec.Stores event -> store(of, event);
+            case EventSpec.Takes event -> take(of, classOf(event.type()), event.name());
             case EventSpec.Own _ -> {}
             case null -> {
-                Rule rule = RULES.get(run.command().fullName());
+                Rule rule = RULES.get(of.call().spec().fullName());
                 if (rule != null) {
-                    rule.tell(new CommandEvents(events, run));
+                    rule.tell(of);
                 }
             }
         }
@@ -97,7 +95,7 @@ final class EventNames {
     }
 
     private static void store(CommandEvents of, int ofClass, String event) {
-        for (ChangedKey key : of.changed) {
+        for (ChangedKey key : of.changed()) {
             if (of.isGone(key)) {
                 of.publish(GENERIC, "del", key);
             } else if (ofClass == HASH) {
@@ -114,18 +112,18 @@ final class EventNames {
      */
     private static void store(CommandEvents of, EventSpec.Stores event) {
         int ofClass = classOf(event.type());
-        boolean replaces = of.run.command().keySpecs().stream().anyMatch(keys -> keys.has(KeyFlag.OW));
+        boolean replaces = of.call().spec().keySpecs().stream().anyMatch(keys -> keys.has(KeyFlag.OW));
         if (replaces && ofClass != GENERIC) {
-            of.changed.forEach(of::overwritten);
+            of.changed().forEach(of::overwritten);
         }
         store(of, ofClass, event.name());
         if (replaces && ofClass == GENERIC) {
-            of.changed.forEach(of::overwritten);
+            of.changed().forEach(of::overwritten);
         }
     }
 
     private static void take(CommandEvents of, int ofClass, String event) {
-        for (ChangedKey key : of.changed) {
+        for (ChangedKey key : of.changed()) {
             of.publish(ofClass, event, key);
             of.deletedIfGone(key);
         }
@@ -138,12 +136,12 @@ final class EventNames {
      */
     private static void takeFrom(
             CommandEvents of, int ofClass, int number, String end, String atThisEnd, String atTheOther) {
-        boolean there = of.arguments.is(number + 1 + of.integer(number), end);
+        boolean there = of.call().is(number + 1 + (int) of.call().integer(number), end);
         take(of, ofClass, there ? atThisEnd : atTheOther);
     }
 
     private static void set(CommandEvents of, boolean withExpiry) {
-        ChangedKey key = of.changed.getFirst();
+        ChangedKey key = of.changed().getFirst();
         of.overwritten(key);
         store(of, STRING, "set");
         if (withExpiry && !of.isGone(key)) {
@@ -166,14 +164,14 @@ final class EventNames {
 
     /** Publishes an event for each key of MSET; one that is given twice gets two. */
     private static void setSeveral(CommandEvents of) {
-        for (int i = 1; i < of.arguments.count(); i += 2) {
+        for (int i = 1; i < of.call().count(); i += 2) {
             of.overwritten(i);
             of.publish(STRING, "set", i);
         }
     }
 
     private static void setSeveralWithExpiry(CommandEvents of) {
-        int end = 2 + 2 * of.integer(1);
+        int end = 2 + 2 * (int) of.call().integer(1);
         boolean expires = of.hasWord(end, "ex", "px", "exat", "pxat");
         for (int i = 2; i < end; i += 2) {
             of.overwritten(i);
@@ -186,13 +184,13 @@ final class EventNames {
 
     /** Publishes the events of a memcached request. "touch" and "gat" only change the time to live. */
     private static void memcached(CommandEvents of) {
-        int first = Memory.getByte(of.arguments.address(2));
+        int first = Memory.getByte(of.call().address(2));
         boolean touches = first == 't' || first == 'g';
         store(of, touches ? GENERIC : STRING, touches ? "expire" : "set");
     }
 
     private static void getWithExpiry(CommandEvents of) {
-        ChangedKey key = of.changed.getFirst();
+        ChangedKey key = of.changed().getFirst();
         store(of, GENERIC, of.hasExpiry(key) ? "expire" : "persist");
     }
 
@@ -204,8 +202,8 @@ final class EventNames {
 
     private static void move(CommandEvents of) {
         for (String event : List.of("move_from", "move_to")) {
-            for (ChangedKey key : of.changed) {
-                if (event.equals("move_from") == (key.db() == of.run.db())) {
+            for (ChangedKey key : of.changed()) {
+                if (event.equals("move_from") == (key.db() == of.call().db())) {
                     of.publish(GENERIC, event, key);
                 }
             }
@@ -216,12 +214,12 @@ final class EventNames {
     private static void moveElement(CommandEvents of, String taken, String added) {
         of.publish(LIST, added, 2);
         of.publish(LIST, taken, 1);
-        of.changed.stream().filter(key -> of.isArgument(key, 1)).forEach(of::deletedIfGone);
+        of.changedAt(1).ifPresent(of::deletedIfGone);
     }
 
     private static void moveMember(CommandEvents of) {
         of.publish(SET, "srem", 1);
-        of.changed.stream().filter(key -> of.isArgument(key, 1)).forEach(of::deletedIfGone);
+        of.changedAt(1).ifPresent(of::deletedIfGone);
         of.publish(SET, "sadd", 2);
     }
 }

@@ -51,11 +51,6 @@ public final class KeyEvents {
         return wants(FIELD_CHANNELS) && wants(KeyspaceEventsSetting.HASH);
     }
 
-    /** Publishes the events of a command that has just run. Its keys are still locked. */
-    void tell(CommandRun run) {
-        EventNames.tell(this, run);
-    }
-
     public void expired(int db, byte[] key) {
         publish(KeyspaceEventsSetting.EXPIRED, "expired", db, key);
     }

@@ -156,8 +156,7 @@ public final class KeyWatch {
             call.run(handler);
         } finally {
             if (!changed.keys().isEmpty()) {
-                events.tell(
-                        new CommandRun(call.spec(), call, keyspace, client.db(), call.nowMs(), changed.keys(), types));
+                EventNames.tell(new CommandEvents(events, call, changed.keys(), types));
             }
             changed.end(outer);
             if (outer == null) {
