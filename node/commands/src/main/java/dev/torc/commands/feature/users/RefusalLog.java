@@ -12,7 +12,7 @@ import java.util.Map;
 /** The last refused commands and log-ins (ACL LOG). Equal refusals within a minute share one entry. */
 public final class RefusalLog {
     private static final long SAME_MS = 60_000;
-    private static final int OBJECT_MAX = 200;
+    private static final int NAME_MAX = 200;
 
     /** Number of newest entries that a new refusal is compared with. */
     private static final int COMPARED = 10;
@@ -59,14 +59,21 @@ public final class RefusalLog {
 
     public synchronized void add(String reason, String context, String object, String user, long nowMs, String client) {
         countsByReason.merge(reason, 1L, Long::sum);
-        String shown = object.length() > OBJECT_MAX ? object.substring(0, OBJECT_MAX) : object;
-        Entry entry = new Entry(nextId, 1, reason, context, shown, user, nowMs, nowMs, client);
+        Entry entry = new Entry(nextId, 1, reason, context, shortened(object), shortened(user), nowMs, nowMs, client);
         Iterator<Entry> each = entries.iterator();
         for (int i = 0; i < COMPARED && each.hasNext(); i++) {
             Entry known = each.next();
             if (known.isLike(entry)) {
                 entry = new Entry(
-                        known.id, known.count + 1, reason, context, shown, user, known.firstMs, nowMs, client);
+                        known.id,
+                        known.count + 1,
+                        reason,
+                        context,
+                        known.object,
+                        known.user,
+                        known.firstMs,
+                        nowMs,
+                        client);
                 each.remove();
                 break;
             }
@@ -76,6 +83,11 @@ public final class RefusalLog {
         while (entries.size() > lengthMax.value()) {
             entries.removeLast();
         }
+    }
+
+    /** A refused client chooses the names, and the log is on the heap. */
+    private static String shortened(String name) {
+        return name.substring(0, Math.min(name.length(), NAME_MAX));
     }
 
     /** Returns the newest entries first. */

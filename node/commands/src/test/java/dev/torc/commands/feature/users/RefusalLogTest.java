@@ -30,6 +30,13 @@ class RefusalLogTest {
     }
 
     @Test
+    void aLongNameOfAUserIsCut() {
+        log.add("auth", "toplevel", "AUTH", "x".repeat(10_000), 1_000, "");
+
+        assertThat(log.newest(1).getFirst().user().length()).isEqualTo(200);
+    }
+
+    @Test
     void idsGoOnAfterTheLogWasCleared() {
         refuse("a", 1_000);
         log.clear();
