@@ -80,7 +80,8 @@ final class StampRecords {
      *
      * @param only names of the elements to read; null for all
      */
-    @Nullable KeyState read(Partition partition, Key key, long nowMs, @Nullable Set<String> only) {
+    @Nullable
+    KeyState read(Partition partition, Key key, long nowMs, @Nullable Set<String> only) {
         long record = partition.find(db, key, nowMs, Access.OBSERVE);
         if (record == 0) {
             return null;
@@ -104,7 +105,8 @@ final class StampRecords {
      *
      * @param record the key's record now, or 0
      */
-    @Nullable KeyState current(Partition partition, Key key, long record, Set<String> only, long nowMs) {
+    @Nullable
+    KeyState current(Partition partition, Key key, long record, Set<String> only, long nowMs) {
         KeyState known = read(partition, key, nowMs, only);
         if (known == null) {
             return null;
@@ -206,7 +208,7 @@ final class StampRecords {
         if ((has & HAS_PARTS) != 0) {
             value = Long.toString(in.getLong());
             parts = new HashMap<>();
-            for (int left = in.get(); left > 0; left--) {
+            for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
                 parts.put(Byte.toUnsignedInt(in.get()), new Part(in.getLong(), BigDecimal.valueOf(in.getLong())));
             }
         } else if ((has & HAS_COUNT) != 0) {
