@@ -22,7 +22,6 @@ public final class Subscriptions implements ClientState {
     private final Set<Name> shardChannels = new LinkedHashSet<>();
     private final Set<Name> relayed = new LinkedHashSet<>();
     private volatile long bytes;
-    private volatile boolean any;
 
     private Subscriptions() {}
 
@@ -67,11 +66,11 @@ public final class Subscriptions implements ClientState {
     }
 
     boolean isAny() {
-        return any;
+        return bytes > 0;
     }
 
-    /** Returns a copy of the names of one kind. */
-    public List<byte[]> names(Kind kind) {
+    /** Returns a copy of the names of one kind. Any thread: a change of a user reviews its clients. */
+    public synchronized List<byte[]> names(Kind kind) {
         return of(kind).stream().map(Name::bytes).toList();
     }
 
@@ -80,21 +79,11 @@ public final class Subscriptions implements ClientState {
         return bytes;
     }
 
-    boolean add(Kind kind, Name name) {
-        boolean added = of(kind).add(name);
-        changed(added ? bytesOf(name) : 0);
-        return added;
+    synchronized void add(Kind kind, Name name) {
+        bytes += of(kind).add(name) ? bytesOf(name) : 0;
     }
 
-    boolean remove(Kind kind, Name name) {
-        boolean removed = of(kind).remove(name);
-        changed(removed ? -bytesOf(name) : 0);
-        return removed;
-    }
-
-    @SuppressWarnings("NonAtomicVolatileUpdate") // only the client's loop writes
-    private void changed(long moreBytes) {
-        bytes += moreBytes;
-        any = !(channels.isEmpty() && patterns.isEmpty() && shardChannels.isEmpty() && relayed.isEmpty());
+    synchronized void remove(Kind kind, Name name) {
+        bytes -= of(kind).remove(name) ? bytesOf(name) : 0;
     }
 }
