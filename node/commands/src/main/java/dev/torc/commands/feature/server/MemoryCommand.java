@@ -6,13 +6,14 @@ import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.feature.scripting.ScriptFigures;
 import dev.torc.commands.feature.server.info.InfoText;
 import dev.torc.commands.feature.server.info.MemoryFigures;
-import dev.torc.commands.feature.server.info.Totals;
 import dev.torc.memory.Heap;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** MEMORY: shows what uses memory. */
 final class MemoryCommand {
@@ -52,11 +53,12 @@ final class MemoryCommand {
         Reply reply = call.reply();
         Keyspace keyspace = call.keyspace();
         MemoryFigures memory = MemoryFigures.of(call.server());
-        long keys = new Totals(call.server()).keys();
-        int databases = 0;
-        for (int db = 0; db < keyspace.databases(); db++) {
-            databases += keyspace.size(db) > 0 ? 1 : 0;
-        }
+        // Other loops go on writing, so the number of fields and the fields must come from one reading.
+        long[] sizes = IntStream.range(0, keyspace.databases())
+                .mapToLong(keyspace::size)
+                .toArray();
+        long keys = Arrays.stream(sizes).sum();
+        long databases = Arrays.stream(sizes).filter(size -> size > 0).count();
         reply.map(FIELDS + databases);
         reply.field("peak.allocated", memory.peak());
         reply.field("total.allocated", memory.used());
@@ -71,14 +73,14 @@ final class MemoryCommand {
         reply.field("aof.buffer", 0);
         ScriptFigures scripts = ScriptFigures.of(call.server());
         reply.field("lua.caches", scripts.cachedBytes());
-        reply.field("functions.caches", scripts.libraries().bytes());
+        reply.field("functions.caches", scripts.libraryBytes());
         reply.field("script.VMs", 0);
         for (int db = 0; db < keyspace.databases(); db++) {
-            if (keyspace.size(db) > 0) {
+            if (sizes[db] > 0) {
                 reply.bulk("db." + db);
                 reply.map(3);
                 // The index is one for all databases and for expiry: each is shown its keys' part of it.
-                reply.field("overhead.hashtable.main", memory.index() * keyspace.size(db) / Math.max(1, keys));
+                reply.field("overhead.hashtable.main", memory.index() * sizes[db] / Math.max(1, keys));
                 reply.field("overhead.hashtable.expires", 0);
                 reply.field("overhead.hashtable.slot-to-keys", 0);
             }

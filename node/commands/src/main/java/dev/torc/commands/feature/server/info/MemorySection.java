@@ -58,18 +58,17 @@ final class MemorySection {
 
     /** The engine itself is part of the Java heap, so the fields about it are 0. */
     private static void scripts(ScriptFigures scripts, InfoText out) {
-        ScriptFigures.LibraryFigures libraries = scripts.libraries();
         long cached = scripts.cachedBytes();
         out.zeros("used_memory_lua", "used_memory_vm_eval")
                 .field("used_memory_lua_human", InfoText.human(0))
                 .field("used_memory_scripts_eval", cached)
                 .field("number_of_cached_scripts", scripts.cachedScripts())
-                .field("number_of_functions", libraries.functions())
-                .field("number_of_libraries", libraries.count())
+                .field("number_of_functions", scripts.functions())
+                .field("number_of_libraries", scripts.libraries())
                 .zeros("used_memory_vm_functions")
                 .bytes("used_memory_vm_total", 0)
-                .field("used_memory_functions", libraries.bytes())
-                .bytes("used_memory_scripts", cached + libraries.bytes());
+                .field("used_memory_functions", scripts.libraryBytes())
+                .bytes("used_memory_scripts", cached + scripts.libraryBytes());
     }
 
     /** Returns how many keys of emptied databases are still to be freed. */
