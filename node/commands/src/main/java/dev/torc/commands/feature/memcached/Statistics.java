@@ -4,7 +4,9 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
 import dev.torc.commands.feature.server.info.Totals;
+import dev.torc.commands.feature.stats.LoopTraffic;
 import dev.torc.settings.NetworkSettings;
+import dev.torc.store.PartitionStats;
 import java.util.Locale;
 
 /**
@@ -67,8 +69,8 @@ public final class Statistics {
         for (Counter counter : Counter.values()) {
             stat(counter.name().toLowerCase(Locale.ROOT), state.get(counter));
         }
-        stat("bytes_read", totals.inputBytes())
-                .stat("bytes_written", totals.outputBytes())
+        stat("bytes_read", totals.traffic(LoopTraffic::inputBytes))
+                .stat("bytes_written", totals.traffic(LoopTraffic::outputBytes))
                 .stat("limit_maxbytes", server.keyspace().memory().maxmemory())
                 .stat("accepting_conns", 1)
                 .stat("listen_disabled_num", 0)
@@ -77,8 +79,8 @@ public final class Statistics {
                 .stat("bytes", server.keyspace().memory().usedBytesNow())
                 .stat("curr_items", server.keyspace().size(MemcachedState.DATABASE))
                 .stat("total_items", state.get(Counter.CMD_SET))
-                .stat("evictions", totals.evicted())
-                .stat("reclaimed", totals.expired());
+                .stat("evictions", totals.overPartitions(PartitionStats::evicted))
+                .stat("reclaimed", totals.overPartitions(PartitionStats::expired));
     }
 
     private void items(ServerState server) {

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.MemoryNeed;
@@ -59,8 +60,7 @@ public final class RegionCommands {
     /** @param isShort whether events must do without values */
     private void tell(Call call, boolean isShort) {
         if (!regions.config().isOn()) {
-            call.reply().error(RegionErrors.NO_REGION);
-            return;
+            throw new CommandException(RegionErrors.NO_REGION);
         }
         TurnWrites.of(call).addTelling();
         call.reply().array(call.count() - 2);
@@ -131,12 +131,10 @@ public final class RegionCommands {
 
     private void merge(Call call) {
         if (!regions.config().isOn()) {
-            call.reply().error(RegionErrors.NO_REGION);
-            return;
+            throw new CommandException(RegionErrors.NO_REGION);
         }
         if (call.count() % 2 != 0) {
-            call.reply().error(RegionErrors.BAD_PAIRS);
-            return;
+            throw new CommandException(RegionErrors.BAD_PAIRS);
         }
         call.reply().array((call.count() - 2) / 2);
         for (int i = 2; i < call.count(); i += 2) {
@@ -211,11 +209,11 @@ public final class RegionCommands {
         reply.field("region", config.name());
         reply.field("number", config.number());
         reply.field("last-stamp", regions.clock.last());
-        reply.field("events-applied", figures.applied());
-        reply.field("events-known", figures.known());
-        reply.field("events-refused", figures.refused());
-        reply.field("values-too-large", figures.tooLarge());
+        reply.field("events-applied", figures.applied.sum());
+        reply.field("events-known", figures.known.sum());
+        reply.field("events-refused", figures.refused.sum());
+        reply.field("values-too-large", figures.tooLarge.sum());
         reply.field("missing-keys-bytes", figures.missingBytes());
-        reply.field("missing-keys-forgotten", figures.forgotten());
+        reply.field("missing-keys-forgotten", figures.forgotten.sum());
     }
 }

@@ -7,6 +7,7 @@ import dev.torc.settings.BooleanSetting;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
 
 /**
  * One event loop's counters of commands. Only the loop writes; any thread may read slightly old values. Commands of
@@ -18,33 +19,8 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class CommandStats implements ErrorListener {
     /** The counters' values at the last {@link #reset}. */
-    private static final class Baseline {
-        private final long[] calls;
-        private final long[] failed;
-        private final long[] rejected;
-        private final long[] nanos;
-        private final long errors;
-        private final long inputBytes;
-        private final long outputBytes;
-        private final long reads;
-        private final long writes;
-        private final long turns;
-        private final long busyNs;
-
-        Baseline(CommandStats stats) {
-            this.calls = stats.calls.clone();
-            this.failed = stats.failed.clone();
-            this.rejected = stats.rejected.clone();
-            this.nanos = stats.nanos.clone();
-            this.errors = stats.errorReplies;
-            this.inputBytes = stats.traffic.inputBytes();
-            this.outputBytes = stats.traffic.outputBytes();
-            this.reads = stats.traffic.reads();
-            this.writes = stats.traffic.writes();
-            this.turns = stats.traffic.turns();
-            this.busyNs = stats.traffic.busyNs();
-        }
-    }
+    private record Baseline(
+            long[] calls, long[] failed, long[] rejected, long[] nanos, long errors, LoopTraffic traffic) {}
 
     private final long[] calls;
     private final long[] failed;
@@ -87,7 +63,12 @@ public final class CommandStats implements ErrorListener {
         this.timings = new CommandTimings(indexLimit);
         this.tracking = tracking;
         this.keys = keys;
-        this.baseline = new Baseline(this);
+        this.baseline = newBaseline();
+    }
+
+    private Baseline newBaseline() {
+        return new Baseline(
+                calls.clone(), failed.clone(), rejected.clone(), nanos.clone(), errorReplies, traffic.copy());
     }
 
     // ---- written by the loop
@@ -267,33 +248,14 @@ public final class CommandStats implements ErrorListener {
         return sum;
     }
 
-    public long inputBytes() {
-        return traffic.inputBytes() - baseline.inputBytes;
-    }
-
-    public long outputBytes() {
-        return traffic.outputBytes() - baseline.outputBytes;
-    }
-
-    public long reads() {
-        return traffic.reads() - baseline.reads;
-    }
-
-    public long writes() {
-        return traffic.writes() - baseline.writes;
-    }
-
-    public long turns() {
-        return traffic.turns() - baseline.turns;
-    }
-
-    public long busyNs() {
-        return traffic.busyNs() - baseline.busyNs;
+    /** Returns by how much a counter of the sockets has grown since the last {@link #reset}. */
+    public long sinceReset(ToLongFunction<LoopTraffic> counter) {
+        return counter.applyAsLong(traffic) - counter.applyAsLong(baseline.traffic);
     }
 
     /** Resets what readers see (CONFIG RESETSTAT); from any thread. */
     public void reset() {
-        baseline = new Baseline(this);
+        baseline = newBaseline();
         errorsByCode.clear();
         timings.reset();
         slots.reset();

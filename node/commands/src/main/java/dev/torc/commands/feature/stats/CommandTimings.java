@@ -9,24 +9,19 @@ import org.jspecify.annotations.Nullable;
  * significant digits. Longer times count as 1 s. A command's first use creates its histogram of {@value #BYTES_EACH}
  * bytes; after that nothing is allocated. Only the loop records.
  */
+@SuppressWarnings("EnumOrdinal") // the arrays are never stored
 public final class CommandTimings {
     /** The phases of a command. */
     public enum Phase {
         /** From the moment when its loop woke up for input until its batch began. */
-        QUEUEING(0),
+        QUEUEING,
         /** Locking, looking up and replying. Short commands of a batch share its time. */
-        EXECUTION(1),
+        EXECUTION,
         /**
          * From the end of its batch until its reply was given to the kernel. Measured for one batch in
          * {@value #FLUSH_SAMPLING}.
          */
-        FLUSH(2);
-
-        private final int place;
-
-        Phase(int place) {
-            this.place = place;
-        }
+        FLUSH
     }
 
     /** One batch in so many has its flush timed, because reading the clock costs a tenth of a small request. */
@@ -54,7 +49,7 @@ public final class CommandTimings {
 
     /** Records that {@code count} commands took {@code ns} each. */
     public void record(Phase phase, int command, long ns, long count) {
-        int at = command * PHASES + phase.place;
+        int at = command * PHASES + phase.ordinal();
         Histogram histogram = histograms.getPlain(at);
         if (histogram == null) {
             histogram = emptyHistogram();
@@ -65,7 +60,7 @@ public final class CommandTimings {
 
     /** Adds what this loop has recorded. From any thread; a record made meanwhile may be missing. */
     public void addTo(Histogram sum, Phase phase, int command) {
-        Histogram histogram = histograms.get(command * PHASES + phase.place);
+        Histogram histogram = histograms.get(command * PHASES + phase.ordinal());
         if (histogram != null) {
             sum.add(histogram);
         }

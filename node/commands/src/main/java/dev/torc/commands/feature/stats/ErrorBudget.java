@@ -5,6 +5,7 @@ import dev.torc.commands.call.state.StateKey;
 import dev.torc.settings.ObjectivesSetting.Kind;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,23 +18,19 @@ public final class ErrorBudget {
     /** Length of the period in days. */
     static final int DAYS = 30;
 
-    /** Counts of one day. The day is counted from 1970. */
-    private static final class Day {
-        private long number;
-        private long events;
-        private long bad;
+    private record Counts(long events, long bad) {
+        static final Counts NONE = new Counts(0, 0);
+
+        Counts plus(Counts more) {
+            return new Counts(events + more.events, bad + more.bad);
+        }
     }
 
     private static final class Window {
-        private final Day[] days = new Day[DAYS];
-        private long lastEvents;
-        private long lastBad;
+        /** The counts by day. Days are counted from 1970. */
+        private final TreeMap<Long, Counts> days = new TreeMap<>();
 
-        Window() {
-            for (int i = 0; i < DAYS; i++) {
-                days[i] = new Day();
-            }
-        }
+        private Counts last = Counts.NONE;
     }
 
     private final Map<Kind, Window> windows = new EnumMap<>(Kind.class);
@@ -52,26 +49,12 @@ public final class ErrorBudget {
     public synchronized double left(Kind kind, long events, long bad, double target, long nowMs) {
         Window window = windows.computeIfAbsent(kind, k -> new Window());
         long today = TimeUnit.MILLISECONDS.toDays(nowMs);
-        Day day = window.days[(int) (today % DAYS)];
-        if (day.number != today) {
-            day.number = today;
-            day.events = 0;
-            day.bad = 0;
-        }
-        boolean wasReset = events < window.lastEvents || bad < window.lastBad;
-        day.events += wasReset ? events : events - window.lastEvents;
-        day.bad += wasReset ? bad : bad - window.lastBad;
-        window.lastEvents = events;
-        window.lastBad = bad;
-
-        long allEvents = 0;
-        long allBad = 0;
-        for (Day each : window.days) {
-            if (each.number > today - DAYS) {
-                allEvents += each.events;
-                allBad += each.bad;
-            }
-        }
-        return allEvents == 0 ? 1 : 1 - allBad / (allEvents * (1 - target));
+        boolean wasReset = events < window.last.events || bad < window.last.bad;
+        Counts before = wasReset ? Counts.NONE : window.last;
+        window.last = new Counts(events, bad);
+        window.days.merge(today, new Counts(events - before.events, bad - before.bad), Counts::plus);
+        window.days.headMap(today - DAYS, true).clear();
+        Counts all = window.days.values().stream().reduce(Counts.NONE, Counts::plus);
+        return all.events == 0 ? 1 : 1 - all.bad / (all.events * (1 - target));
     }
 }

@@ -68,11 +68,6 @@ public final class KeySampler {
         return hash ^ db * DATABASE_MIX;
     }
 
-    /** Lets the counts of hot keys decay; called once a second. */
-    public void everySecond() {
-        hotKeys.decay();
-    }
-
     public HotKeys hotKeys() {
         return hotKeys;
     }

@@ -93,42 +93,34 @@ public final class LatencyMonitor {
         long threshold = thresholdMs;
         long ms = elapsedNs / 1_000_000;
         if (threshold != 0 && ms >= threshold) {
-            synchronized (events) {
+            synchronized (this) {
                 events.computeIfAbsent(event, e -> new Series()).add(nowMs / 1000, ms);
             }
         }
     }
 
     /** Returns all events that were recorded. */
-    public List<Event> events() {
-        synchronized (events) {
-            List<Event> all = new ArrayList<>(events.size());
-            events.forEach((name, series) -> all.add(new Event(name, List.copyOf(series.samples), series.maxMs)));
-            return all;
-        }
+    public synchronized List<Event> events() {
+        List<Event> all = new ArrayList<>(events.size());
+        events.forEach((name, series) -> all.add(new Event(name, List.copyOf(series.samples), series.maxMs)));
+        return all;
     }
 
     /** Returns an event, or null if nothing was recorded for it. */
-    public @Nullable Event event(String name) {
-        synchronized (events) {
-            Series series = events.get(name);
-            return series == null ? null : new Event(name, List.copyOf(series.samples), series.maxMs);
-        }
+    public synchronized @Nullable Event event(String name) {
+        Series series = events.get(name);
+        return series == null ? null : new Event(name, List.copyOf(series.samples), series.maxMs);
     }
 
     /** Forgets an event. Returns false if there was none. */
-    public boolean reset(String name) {
-        synchronized (events) {
-            return events.remove(name) != null;
-        }
+    public synchronized boolean reset(String name) {
+        return events.remove(name) != null;
     }
 
     /** Forgets all events. Returns how many there were. */
-    public int resetAll() {
-        synchronized (events) {
-            int count = events.size();
-            events.clear();
-            return count;
-        }
+    public synchronized int resetAll() {
+        int count = events.size();
+        events.clear();
+        return count;
     }
 }

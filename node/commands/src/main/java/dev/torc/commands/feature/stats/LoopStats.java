@@ -49,6 +49,6 @@ public final class LoopStats {
 
     /** Lets the counts of hot keys decay. Called once a second by one loop. */
     public void everySecond() {
-        all.forEach(loop -> loop.keys().everySecond());
+        all.forEach(loop -> loop.keys().hotKeys().decay());
     }
 }

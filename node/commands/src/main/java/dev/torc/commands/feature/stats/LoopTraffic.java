@@ -10,6 +10,17 @@ public final class LoopTraffic {
     private long busyNs;
     private long lastEndNs;
 
+    LoopTraffic copy() {
+        LoopTraffic copy = new LoopTraffic();
+        copy.inputBytes = inputBytes;
+        copy.outputBytes = outputBytes;
+        copy.reads = reads;
+        copy.writes = writes;
+        copy.turns = turns;
+        copy.busyNs = busyNs;
+        return copy;
+    }
+
     /** Counts one read. */
     public void received(int bytes) {
         inputBytes += bytes;

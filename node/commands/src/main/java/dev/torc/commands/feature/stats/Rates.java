@@ -8,25 +8,23 @@ import java.util.function.ToLongFunction;
  * INFO's instantaneous_ fields: averages of the last {@value #SAMPLES} samples, one each tenth of a second, as in
  * Redis. One thread samples; any thread reads.
  */
+@SuppressWarnings("EnumOrdinal") // the arrays are never stored
 public final class Rates {
     private static final int SAMPLES = 16;
     private static final long PERIOD_NS = 100_000_000;
 
     /** Counters that are sampled. */
     public enum Metric {
-        COMMANDS(0, CommandStats::callsSoFar),
-        INPUT_BYTES(1, loop -> loop.traffic().inputBytes()),
-        OUTPUT_BYTES(2, loop -> loop.traffic().outputBytes()),
-        TURNS(3, loop -> loop.traffic().turns()),
-        BUSY_NS(4, loop -> loop.traffic().busyNs());
-
-        private final int place;
+        COMMANDS(CommandStats::callsSoFar),
+        INPUT_BYTES(loop -> loop.traffic().inputBytes()),
+        OUTPUT_BYTES(loop -> loop.traffic().outputBytes()),
+        TURNS(loop -> loop.traffic().turns()),
+        BUSY_NS(loop -> loop.traffic().busyNs());
 
         @SuppressWarnings("ImmutableEnumChecker") // the functions keep no state
         private final ToLongFunction<CommandStats> counter;
 
-        Metric(int place, ToLongFunction<CommandStats> counter) {
-            this.place = place;
+        Metric(ToLongFunction<CommandStats> counter) {
             this.counter = counter;
         }
 
@@ -66,7 +64,7 @@ public final class Rates {
     }
 
     private void add(Metric metric, long count, double seconds) {
-        int m = metric.place;
+        int m = metric.ordinal();
         if (started && seconds > 0) {
             perSecond[m][next] = (count - last[m]) / seconds;
         }
@@ -76,7 +74,7 @@ public final class Rates {
     /** Returns the rate a second over the last one and a half seconds. */
     public synchronized double perSecond(Metric metric) {
         double sum = 0;
-        for (double sample : perSecond[metric.place]) {
+        for (double sample : perSecond[metric.ordinal()]) {
             sum += sample;
         }
         return sum / SAMPLES;

@@ -4,9 +4,9 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.settings.RegionSettings;
 import dev.torc.store.Marks;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -80,17 +80,8 @@ public final class RegionClocks {
     /** Returns the names of all other regions, as the settings have them. */
     public List<String> others() {
         String own = settings.region.value();
-        List<String> others = new ArrayList<>();
-        if (!own.isEmpty()) {
-            settings.regions.value().keySet().stream()
-                    .filter(name -> !name.equals(own))
-                    .forEach(others::add);
-        }
-        return others;
-    }
-
-    boolean hasOthers() {
-        return !others().isEmpty();
+        Set<String> all = own.isEmpty() ? Set.of() : settings.regions.value().keySet();
+        return all.stream().filter(name -> !name.equals(own)).toList();
     }
 
     /** Whether a text has the form of a source's name. */

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.stats;
 
 import dev.torc.commands.call.spec.Arguments;
+import dev.torc.protocol.text.Numbers;
 
 /** Computes how many bytes a request has in RESP. */
 final class RequestSize {
@@ -18,10 +19,6 @@ final class RequestSize {
 
     /** Returns the bytes of a line with a type and a number. */
     private static int head(int number) {
-        int digits = 1;
-        for (int rest = number; rest >= 10; rest /= 10) {
-            digits++;
-        }
-        return 1 + digits + LINE_END;
+        return 1 + Numbers.length(number) + LINE_END;
     }
 }

@@ -141,7 +141,7 @@ public final class SourceMarks {
         Known now = known();
         if (marks.isEmpty()
                 && now.notes.texts().isEmpty()
-                && !RegionClocks.of(server).hasOthers()) {
+                && RegionClocks.of(server).others().isEmpty()) {
             return;
         }
         List<MarkNotes.Arrival> arrivals = new ArrayList<>(List.of(new MarkNotes.Arrival(slots, marks)));

@@ -140,7 +140,10 @@ class PatternsBetweenRegionsTest {
         assertThat(us.commands.keyspace().notes().of(Notes.PAST_MATCH))
                 .hasSize(100)
                 .noneMatch(note -> note.text().endsWith(" p2"));
-        assertThat(LocalRegion.of(us.commands.server()).figures().patternsForgotten())
+        assertThat(LocalRegion.of(us.commands.server())
+                        .figures()
+                        .patternsForgotten
+                        .sum())
                 .isEqualTo(3);
     }
 

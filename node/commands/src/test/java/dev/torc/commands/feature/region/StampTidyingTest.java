@@ -66,7 +66,7 @@ class StampTidyingTest {
             tidy();
         }
         assertThat(regions.figures().missingBytes()).isBetween(700_000L, 1L << 20);
-        assertThat(regions.figures().forgotten()).isGreaterThan(10_000);
+        assertThat(regions.figures().forgotten.sum()).isGreaterThan(10_000);
         String last = "name".repeat(10) + ":199:1";
         assertThat(eu.event(last)).as("the latest are kept").isNotEmpty();
     }

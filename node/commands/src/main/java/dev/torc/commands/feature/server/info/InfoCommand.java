@@ -8,18 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** INFO [section ...]: replies with the server's state. */
 public final class InfoCommand {
-    /** Writes one section with its heading. */
-    @FunctionalInterface
-    private interface Writer {
-        void write(InfoSource now, InfoText out);
-    }
 
     /** @param byDefault whether INFO without arguments shows it */
-    private record Section(String name, boolean byDefault, Writer writer) {}
+    private record Section(String name, boolean byDefault, BiConsumer<InfoSource, InfoText> writer) {}
 
     /** The sections in Redis's order. */
     private static final List<Section> SECTIONS = List.of(
@@ -98,7 +94,7 @@ public final class InfoCommand {
         boolean byDefault = wanted.contains("default");
         for (Section section : sections) {
             if (all || byDefault && section.byDefault || wanted.contains(section.name)) {
-                section.writer.write(now, out);
+                section.writer.accept(now, out);
             }
         }
         return out;

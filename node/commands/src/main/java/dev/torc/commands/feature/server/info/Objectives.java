@@ -6,6 +6,7 @@ import dev.torc.commands.feature.stats.CommandTimings;
 import dev.torc.commands.feature.stats.CommandTimings.Phase;
 import dev.torc.commands.feature.stats.ErrorBudget;
 import dev.torc.settings.ObjectivesSetting.Objective;
+import dev.torc.store.PartitionStats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -43,8 +44,8 @@ public record Objectives(String name, double target, long events, long bad, doub
                     bad = Math.min(events, refused(totals));
                 }
                 case HIT_RATIO -> {
-                    bad = totals.misses();
-                    events = totals.hits() + bad;
+                    bad = totals.overPartitions(PartitionStats::misses);
+                    events = totals.overPartitions(PartitionStats::hits) + bad;
                 }
                 default -> {
                     target = P99;

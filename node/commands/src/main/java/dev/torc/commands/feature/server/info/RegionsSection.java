@@ -27,13 +27,13 @@ final class RegionsSection {
     private static void ownAndOthers(InfoSource now, RegionClocks clocks, InfoText out) {
         out.field("region", now.settings().regions.region.value());
         RegionFigures figures = LocalRegion.of(now.server()).figures();
-        out.field("region_events_applied", figures.applied());
-        out.field("region_events_known", figures.known());
-        out.field("region_events_refused", figures.refused());
-        out.field("region_values_too_large", figures.tooLarge());
+        out.field("region_events_applied", figures.applied.sum());
+        out.field("region_events_known", figures.known.sum());
+        out.field("region_events_refused", figures.refused.sum());
+        out.field("region_values_too_large", figures.tooLarge.sum());
         out.field("region_missing_keys_bytes", figures.missingBytes());
-        out.field("region_missing_keys_forgotten", figures.forgotten());
-        out.field("region_patterns_forgotten", figures.patternsForgotten());
+        out.field("region_missing_keys_forgotten", figures.forgotten.sum());
+        out.field("region_patterns_forgotten", figures.patternsForgotten.sum());
         boolean isPrimary = now.server().replication().primary() == null; // replicas hear no confirmations
         for (String region : clocks.others()) {
             out.field(

@@ -7,11 +7,13 @@ import dev.torc.commands.feature.pubsub.PubSub;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.stats.HotKeySession;
 import dev.torc.commands.feature.stats.HotKeyTracking;
+import dev.torc.commands.feature.stats.LoopTraffic;
 import dev.torc.commands.feature.stats.Rates;
 import dev.torc.commands.feature.stats.Rates.Metric;
 import dev.torc.commands.feature.tracking.Tracking;
 import dev.torc.commands.feature.users.RefusalLog;
 import dev.torc.commands.feature.users.Users;
+import dev.torc.store.PartitionStats;
 
 /** INFO's section of counters since the start or CONFIG RESETSTAT. */
 final class StatsSection {
@@ -30,8 +32,8 @@ final class StatsSection {
         out.field("total_connections_received", now.server().clients().accepted())
                 .field("total_commands_processed", totals.calls())
                 .field("instantaneous_ops_per_sec", Math.round(rates.perSecond(Metric.COMMANDS)))
-                .field("total_net_input_bytes", totals.inputBytes())
-                .field("total_net_output_bytes", totals.outputBytes())
+                .field("total_net_input_bytes", totals.traffic(LoopTraffic::inputBytes))
+                .field("total_net_output_bytes", totals.traffic(LoopTraffic::outputBytes))
                 .field("total_net_repl_input_bytes", copies.bytesIn())
                 .field("total_net_repl_output_bytes", copies.bytesOut())
                 .decimal("instantaneous_input_kbps", rates.perSecond(Metric.INPUT_BYTES) / KB)
@@ -43,18 +45,18 @@ final class StatsSection {
                 .field("sync_partial_ok", copies.continued())
                 .field("sync_partial_err", copies.refused())
                 .field("unreplicated_replies", copies.unreplicatedReplies())
-                .field("expired_keys", totals.expired())
-                .field("expired_subkeys", totals.expiredFields())
+                .field("expired_keys", totals.overPartitions(PartitionStats::expired))
+                .field("expired_subkeys", totals.overPartitions(PartitionStats::expiredFields))
                 .decimal("expired_stale_perc", 0)
                 .field("expired_time_cap_reached_count", activity.expirySlicesFull())
                 .field("expire_cycle_cpu_milliseconds", activity.expiryNs() / 1_000_000)
-                .field("evicted_keys", totals.evicted())
+                .field("evicted_keys", totals.overPartitions(PartitionStats::evicted))
                 .field("evicted_clients", now.server().clients().evicted())
                 .field("evicted_scripts", activity.times(Activity.Event.SCRIPT_EVICTED))
                 .field("total_eviction_exceeded_time", 0)
                 .field("current_eviction_exceeded_time", 0)
-                .field("keyspace_hits", totals.hits())
-                .field("keyspace_misses", totals.misses())
+                .field("keyspace_hits", totals.overPartitions(PartitionStats::hits))
+                .field("keyspace_misses", totals.overPartitions(PartitionStats::misses))
                 .field("pubsub_channels", channels.count(Kind.CHANNEL))
                 .field("pubsub_patterns", channels.count(Kind.PATTERN))
                 .field("pubsubshard_channels", channels.count(Kind.SHARD_CHANNEL))
@@ -72,8 +74,8 @@ final class StatsSection {
                 .field("unexpected_error_replies", 0)
                 .field("total_error_replies", totals.errorReplies())
                 .field("dump_payload_sanitizations", 0)
-                .field("total_reads_processed", totals.reads())
-                .field("total_writes_processed", totals.writes())
+                .field("total_reads_processed", totals.traffic(LoopTraffic::reads))
+                .field("total_writes_processed", totals.traffic(LoopTraffic::writes))
                 .zeros(
                         "io_threaded_reads_processed",
                         "io_threaded_writes_processed",
@@ -84,7 +86,7 @@ final class StatsSection {
                 .zeros("reply_buffer_shrinks", "reply_buffer_expands");
         eventLoops(totals, rates, out);
         refusals(Users.of(now.server()).log(), out);
-        out.field("lock_waits", totals.lockWaits());
+        out.field("lock_waits", totals.overPartitions(PartitionStats::lockWaits));
     }
 
     static void hotKeys(InfoSource now, InfoText out) {
@@ -98,8 +100,8 @@ final class StatsSection {
     private static void eventLoops(Totals totals, Rates rates, InfoText out) {
         double turns = rates.perSecond(Metric.TURNS);
         double turnMicros = turns == 0 ? 0 : rates.perSecond(Metric.BUSY_NS) / turns / 1000;
-        out.field("eventloop_cycles", totals.turns())
-                .field("eventloop_duration_sum", totals.busyMicros())
+        out.field("eventloop_cycles", totals.traffic(LoopTraffic::turns))
+                .field("eventloop_duration_sum", totals.traffic(LoopTraffic::busyNs) / 1000)
                 .field("eventloop_duration_cmd_sum", totals.micros())
                 .field("instantaneous_eventloop_cycles_per_sec", Math.round(turns))
                 .field("instantaneous_eventloop_duration_usec", Math.round(turnMicros));

@@ -6,6 +6,7 @@ import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.CommandTimings;
 import dev.torc.commands.feature.stats.LoopStats;
+import dev.torc.commands.feature.stats.LoopTraffic;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.store.Keyspace;
 import dev.torc.store.PartitionStats;
@@ -35,7 +36,7 @@ public final class Totals {
         return sum;
     }
 
-    private long overPartitions(ToLongFunction<PartitionStats> counter) {
+    public long overPartitions(ToLongFunction<PartitionStats> counter) {
         Keyspace keyspace = server.keyspace();
         long sum = 0;
         for (int i = 0; i < keyspace.partitions(); i++) {
@@ -122,55 +123,11 @@ public final class Totals {
 
     // ---- network
 
-    public long inputBytes() {
-        return overLoops(CommandStats::inputBytes);
-    }
-
-    public long outputBytes() {
-        return overLoops(CommandStats::outputBytes);
-    }
-
-    public long reads() {
-        return overLoops(CommandStats::reads);
-    }
-
-    public long writes() {
-        return overLoops(CommandStats::writes);
-    }
-
-    long turns() {
-        return overLoops(CommandStats::turns);
-    }
-
-    long busyMicros() {
-        return overLoops(CommandStats::busyNs) / 1000;
+    public long traffic(ToLongFunction<LoopTraffic> counter) {
+        return overLoops(loop -> loop.sinceReset(counter));
     }
 
     // ---- keys
-
-    public long hits() {
-        return overPartitions(PartitionStats::hits);
-    }
-
-    public long misses() {
-        return overPartitions(PartitionStats::misses);
-    }
-
-    public long expiredFields() {
-        return overPartitions(PartitionStats::expiredFields);
-    }
-
-    public long expired() {
-        return overPartitions(PartitionStats::expired);
-    }
-
-    long lockWaits() {
-        return overPartitions(PartitionStats::lockWaits);
-    }
-
-    public long evicted() {
-        return overPartitions(PartitionStats::evicted);
-    }
 
     /** Returns how many keys all databases have. */
     public long keys() {
