@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.interest.ValueLoader;
 import dev.torc.protocol.reply.Errors;
@@ -47,12 +48,10 @@ final class Fetch implements ValueLoader {
         for (int i = 2; i < call.count(); i += 2) {
             boolean wait = call.is(i, "wait");
             if (i + 1 == call.count() || !wait && !call.is(i, "lease")) {
-                call.reply().error(Errors.SYNTAX);
-                return;
+                throw new CommandException(Errors.SYNTAX);
             }
             if (!call.isInteger(i + 1) || call.integer(i + 1) < (wait ? 0 : 1) || call.integer(i + 1) > LEASE_MS_MAX) {
-                call.reply().error(wait ? CachingErrors.BAD_WAIT : CachingErrors.BAD_LEASE);
-                return;
+                throw new CommandException(wait ? CachingErrors.BAD_WAIT : CachingErrors.BAD_LEASE);
             }
             if (wait) {
                 waitMs = call.integer(i + 1);

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
@@ -24,8 +25,7 @@ final class MultiFetch {
     static void run(Call call) {
         boolean any = call.is(1, "any");
         if (!any && !call.is(1, "fresh")) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         call.reply().array(2L * (call.count() - FIRST_KEY));
         int room = VALUE_BYTES_MAX;

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.connection;
 
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,10 +50,15 @@ final class ClientFilter {
             filter.filters.put("skipme", client -> client.id() != call.client().id());
         }
         int next = 2;
-        while (next > 0 && next < call.count()) {
-            next = filter.read(next);
+        try {
+            while (next < call.count()) {
+                next = filter.read(next);
+            }
+        } catch (CommandException e) {
+            call.reply().error(e.reply()); // a proxy has no dispatcher that would do it
+            return null;
         }
-        return next < 0 ? null : filter.matching();
+        return filter.matching();
     }
 
     private List<ListedClient> matching() {
@@ -63,12 +69,11 @@ final class ClientFilter {
                 .toList();
     }
 
-    /** Reads the filter whose name is argument {@code i}. Returns the argument behind it, or -1 after an error. */
+    /** Reads the filter whose name is argument {@code i}. Returns the argument behind it. */
     private int read(int i) {
         String name = call.text(i).toLowerCase(Locale.ROOT);
         if (!isFilter(name) || i + 1 == call.count()) {
-            call.reply().error(Errors.SYNTAX);
-            return -1;
+            throw new CommandException(Errors.SYNTAX);
         }
         boolean reversed = name.startsWith(NOT);
         String subject = reversed ? name.substring(NOT.length()) : name;
@@ -76,9 +81,6 @@ final class ClientFilter {
             return readIds(i + 1, reversed);
         }
         Predicate<ListedClient> filter = filter(subject, i + 1, reversed);
-        if (filter == null) {
-            return -1;
-        }
         filters.put(name, reversed ? filter.negate() : filter);
         return i + 2;
     }
@@ -94,14 +96,12 @@ final class ClientFilter {
             named.add(call.integer(i));
         }
         if (kills && (named.isEmpty() || named.stream().anyMatch(id -> id < 1))) {
-            call.reply().error(ConnectionErrors.CLIENT_ID_NOT_POSITIVE);
-            return -1;
+            throw new CommandException(ConnectionErrors.CLIENT_ID_NOT_POSITIVE);
         }
         if (!kills
                 && (named.isEmpty()
                         || i < call.count() && !isFilter(call.text(i).toLowerCase(Locale.ROOT)))) {
-            call.reply().error(ConnectionErrors.BAD_CLIENT_ID);
-            return -1;
+            throw new CommandException(ConnectionErrors.BAD_CLIENT_ID);
         }
         if (reversed) {
             Set<Long> spared = Set.copyOf(named);
@@ -112,17 +112,17 @@ final class ClientFilter {
         return i;
     }
 
-    /** Returns the filter whose value is argument {@code i}, or null after an error reply. */
-    private @Nullable Predicate<ListedClient> filter(String subject, int i, boolean reversed) {
+    /** Returns the filter whose value is argument {@code i}. */
+    private Predicate<ListedClient> filter(String subject, int i, boolean reversed) {
         String value = call.text(i);
         String shown = (reversed ? NOT + subject : subject).toUpperCase(Locale.ROOT);
         String where = " found in the " + (reversed ? shown : "provided") + " filter: " + value;
         return switch (subject) {
             case "type" -> ofType(value);
-            case "user" ->
-                !call.hasUser(value)
-                        ? refuse(ConnectionErrors.noSuchUser(value))
-                        : client -> client.user().equals(value);
+            case "user" -> {
+                require(call.hasUser(value), ConnectionErrors.noSuchUser(value));
+                yield client -> client.user().equals(value);
+            }
             case "addr" -> client -> client.endpoints().remote().equals(value);
             case "laddr" -> client -> client.endpoints().local().equals(value);
             case "ip" -> client -> hasAddress(client, value);
@@ -141,11 +141,9 @@ final class ClientFilter {
     }
 
     /** Monitors are "normal". The link to a primary is no client in Torc. */
-    private @Nullable Predicate<ListedClient> ofType(String value) {
+    private Predicate<ListedClient> ofType(String value) {
         String type = value.toLowerCase(Locale.ROOT);
-        if (!TYPES.contains(type)) {
-            return refuse(ConnectionErrors.unknownClientType(value));
-        }
+        require(TYPES.contains(type), ConnectionErrors.unknownClientType(value));
         return client -> client.flags().contains("S")
                 ? type.equals("slave") || type.equals("replica")
                 : type.equals(client.flags().contains("P") ? "pubsub" : "normal");
@@ -157,47 +155,45 @@ final class ClientFilter {
         return host.equals(ip) || host.equals("[" + ip + "]");
     }
 
-    private @Nullable Predicate<ListedClient> withLetters(
+    private Predicate<ListedClient> withLetters(
             String wanted, String known, Function<ListedClient, String> lettersOf, String error) {
         int[] letters = wanted.chars().distinct().toArray();
-        return hasAll(known, letters) ? client -> hasAll(lettersOf.apply(client), letters) : refuse(error);
+        require(hasAll(known, letters), error);
+        return client -> hasAll(lettersOf.apply(client), letters);
     }
 
     private static boolean hasAll(String text, int[] letters) {
         return Arrays.stream(letters).allMatch(letter -> text.indexOf(letter) >= 0);
     }
 
-    private @Nullable Predicate<ListedClient> inDatabase(int i, String name) {
-        if (!call.isInteger(i)) {
-            return refuse("ERR " + name + " is not an integer or out of range");
-        }
-        long db = call.integer(i);
+    private Predicate<ListedClient> inDatabase(int i, String name) {
+        long db = integer(i, name);
         int last = call.databases() - 1;
-        return db < 0 || db > last
-                ? refuse("ERR " + name + " number should be between 0 and " + last)
-                : client -> client.db() == db;
+        require(db >= 0 && db <= last, "ERR " + name + " number should be between 0 and " + last);
+        return client -> client.db() == db;
     }
 
     /** Matches clients for which at least so many seconds have passed since a moment. */
-    private @Nullable Predicate<ListedClient> since(int i, String name, ToLongFunction<ListedClient> momentMs) {
-        if (!call.isInteger(i)) {
-            return refuse("ERR " + name + " is not an integer or out of range");
-        }
-        long seconds = call.integer(i);
-        return seconds < 1
-                ? refuse("ERR " + name + " should be greater than 0")
-                : client -> (call.nowMs() - momentMs.applyAsLong(client)) / 1000 >= seconds;
+    private Predicate<ListedClient> since(int i, String name, ToLongFunction<ListedClient> momentMs) {
+        long seconds = integer(i, name);
+        require(seconds >= 1, "ERR " + name + " should be greater than 0");
+        return client -> (call.nowMs() - momentMs.applyAsLong(client)) / 1000 >= seconds;
     }
 
-    private @Nullable Predicate<ListedClient> skipping(int i) {
+    private Predicate<ListedClient> skipping(int i) {
         boolean skips = call.is(i, "yes");
-        return skips || call.is(i, "no")
-                ? client -> !skips || client.id() != call.client().id()
-                : refuse(Errors.SYNTAX.text());
+        require(skips || call.is(i, "no"), Errors.SYNTAX.text());
+        return client -> !skips || client.id() != call.client().id();
     }
 
-    private @Nullable Predicate<ListedClient> refuse(String error) {
-        call.reply().error(error);
-        return null;
+    private static void require(boolean condition, String error) {
+        if (!condition) {
+            throw new CommandException(error);
+        }
+    }
+
+    private long integer(int i, String name) {
+        require(call.isInteger(i), "ERR " + name + " is not an integer or out of range");
+        return call.integer(i);
     }
 }

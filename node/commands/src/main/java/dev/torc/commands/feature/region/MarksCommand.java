@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.store.Marks;
@@ -18,17 +19,15 @@ final class MarksCommand {
     static void marks(Call call) {
         String source = call.text(2);
         if (!RegionClocks.isSource(source)) {
-            call.reply().error("ERR source (expected: the name of a region, or KIND:NAME, in small letters)");
-            return;
+            throw new CommandException("ERR source (expected: the name of a region, or KIND:NAME, in small letters)");
         }
         SourceMarks marks = SourceMarks.of(call.server());
         try {
-            if (call.count() > 3 && !change(call, marks, source)) {
-                return;
+            if (call.count() > 3) {
+                change(call, marks, source);
             }
         } catch (IllegalArgumentException e) {
-            call.reply().error("ERR " + e.getMessage());
-            return;
+            throw new CommandException("ERR " + e.getMessage());
         }
         call.reply().array(3);
         call.reply().bulk(marks.token());
@@ -36,16 +35,15 @@ final class MarksCommand {
         call.reply().bulk(marks.all().getOrDefault(source, Marks.NONE).toString());
     }
 
-    /** Returns false if it has replied with an error. */
-    private static boolean change(Call call, SourceMarks marks, String source) {
+    private static void change(Call call, SourceMarks marks, String source) {
         Marks before = marks.all().getOrDefault(source, Marks.NONE);
         boolean raises = call.is(3, "raise") && call.count() == 6;
         Marks after;
         if (raises || call.is(3, "gap") && call.count() == 7) {
             after = before.with(Marks.parse(call.text(5))).mending(raises ? 0 : partitions(call, 6));
             if (!call.text(4).equals(marks.token()) || raises && !before.fit(after.log())) {
-                call.reply().error("CHANGED this shard has other data now (expected: its present token and log)");
-                return false;
+                throw new CommandException(
+                        "CHANGED this shard has other data now (expected: its present token and log)");
             }
         } else if (call.is(3, "lower") && call.count() == 5) {
             Marks older = Marks.parse(call.text(4));
@@ -57,17 +55,14 @@ final class MarksCommand {
                     "change of marks (expected: RAISE token marks, GAP token marks partitions, LOWER marks, or DROP)");
         }
         if (!marks.put(source, after)) {
-            call.reply()
-                    .error("ERR no room for the marks of '" + source + "' (expected: at most " + SourceMarks.SOURCES_MAX
-                            + " sources, and fewer partitions or functions)");
-            return false;
+            throw new CommandException("ERR no room for the marks of '" + source + "' (expected: at most "
+                    + SourceMarks.SOURCES_MAX + " sources, and fewer partitions or functions)");
         }
         if (!raises) {
             marks.voidToken();
             RegionClocks.of(call.server()).forget(source);
         }
         call.server().replication().checkWaits();
-        return true;
     }
 
     private static int partitions(Call call, int i) {

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.store.Invalidations;
 import dev.torc.store.Keyspace;
@@ -26,8 +27,7 @@ final class PastCommand {
         Keyspace keyspace = call.keyspace();
         if (text.equals(Notes.PAST_TAGS) && Invalidations.isNumber(number)) {
             if (number > keyspace.notes().numberOf(0, text) && !keyspace.note(0, text, number)) {
-                call.reply().error("ERR no room for another note (expected: fewer functions)");
-                return;
+                throw new CommandException("ERR no room for another note (expected: fewer functions)");
             }
         } else if (match.matches() && number > 0 && number < call.nowMs() + RegionClock.MOST_AHEAD_MS) {
             byte[] pattern = match.group(2).getBytes(StandardCharsets.ISO_8859_1);
@@ -36,8 +36,8 @@ final class PastCommand {
                     .past()
                     .remember(Integer.parseInt(match.group(1)), pattern, number, call.nowMs());
         } else {
-            call.reply().error("ERR note (expected: the text and the number of a note that begins with 'past')");
-            return;
+            throw new CommandException(
+                    "ERR note (expected: the text and the number of a note that begins with 'past')");
         }
         call.reply().ok();
     }

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Stamp;
@@ -42,8 +43,7 @@ final class SlotStates {
 
     void digest(Call call) {
         if (!ForgetCommand.isRange(call, 2, MOST_SLOTS)) {
-            call.reply().error(RegionErrors.BAD_SLOTS);
-            return;
+            throw new CommandException(RegionErrors.BAD_SLOTS);
         }
         int first = (int) call.integer(2);
         int last = (int) call.integer(3);
@@ -62,15 +62,13 @@ final class SlotStates {
 
     void events(Call call) {
         if (!call.isInteger(2) || call.integer(2) < 0 || call.integer(2) >= Slots.COUNT) {
-            call.reply().error(RegionErrors.BAD_SLOT);
-            return;
+            throw new CommandException(RegionErrors.BAD_SLOT);
         }
         int slot = (int) call.integer(2);
         long first = SlotSet.firstHash(slot);
         long behind = call.isInteger(3) ? call.integer(3) : -1;
         if (behind < 0 || behind > SlotSet.lastHash(slot) - first) {
-            call.reply().error(RegionErrors.BAD_CURSOR);
-            return;
+            throw new CommandException(RegionErrors.BAD_CURSOR);
         }
         Slice slice = new Slice(call, slot, first + behind);
         TurnWrites.of(call).addTelling();
