@@ -20,7 +20,7 @@ final class AllowedCommands {
     private final CommandTable<?> table;
 
     /** Indexes of the allowed commands in the table. */
-    private final BitSet allowed;
+    private final BitSet allowed = new BitSet();
 
     /**
      * Whether commands of later versions are allowed, too. This is so if the last rule about all commands was
@@ -29,28 +29,21 @@ final class AllowedCommands {
     private boolean future;
 
     /** Allowed first arguments of commands that are not in {@link #allowed}, by the commands' full names. */
-    private final Map<String, List<String>> firstArguments;
+    private final Map<String, List<String>> firstArguments = new TreeMap<>();
 
     /** The rules since the last one about all commands, the oldest first: what each names, and whether it allows. */
     private final Map<String, Boolean> rules = new LinkedHashMap<>();
 
     /** Allows no command. */
     AllowedCommands(CommandTable<?> table) {
-        this(table, new BitSet(), false, new TreeMap<>());
-    }
-
-    private AllowedCommands(
-            CommandTable<?> table, BitSet allowed, boolean future, Map<String, List<String>> firstArguments) {
         this.table = table;
-        this.allowed = allowed;
-        this.future = future;
-        this.firstArguments = firstArguments;
     }
 
     AllowedCommands copy() {
-        Map<String, List<String>> copies = new TreeMap<>();
-        firstArguments.forEach((name, words) -> copies.put(name, new ArrayList<>(words)));
-        AllowedCommands copy = new AllowedCommands(table, (BitSet) allowed.clone(), future, copies);
+        AllowedCommands copy = new AllowedCommands(table);
+        copy.allowed.or(allowed);
+        copy.future = future;
+        firstArguments.forEach((name, words) -> copy.firstArguments.put(name, new ArrayList<>(words)));
         copy.rules.putAll(rules);
         return copy;
     }

@@ -112,7 +112,7 @@ public final class ClusterUsers {
         try {
             String life = isNew ? Long.toHexString(server.random().getAsLong()) : lifeIn(old);
             text = life + " " + users.changed(name, rules).shortRules();
-        } catch (Users.WrongRule e) {
+        } catch (RuleException e) {
             return "-ERR " + e.getMessage();
         }
         int more = size(name, text) - size(name, old);

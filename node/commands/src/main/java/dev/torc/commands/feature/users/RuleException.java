@@ -1,6 +1,6 @@
 package dev.torc.commands.feature.users;
 
-/** An invalid rule of ACL SETUSER. The message is the reason and does not contain the rule. */
+/** An invalid rule of ACL SETUSER. The message is the reason. */
 public final class RuleException extends Exception {
     RuleException(String reason) {
         super(reason, null, false, false);

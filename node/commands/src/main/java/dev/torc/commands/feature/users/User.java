@@ -12,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -217,16 +216,9 @@ public final class User {
         return limits.rules().strip();
     }
 
-    /**
-     * Returns the user's own rights, followed by those of each selector. Each list has rules for commands, keys,
-     * channels and databases. The rule for databases is empty if all are allowed.
-     */
-    public List<List<String>> rightsAsRules() {
-        List<Rights> all = new ArrayList<>(List.of(rights));
-        all.addAll(selectors);
-        return all.stream()
-                .map(each -> List.of(each.commandRules(), each.keyRules(), each.channelRules(), each.databaseRules()))
-                .collect(Collectors.toUnmodifiableList());
+    /** Returns the user's own rights, followed by those of each selector. */
+    Stream<Rights> allRights() {
+        return Stream.concat(Stream.of(rights), selectors.stream());
     }
 
     // ---- questions
@@ -266,18 +258,17 @@ public final class User {
 
     /** Returns whether one set of rights allows a command and reading every key of every database. */
     boolean mayRunOnAllKeys(CommandSpec spec) {
-        return rights.allowsOnAllKeys(spec) || selectors.stream().anyMatch(each -> each.allowsOnAllKeys(spec));
+        return allRights().anyMatch(each -> each.allowsOnAllKeys(spec));
     }
 
     /** Returns whether the user may subscribe to a channel or pattern. */
     boolean mayHear(byte[] channel, boolean isPattern) {
-        return rights.allowsChannel(channel, isPattern)
-                || selectors.stream().anyMatch(selector -> selector.allowsChannel(channel, isPattern));
+        return allRights().anyMatch(each -> each.allowsChannel(channel, isPattern));
     }
 
     /** Returns whether a set of rights that allows a command also lets it read every key. */
     boolean readsAllKeys(CommandSpec spec, Arguments arguments, KeyPositions keys, int db) {
-        return Stream.concat(Stream.of(rights), selectors.stream())
+        return allRights()
                 .anyMatch(each -> each.readsAllKeys()
                         && each.verdict(spec, arguments, keys, db, new int[1]) == Rights.Verdict.ALLOWED);
     }

@@ -85,7 +85,7 @@ public final class UserCommands {
             reply.nullValue();
             return;
         }
-        List<List<String>> rights = user.rightsAsRules();
+        List<Rights> rights = user.allRights().toList();
         String limits = user.limitRules();
         reply.map(fields(rights.getFirst()) + (limits.isEmpty() ? 3L : 4L));
         reply.bulk("flags");
@@ -99,23 +99,23 @@ public final class UserCommands {
         describe(reply, rights.getFirst());
         reply.bulk("selectors");
         reply.array(rights.size() - 1L);
-        for (List<String> selector : rights.subList(1, rights.size())) {
+        for (Rights selector : rights.subList(1, rights.size())) {
             reply.map(fields(selector));
             describe(reply, selector);
         }
     }
 
-    /** Returns the number of fields that {@link #describe(Reply, List)} writes. */
-    private static int fields(List<String> rights) {
-        return rights.get(3).isEmpty() ? 3 : 4;
+    /** Returns the number of fields that {@link #describe(Reply, Rights)} writes. */
+    private static int fields(Rights rights) {
+        return rights.databaseRules().isEmpty() ? 3 : 4;
     }
 
-    private static void describe(Reply reply, List<String> rights) {
-        reply.field("commands", rights.get(0));
-        reply.field("keys", rights.get(1));
-        reply.field("channels", rights.get(2));
-        if (!rights.get(3).isEmpty()) {
-            reply.field("databases", rights.get(3));
+    private static void describe(Reply reply, Rights rights) {
+        reply.field("commands", rights.commandRules());
+        reply.field("keys", rights.keyRules());
+        reply.field("channels", rights.channelRules());
+        if (!rights.databaseRules().isEmpty()) {
+            reply.field("databases", rights.databaseRules());
         }
     }
 
@@ -129,10 +129,8 @@ public final class UserCommands {
         if (!RuleText.isWord(name)) {
             throw new CommandException("ERR Usernames can't contain spaces or null characters");
         }
-        List<String> words = new ArrayList<>();
-        for (int i = 3; i < call.count(); i++) {
-            words.add(call.text(i));
-        }
+        List<String> words =
+                IntStream.range(3, call.count()).mapToObj(call::text).toList();
         try {
             List<String> rules = RuleText.join(words);
             if (ClusterChange.isNeeded(call.server())) {
@@ -142,8 +140,6 @@ public final class UserCommands {
             }
             Users.of(call.server()).set(name, rules);
             call.reply().ok();
-        } catch (Users.WrongRule e) {
-            call.reply().error("ERR " + e.getMessage());
         } catch (RuleException e) {
             call.reply().error("ERR " + e.reason());
         }

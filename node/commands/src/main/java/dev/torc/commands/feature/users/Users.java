@@ -175,9 +175,7 @@ public final class Users {
     }
 
     private static List<User> sorted(Collection<User> users) {
-        List<User> list = new ArrayList<>(users);
-        list.sort(Comparator.comparing(User::name));
-        return list;
+        return users.stream().sorted(Comparator.comparing(User::name)).toList();
     }
 
     /** Returns the names of this server's own users. The set is the same object until they change. */
@@ -272,9 +270,9 @@ public final class Users {
      * exist.
      *
      * @param rules rules of ACL SETUSER, with each selector as one rule
-     * @throws WrongRule for the first invalid rule
+     * @throws RuleException for the first invalid rule
      */
-    public void set(String name, List<String> rules) throws WrongRule {
+    public void set(String name, List<String> rules) throws RuleException {
         synchronized (this) {
             putOwn(changed(name, rules));
         }
@@ -282,14 +280,14 @@ public final class Users {
     }
 
     /** Returns a user as these rules would leave it. */
-    User changed(String name, List<String> rules) throws WrongRule {
+    User changed(String name, List<String> rules) throws RuleException {
         User known = find(name);
         User user = known != null ? known.copy() : newUser(name);
         for (String rule : rules) {
             try {
                 user.apply(rule, hasAllChannelsAtFirst());
             } catch (RuleException e) {
-                throw new WrongRule(rule, e.reason());
+                throw new RuleException("Error in ACL SETUSER modifier '" + rule + "': " + e.reason());
             }
         }
         return user;
@@ -402,12 +400,5 @@ public final class Users {
 
     private static String line(User user) {
         return "user " + user.name() + " " + user.rules();
-    }
-
-    /** An invalid rule of ACL SETUSER. */
-    public static final class WrongRule extends Exception {
-        private WrongRule(String rule, String reason) {
-            super("Error in ACL SETUSER modifier '" + rule + "': " + reason, null, false, false);
-        }
     }
 }
