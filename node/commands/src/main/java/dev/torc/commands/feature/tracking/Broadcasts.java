@@ -10,16 +10,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The clients in broadcast mode, by prefix. Any thread. */
 final class Broadcasts {
-    /** Sends encoded keys to a client. */
-    interface Sending {
-        void send(Client client, byte[] keys);
-    }
 
     /** For each prefix, its clients by their ids. */
     private final ConcurrentSkipListMap<byte[], Map<Long, Client>> prefixes =
@@ -74,7 +71,7 @@ final class Broadcasts {
      *
      * @param keys with the client that has changed each last, or null
      */
-    void tell(SortedMap<byte[], @Nullable Client> keys, Sending to) {
+    void tell(SortedMap<byte[], @Nullable Client> keys, BiConsumer<Client, byte[]> to) {
         SortedMap<byte[], List<byte[]>> byPrefix = new TreeMap<>(Arrays::compareUnsigned);
         for (byte[] key : keys.keySet()) {
             forEachPrefix(
@@ -89,20 +86,17 @@ final class Broadcasts {
                     prefixes.getOrDefault(prefix.getKey(), Map.of()).values()) {
                 ClientTracking tracking = ClientTracking.of(client);
                 if (tracking == null || !tracking.noLoop) {
-                    to.send(client, encoded);
+                    to.accept(client, encoded);
                     continue;
                 }
-                List<byte[]> byOthers =
-                        all.stream().filter(key -> !isBy(keys.get(key), client)).toList();
+                List<byte[]> byOthers = all.stream()
+                        .filter(key -> !client.equals(keys.get(key)))
+                        .toList();
                 if (!byOthers.isEmpty()) {
-                    to.send(client, encode(byOthers));
+                    to.accept(client, encode(byOthers));
                 }
             }
         }
-    }
-
-    private static boolean isBy(@Nullable Client changer, Client client) {
-        return changer != null && changer.id() == client.id();
     }
 
     private static byte[] encode(List<byte[]> keys) {

@@ -5,6 +5,7 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Extension;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
@@ -26,10 +27,6 @@ import java.util.stream.LongStream;
  * </pre>
  */
 public final class TrackedKeys {
-    /** Hears of readers that are removed. */
-    interface Removed {
-        void removed(long client);
-    }
 
     private static final int HASH = 8;
     private static final int LAST_READER = 16;
@@ -173,14 +170,14 @@ public final class TrackedKeys {
      *
      * @param key its address, which may be in the entry itself
      */
-    void remove(long hash, long key, int length, Removed to) {
+    void remove(long hash, long key, int length, LongConsumer to) {
         long entry = find(hash, key, length);
         if (entry == 0) {
             return;
         }
         for (long at = Memory.getLong(entry + LAST_READER); at != 0; ) {
             long before = Memory.getLong(at + BEFORE);
-            to.removed(Memory.getLong(at + CLIENT));
+            to.accept(Memory.getLong(at + CLIENT));
             removeReader(entry, at);
             at = before;
         }
@@ -246,53 +243,40 @@ public final class TrackedKeys {
     }
 
     void clear() {
-        for (long first : keyBuckets) {
-            for (long at = first; at != 0; at = Memory.getLong(at)) {
-                tags.remove(Memory.getLong(at + TAGS));
-            }
-        }
-        free(keyBuckets);
-        free(readerBuckets);
+        forEach(keyBuckets, entry -> tags.remove(Memory.getLong(entry + TAGS)));
+        forEach(keyBuckets, entry -> heap.free(entry, Heap.OTHER));
+        forEach(readerBuckets, reader -> heap.free(reader, Heap.OTHER));
         keyBuckets = new long[BUCKETS_MIN];
         readerBuckets = new long[BUCKETS_MIN];
         keys = 0;
         readers = 0;
     }
 
-    private void free(long[] buckets) {
+    // ---- buckets
+
+    /** Visits all entries of a table. The action may free its entry, or link it into another table. */
+    static void forEach(long[] buckets, LongConsumer action) {
         for (long first : buckets) {
             for (long at = first; at != 0; ) {
                 long next = Memory.getLong(at);
-                heap.free(at, Heap.OTHER);
+                action.accept(at);
                 at = next;
             }
         }
     }
 
-    // ---- buckets
-
     private void growKeys() {
         long[] old = keyBuckets;
         keyBuckets = new long[2 * old.length];
-        for (long first : old) {
-            for (long at = first; at != 0; ) {
-                long next = Memory.getLong(at);
-                link(keyBuckets, keyBucket(hash(at)), at);
-                at = next;
-            }
-        }
+        forEach(old, at -> link(keyBuckets, keyBucket(hash(at)), at));
     }
 
     private void growReaders() {
         long[] old = readerBuckets;
         readerBuckets = new long[2 * old.length];
-        for (long first : old) {
-            for (long at = first; at != 0; ) {
-                long next = Memory.getLong(at);
-                link(readerBuckets, readerBucket(Memory.getLong(at + OF_KEY), Memory.getLong(at + CLIENT)), at);
-                at = next;
-            }
-        }
+        forEach(
+                old,
+                at -> link(readerBuckets, readerBucket(Memory.getLong(at + OF_KEY), Memory.getLong(at + CLIENT)), at));
     }
 
     private static void link(long[] buckets, int bucket, long entry) {

@@ -123,12 +123,6 @@ final class TrackedTags {
     private void grow() {
         long[] old = buckets;
         buckets = new long[2 * old.length];
-        for (long first : old) {
-            for (long at = first; at != 0; ) {
-                long next = Memory.getLong(at);
-                link(at);
-                at = next;
-            }
-        }
+        TrackedKeys.forEach(old, this::link);
     }
 }
