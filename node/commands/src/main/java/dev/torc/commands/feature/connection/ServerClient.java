@@ -54,45 +54,21 @@ record ServerClient(Client client) implements ListedClient {
 
     @Override
     public String flags() {
-        StringBuilder flags = new StringBuilder();
-        if (client.replica()) {
-            flags.append('S');
-        }
-        if (client.monitor()) {
-            flags.append('O');
-        }
-        if (client.subscribed()) {
-            flags.append('P');
-        }
-        if (client.queuedCommands() >= 0) {
-            flags.append('x');
-        }
-        if (client.postponed() || client.isBlocked()) {
-            flags.append('b');
-        }
         ClientTracking tracking = ClientTracking.of(client);
-        if (tracking != null) {
-            flags.append('t').append(tracking.isRedirectBroken() ? "R" : "").append(tracking.broadcast() ? "B" : "");
-        }
-        if (WatchedKeys.areChanged(client)) {
-            flags.append('d');
-        }
-        if (client.closeAfterReply()) {
-            flags.append('c');
-        }
-        if (client.connection().isUnix()) {
-            flags.append('U');
-        }
-        if (client.readOnly()) {
-            flags.append('r');
-        }
-        if (client.noEvict()) {
-            flags.append('e');
-        }
-        if (client.noTouch()) {
-            flags.append('T');
-        }
-        return flags.toString();
+        return (client.replica() ? "S" : "")
+                + (client.monitor() ? "O" : "")
+                + (client.subscribed() ? "P" : "")
+                + (client.queuedCommands() >= 0 ? "x" : "")
+                + (client.postponed() || client.isBlocked() ? "b" : "")
+                + (tracking != null ? "t" : "")
+                + (tracking != null && tracking.isRedirectBroken() ? "R" : "")
+                + (tracking != null && tracking.broadcast() ? "B" : "")
+                + (WatchedKeys.areChanged(client) ? "d" : "")
+                + (client.closeAfterReply() ? "c" : "")
+                + (client.connection().isUnix() ? "U" : "")
+                + (client.readOnly() ? "r" : "")
+                + (client.noEvict() ? "e" : "")
+                + (client.noTouch() ? "T" : "");
     }
 
     @Override

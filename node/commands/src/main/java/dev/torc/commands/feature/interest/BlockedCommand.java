@@ -13,18 +13,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command whose client waits for keys. The {@link Queue} of each key has it until the wait ends by a value, the
+ * A command whose client waits for keys. The {@link WaitQueue} of each key has it until the wait ends by a value, the
  * timeout, CLIENT UNBLOCK or the client's end. The thread that removes the command, under the locks of all its keys,
  * decides the reply.
  */
 public final class BlockedCommand implements PendingCommand {
-    /** The commands that wait for one key. */
-    interface Queue {
-        void remove(BlockedCommand command);
-    }
 
     /** @param argument the argument with the key's name */
-    private record Entry(Queue queue, KeyInterest key, int argument) {}
+    private record Entry(WaitQueue queue, int argument) {}
 
     public final Client client;
     public final CommandSpec spec;
@@ -89,14 +85,14 @@ public final class BlockedCommand implements PendingCommand {
     }
 
     /** Notes that a queue has this command now. */
-    void entered(Queue queue, KeyInterest key, int argument) {
-        entries.add(new Entry(queue, key, argument));
+    void entered(WaitQueue queue, int argument) {
+        entries.add(new Entry(queue, argument));
     }
 
     /** Returns the argument with the name of one of its keys. */
     public int argument(KeyInterest key) {
         for (Entry entry : entries) {
-            if (entry.key == key) {
+            if (entry.queue.key() == key) {
                 return entry.argument;
             }
         }
@@ -107,7 +103,7 @@ public final class BlockedCommand implements PendingCommand {
     public boolean hasLostKey(long nowMs) {
         locks.lock();
         try {
-            return waiting && entries.stream().anyMatch(each -> each.key.typeNow(nowMs) != type);
+            return waiting && entries.stream().anyMatch(each -> each.queue.key().typeNow(nowMs) != type);
         } finally {
             locks.unlock();
         }

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.interest;
 
+import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Key;
@@ -25,7 +26,8 @@ public final class KeyInterest {
     final byte[] name;
 
     /** The next key with the same hash. */
-    @Nullable KeyInterest next;
+    @Nullable
+    KeyInterest next;
 
     /** How many clients watch the key. */
     int watchers;
@@ -45,7 +47,7 @@ public final class KeyInterest {
     }
 
     boolean is(int inDb, long address, int length) {
-        return db == inDb && KeyInterests.equal(name, address, length);
+        return db == inDb && name.length == length && Memory.startsWith(address, name);
     }
 
     // ---- observers
@@ -61,7 +63,8 @@ public final class KeyInterest {
     }
 
     /** Returns the observer of an owner, or null. */
-    @Nullable KeyObserver observer(Object owner) {
+    @Nullable
+    KeyObserver observer(Object owner) {
         return observers.get(owner);
     }
 

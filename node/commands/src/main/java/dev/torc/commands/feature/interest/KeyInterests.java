@@ -1,6 +1,5 @@
 package dev.torc.commands.feature.interest;
 
-import dev.torc.memory.Memory;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.KeyListener;
 import dev.torc.store.Partition;
@@ -154,18 +153,5 @@ public final class KeyInterests implements KeyListener {
             }
         }
         return keys;
-    }
-
-    /** Returns whether an array has the same bytes as memory at an address. */
-    public static boolean equal(byte[] bytes, long address, int length) {
-        if (bytes.length != length) {
-            return false;
-        }
-        for (int i = 0; i < length; i++) {
-            if (bytes[i] != Memory.getByte(address + i)) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -15,7 +15,7 @@ import dev.torc.store.PartitionTags;
 import dev.torc.store.SlotSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -183,19 +183,14 @@ public final class Leases {
         return interest == null ? null : (Lease) interest.observer(Leases.class);
     }
 
-    private Set<Lease> leasesOf(Partition partition) {
+    private SequencedSet<Lease> leasesOf(Partition partition) {
         return byPartition.get(partition.number());
     }
 
     /** Has the store remember all tags that are invalidated while a partition's oldest lease is open. */
     private void noteOldest(Partition partition) {
-        Set<Lease> leases = leasesOf(partition);
-        partition
-                .tags()
-                .loadsSince(
-                        leases.isEmpty()
-                                ? PartitionTags.NO_LOADS
-                                : leases.iterator().next().invalidation);
+        SequencedSet<Lease> leases = leasesOf(partition);
+        partition.tags().loadsSince(leases.isEmpty() ? PartitionTags.NO_LOADS : leases.getFirst().invalidation);
     }
 
     private void end(Lease lease) {
@@ -231,13 +226,9 @@ public final class Leases {
         if (count.get() == 0) {
             return;
         }
-        Set<Lease> leases = leasesOf(partition);
-        while (!leases.isEmpty()) {
-            Lease first = leases.iterator().next();
-            if (first.endMs >= nowMs) {
-                return;
-            }
-            end(first);
+        SequencedSet<Lease> leases = leasesOf(partition);
+        while (!leases.isEmpty() && leases.getFirst().endMs < nowMs) {
+            end(leases.getFirst());
         }
     }
 

@@ -11,37 +11,23 @@ public final class ReplyCopy implements AutoCloseable {
     private static final int HEAP_BYTES_MAX = 16 << 10;
 
     private final byte[] small;
-    private final long address;
-    private final long length;
     private final @Nullable NativeBuffer large;
 
-    private ReplyCopy(byte[] small) {
-        this.small = small;
-        this.address = 0;
-        this.length = 0;
-        this.large = null;
-    }
-
-    private ReplyCopy(NativeBuffer large) {
-        this.small = new byte[0];
-        this.address = large.address();
-        this.length = large.size();
-        this.large = large;
+    private ReplyCopy(long bytes) {
+        large = bytes > HEAP_BYTES_MAX ? NativeBuffer.shared(bytes, Long.BYTES) : null;
+        small = new byte[large == null ? (int) bytes : 0];
     }
 
     /** Takes everything that was written to an output. */
     public static ReplyCopy of(Output output) {
-        long bytes = output.pendingBytes();
-        boolean isSmall = bytes <= HEAP_BYTES_MAX;
-        ReplyCopy copy =
-                isSmall ? new ReplyCopy(new byte[(int) bytes]) : new ReplyCopy(NativeBuffer.shared(bytes, Long.BYTES));
+        ReplyCopy copy = new ReplyCopy(output.pendingBytes());
         long at = 0;
         while (output.pieceLength() > 0) {
             int n = output.pieceLength();
-            if (isSmall) {
+            if (copy.large == null) {
                 Memory.copy(output.pieceAddress(), copy.small, (int) at, n);
             } else {
-                Memory.copy(output.pieceAddress(), copy.address + at, n);
+                Memory.copy(output.pieceAddress(), copy.large.address() + at, n);
             }
             at += n;
             output.sent(n);
@@ -51,7 +37,9 @@ public final class ReplyCopy implements AutoCloseable {
 
     public void writeTo(Output output) {
         output.write(small, 0, small.length);
-        output.write(address, length);
+        if (large != null) {
+            output.write(large.address(), large.size());
+        }
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * line, and a change of the key visits each line only as far as it can serve it. Guarded by the lock of the key's
  * partition.
  */
-public final class WaitQueue implements KeyObserver, BlockedCommand.Queue {
+public final class WaitQueue implements KeyObserver {
     /**
      * What the commands of a line wait for.
      *
@@ -72,7 +72,7 @@ public final class WaitQueue implements KeyObserver, BlockedCommand.Queue {
         Place place = new Place(command, wish);
         if (queue.commands.putIfAbsent(command.number, place) == null) {
             queue.lines.computeIfAbsent(wish, same -> new TreeMap<>()).put(command.number, place);
-            command.entered(queue, key, argument);
+            command.entered(queue, argument);
             queue.waits.reach(command.locks, 1);
             if (wish.needsKey && queue.needing++ == 0) {
                 command.all.neededKeys.incrementAndGet();
@@ -80,8 +80,7 @@ public final class WaitQueue implements KeyObserver, BlockedCommand.Queue {
         }
     }
 
-    @Override
-    public void remove(BlockedCommand command) {
+    void remove(BlockedCommand command) {
         Wish wish = Objects.requireNonNull(commands.remove(command.number)).wish;
         TreeMap<Long, Place> line = Objects.requireNonNull(lines.get(wish));
         line.remove(command.number);

@@ -7,6 +7,7 @@ import dev.torc.protocol.reply.PushText;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,42 +57,31 @@ final class Audience {
 
     /** Sends a message to all subscribers; from any thread. */
     void send(Push message) {
-        post(
-                () -> {
-                    for (Client client : current()) {
-                        client.connection().push(message);
-                    }
-                },
-                message.length());
+        post(client -> client.connection().push(message), message.length());
     }
 
     /**
      * Unsubscribes all clients from a shard channel that has moved to another shard, and tells them; from any thread.
      */
     void endShardChannel(PubSub of, byte[] channel) {
-        post(
-                () -> {
-                    for (Client client : current()) {
-                        of.unsubscribe(client, Kind.SHARD_CHANNEL, channel);
-                        int left = Subscriptions.of(client).count(Kind.SHARD_CHANNEL);
-                        client.connection()
-                                .push(new Push(
-                                        UNSUBSCRIBED,
-                                        new PushText()
-                                                .bulk(channel)
-                                                .integer(left)
-                                                .toBytes()));
-                    }
-                },
-                channel.length);
+        post(client -> unsubscribe(of, client, channel), channel.length);
     }
 
-    private void post(Runnable delivery, long bytes) {
+    private static void unsubscribe(PubSub of, Client client, byte[] channel) {
+        of.unsubscribe(client, Kind.SHARD_CHANNEL, channel);
+        int left = Subscriptions.of(client).count(Kind.SHARD_CHANNEL);
+        byte[] body = new PushText().bulk(channel).integer(left).toBytes();
+        client.connection().push(new Push(UNSUBSCRIBED, body));
+    }
+
+    private void post(Consumer<Client> delivery, long bytes) {
         mailbox.post(
                 new Mailbox.Letter() {
                     @Override
                     public void deliver() {
-                        delivery.run();
+                        for (Client client : current()) {
+                            delivery.accept(client);
+                        }
                     }
 
                     @Override

@@ -31,14 +31,8 @@ final class InvalidateMode {
         if (record == 0 || Extension.freshUntil(Record.extension(record, Record.layout(record))) < nowMs) {
             return new byte[] {NO_VALUE};
         }
-        byte[] event = new byte[VALUE_BYTES];
-        event[0] = VALUE;
-        long digest = digest(partition, record);
-        for (int i = 1; i < VALUE_BYTES; i++) {
-            event[i] = (byte) digest;
-            digest >>>= Byte.SIZE;
-        }
-        return event;
+        ByteBuffer event = ByteBuffer.allocate(VALUE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        return event.put((byte) VALUE).putLong(digest(partition, record)).array();
     }
 
     /** Tags count, because a value that stayed with other tags would outlive their invalidation. */

@@ -54,7 +54,8 @@ final class RedisCalls {
     }
 
     /** {@code redis.call}: an error reply becomes an error, which ends the script unless it is caught. */
-    @Nullable Object call(Arguments args) {
+    @Nullable
+    Object call(Arguments args) {
         Object reply = run(args);
         if (reply instanceof LuaTable table && table.get(ReplyReader.ERROR) != null) {
             throw new CommandError(table);
@@ -63,7 +64,8 @@ final class RedisCalls {
     }
 
     /** {@code redis.pcall} */
-    @Nullable Object protectedCall(Arguments args) {
+    @Nullable
+    Object protectedCall(Arguments args) {
         try {
             return run(args);
         } catch (CommandError e) {
@@ -83,7 +85,7 @@ final class RedisCalls {
         } finally {
             words.free();
         }
-        return Objects.requireNonNull(replies).read(to);
+        return Objects.requireNonNull(replies).read();
     }
 
     /** {@code redis.setresp} */

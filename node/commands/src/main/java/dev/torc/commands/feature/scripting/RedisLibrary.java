@@ -8,6 +8,7 @@ import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.Values;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -60,11 +61,7 @@ final class RedisLibrary {
         redis.set("debug", LuaFunction.of(args -> LuaFunction.NONE));
     }
 
-    private interface TextFunction {
-        String apply(String text);
-    }
-
-    private static LuaFunction reply(String field, TextFunction text) {
+    private static LuaFunction reply(String field, UnaryOperator<String> text) {
         return LuaFunction.of(args -> {
             LuaTable reply = new LuaTable(args.lua(), 0, 1);
             if (args.count() == 1 && args.get(1) instanceof LuaString given) {

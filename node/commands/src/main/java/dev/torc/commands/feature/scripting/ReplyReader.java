@@ -7,6 +7,7 @@ import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ final class ReplyReader {
     static final LuaString OK = LuaString.of("ok");
 
     private final LuaState lua;
-    private Output output;
+    private final Output output;
     private long at;
     private long end;
 
@@ -33,17 +34,17 @@ final class ReplyReader {
         this.output = output;
     }
 
-    /** Reads the complete reply in an output. The output is empty afterwards, even if the script's memory ran out. */
-    @Nullable Object read(Output from) {
-        output = from;
+    /** Reads the complete reply in the output. The output is empty afterwards, even if the script's memory ran out. */
+    @Nullable
+    Object read() {
         at = 0;
         end = 0;
         pieceStart = 0;
         try {
             return value();
         } finally {
-            for (int left = from.pieceLength(); left > 0; left = from.pieceLength()) {
-                from.sent(left);
+            for (int left = output.pieceLength(); left > 0; left = output.pieceLength()) {
+                output.sent(left);
             }
         }
     }
@@ -167,12 +168,12 @@ final class ReplyReader {
         int length = 0;
         for (int octet = octet(); octet != '\r'; octet = octet()) {
             if (length == line.length) {
-                line = java.util.Arrays.copyOf(line, 2 * length);
+                line = Arrays.copyOf(line, 2 * length);
             }
             line[length++] = (byte) octet;
         }
         octet();
-        return java.util.Arrays.copyOf(line, length);
+        return Arrays.copyOf(line, length);
     }
 
     private LuaString text(int length) {

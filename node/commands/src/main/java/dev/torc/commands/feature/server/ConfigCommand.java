@@ -4,8 +4,8 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.server.info.Totals;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.Settings;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** CONFIG: reads and changes settings of the running server. */
 final class ConfigCommand {
@@ -41,10 +41,6 @@ final class ConfigCommand {
 
     /** Returns the arguments behind the subcommand. */
     private static List<String> words(Call call) {
-        List<String> words = new ArrayList<>(call.count() - 2);
-        for (int i = 2; i < call.count(); i++) {
-            words.add(call.text(i));
-        }
-        return words;
+        return IntStream.range(2, call.count()).mapToObj(call::text).toList();
     }
 }

@@ -14,8 +14,11 @@ import dev.torc.settings.ChoiceSetting;
 import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** DEBUG: commands for tests of servers. {@code enable-debug-command} allows them. */
 final class DebugCommand {
@@ -32,7 +35,7 @@ final class DebugCommand {
         if (!allowed.is("yes") && !(allowed.is("local") && local)) {
             throw new CommandException(ServerErrors.protectedCommand("DEBUG", "enable-debug-command"));
         }
-        String word = call.text(1).toLowerCase(java.util.Locale.ROOT);
+        String word = call.text(1).toLowerCase(Locale.ROOT);
         boolean known = switch (call.count()) {
             case 2 -> alone(call, word);
             case 3 -> withOne(call, word);
@@ -62,8 +65,8 @@ final class DebugCommand {
     private static boolean withOne(Call call, String word) {
         switch (word) {
             case "sleep" -> sleep(call);
-            case "object" -> object(call);
-            case "sdslen" -> stringLengths(call);
+            case "object" -> call.reply().simple(describe(call, 2, (key, record) -> object(call, key, record)));
+            case "sdslen" -> call.reply().simple(describe(call, 2, (key, record) -> lengths(call, key, record)));
             case "digest-value" -> digestValues(call);
             case "set-active-expire" -> {
                 call.server().activeExpiry(call.is(2, "1"));
@@ -153,14 +156,19 @@ final class DebugCommand {
         DataDigest digest = new DataDigest();
         call.reply().array(call.count() - 2L);
         for (int i = 2; i < call.count(); i++) {
-            Key key = call.anyKey(i);
-            Partition partition = call.partition(key);
-            partition.lock();
-            try {
-                call.reply().simple(digest.ofValue(partition, partition.findDeadOrAlive(call.db(), key)));
-            } finally {
-                partition.unlock();
-            }
+            call.reply().simple(describe(call, i, (key, record) -> digest.ofValue(call.partition(key), record)));
+        }
+    }
+
+    /** Describes the key in argument {@code i} under its lock. Its record may have expired, or be 0. */
+    private static String describe(Call call, int i, BiFunction<Key, Long, String> description) {
+        Key key = call.anyKey(i);
+        Partition partition = call.partition(key);
+        partition.lock();
+        try {
+            return description.apply(key, partition.findDeadOrAlive(call.db(), key));
+        } finally {
+            partition.unlock();
         }
     }
 
@@ -172,24 +180,16 @@ final class DebugCommand {
         call.reply().ok();
     }
 
-    private static void object(Call call) {
-        Key key = call.anyKey(2);
+    private static String object(Call call, Key key, long record) {
         Partition partition = call.partition(key);
-        partition.lock();
-        try {
-            long record = partition.findDeadOrAlive(call.db(), key);
-            if (record == 0) {
-                throw new CommandException(Errors.NO_SUCH_KEY);
-            }
-            int state = partition.evictionState(call.db(), key);
-            long idle = partition.evictor().idleMs(state, call.nowMs()) / 1000;
-            call.reply()
-                    .simple("Value at:0x" + Long.toHexString(record) + " refcount:1 encoding:"
-                            + ObjectCommand.encodingName(call, key, record) + " serializedlength:" + length(record)
-                            + " lru:" + (call.nowMs() / 1000 - idle & 0xFFFFFF) + " lru_seconds_idle:" + idle);
-        } finally {
-            partition.unlock();
+        if (record == 0) {
+            throw new CommandException(Errors.NO_SUCH_KEY);
         }
+        int state = partition.evictionState(call.db(), key);
+        long idle = partition.evictor().idleMs(state, call.nowMs()) / 1000;
+        return "Value at:0x" + Long.toHexString(record) + " refcount:1 encoding:"
+                + ObjectCommand.encodingName(call, key, record) + " serializedlength:" + length(record)
+                + " lru:" + (call.nowMs() / 1000 - idle & 0xFFFFFF) + " lru_seconds_idle:" + idle;
     }
 
     private static int length(long record) {
@@ -198,25 +198,17 @@ final class DebugCommand {
                 : Record.valueLength(Record.layout(record));
     }
 
-    private static void stringLengths(Call call) {
-        Key key = call.anyKey(2);
+    private static String lengths(Call call, Key key, long record) {
         Partition partition = call.partition(key);
-        partition.lock();
-        try {
-            long record = partition.findDeadOrAlive(call.db(), key);
-            if (record == 0) {
-                throw new CommandException(Errors.NO_SUCH_KEY);
-            }
-            long layout = Record.layout(record);
-            long free = partition.memory().chunkBytes(record) - Record.size(layout);
-            call.reply()
-                    .simple("key_sds_len:" + Record.keyLength(layout) + ", key_sds_avail:0, key_zmalloc: "
-                            + Record.keyLength(layout) + ", val_sds_len:" + length(record)
-                            + ", val_sds_avail:" + free + ", val_zmalloc: "
-                            + partition.memory().chunkBytes(record));
-        } finally {
-            partition.unlock();
+        if (record == 0) {
+            throw new CommandException(Errors.NO_SUCH_KEY);
         }
+        long layout = Record.layout(record);
+        long free = partition.memory().chunkBytes(record) - Record.size(layout);
+        return "key_sds_len:" + Record.keyLength(layout) + ", key_sds_avail:0, key_zmalloc: "
+                + Record.keyLength(layout) + ", val_sds_len:" + length(record)
+                + ", val_sds_avail:" + free + ", val_zmalloc: "
+                + partition.memory().chunkBytes(record);
     }
 
     private static void tableStats(Call call) {
@@ -226,7 +218,7 @@ final class DebugCommand {
         int db = (int) call.integer(2);
         String text = "[Index]\n keys: " + call.keyspace().size(db) + "\n keys with expiry: "
                 + call.keyspace().volatileKeys(db) + "\n";
-        call.reply().verbatim("txt", text.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+        call.reply().verbatim("txt", text.getBytes(StandardCharsets.US_ASCII));
     }
 
     private static void populate(Call call) {

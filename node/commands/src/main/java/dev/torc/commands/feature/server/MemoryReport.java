@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.feature.server.info.MemoryFigures;
+import java.util.StringJoiner;
 
 /** MEMORY DOCTOR: explains unusual memory use and gives advice. */
 final class MemoryReport {
@@ -18,46 +19,32 @@ final class MemoryReport {
         if (memory.used() < LITTLE) {
             return "There is too little data to judge: " + memory.used() / 1024 + " KB.\n";
         }
-        StringBuilder out = new StringBuilder();
+        StringJoiner out = new StringJoiner("\n- ", "- ", "\n").setEmptyValue("Nothing stands out.\n");
         if (memory.peak() > memory.used() * 3 / 2) {
-            add(
-                    out,
-                    "Data takes " + mb(memory.used()) + " and took " + mb(memory.peak())
-                            + " at its peak. Pages that are "
-                            + "empty now go back to the system by themselves, and at once with MEMORY PURGE.");
+            out.add("Data takes " + mb(memory.used()) + " and took " + mb(memory.peak())
+                    + " at its peak. Pages that are "
+                    + "empty now go back to the system by themselves, and at once with MEMORY PURGE.");
         }
         if (isMuchMore(memory.held(), memory.used())) {
-            add(
-                    out,
-                    "There are gaps of " + mb(memory.held() - memory.used()) + " between values. That is usual after "
-                            + "many deletions. Compaction closes the gaps in the background.");
+            out.add("There are gaps of " + mb(memory.held() - memory.used()) + " between values. That is usual after "
+                    + "many deletions. Compaction closes the gaps in the background.");
         }
         if (isMuchMore(memory.resident(), memory.held())) {
-            add(
-                    out,
-                    mb(memory.resident() - memory.held())
-                            + " are network buffers and free pages. MEMORY PURGE gives the "
-                            + "free pages back to the system.");
+            out.add(mb(memory.resident() - memory.held())
+                    + " are network buffers and free pages. MEMORY PURGE gives the "
+                    + "free pages back to the system.");
         }
         if (isMuchMore(memory.process(), memory.resident())) {
-            add(
-                    out,
-                    mb(memory.process() - memory.resident()) + " belong to the Java runtime: its heap and compiled "
-                            + "code. This part does not grow with the data.");
+            out.add(mb(memory.process() - memory.resident()) + " belong to the Java runtime: its heap and compiled "
+                    + "code. This part does not grow with the data.");
         }
         if (clients > 0 && memory.network() / clients > CLIENT_BUFFERS_BIG) {
-            add(
-                    out,
-                    "Clients' buffers take " + memory.network() / clients / 1024
-                            + " KB each on average. CLIENT LIST shows "
-                            + "in tot-mem whose are large: of clients that send long pipelines, or that read slowly. "
-                            + "maxmemory-clients bounds them all together.");
+            out.add("Clients' buffers take " + memory.network() / clients / 1024
+                    + " KB each on average. CLIENT LIST shows "
+                    + "in tot-mem whose are large: of clients that send long pipelines, or that read slowly. "
+                    + "maxmemory-clients bounds them all together.");
         }
-        return out.isEmpty() ? "Nothing stands out.\n" : out.toString();
-    }
-
-    private static void add(StringBuilder out, String finding) {
-        out.append("- ").append(finding).append('\n');
+        return out.toString();
     }
 
     private static String mb(long bytes) {

@@ -10,8 +10,9 @@ import dev.torc.commands.call.environment.Replication;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.FormatLevel;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +89,7 @@ public final class ReplicationCommands {
             reply.bulk("slave");
             reply.bulk(primary.host());
             reply.integer(primary.port());
-            reply.bulk(linkName(primary.link()));
+            reply.bulk(primary.link().name().toLowerCase(Locale.ROOT));
             reply.integer(linked ? offset : -1);
             return;
         }
@@ -103,15 +104,6 @@ public final class ReplicationCommands {
             reply.bulk(Integer.toString(replica.port()));
             reply.bulk(Long.toString(replica.offset()));
         }
-    }
-
-    private static String linkName(Replication.Link link) {
-        return switch (link) {
-            case CONNECT -> "connect";
-            case CONNECTING -> "connecting";
-            case SYNC -> "sync";
-            case CONNECTED -> "connected";
-        };
     }
 
     // ---- waiting
@@ -160,11 +152,7 @@ public final class ReplicationCommands {
     }
 
     private static List<String> request(Call call) {
-        List<String> request = new ArrayList<>();
-        for (int i = 2; i < call.count(); i++) {
-            request.add(call.text(i));
-        }
-        return request;
+        return IntStream.range(2, call.count()).mapToObj(call::text).toList();
     }
 
     /** Replies with an error if there is one. Otherwise the link's messages follow in place of a reply. */

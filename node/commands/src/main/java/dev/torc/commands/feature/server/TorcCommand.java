@@ -17,6 +17,7 @@ import dev.torc.store.SlotCounts;
 import dev.torc.store.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -175,10 +176,7 @@ final class TorcCommand {
     /** TORC LOAD. Reads no keys, so it can be used while the server is busy. */
     static void load(Call call) {
         long[] operations = operationsBySlot(call);
-        int used = 0;
-        for (long count : operations) {
-            used += count > 0 ? 1 : 0;
-        }
+        long used = Arrays.stream(operations).filter(count -> count > 0).count();
         Reply reply = call.reply();
         reply.array(2L * used);
         for (int slot = 0; slot < operations.length; slot++) {
