@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.MemoryNeed;
@@ -59,8 +60,7 @@ public final class RegionCommands {
     /** @param isShort whether events must do without values */
     private void tell(Call call, boolean isShort) {
         if (!regions.config().isOn()) {
-            call.reply().error(RegionErrors.NO_REGION);
-            return;
+            throw new CommandException(RegionErrors.NO_REGION);
         }
         TurnWrites.of(call).addTelling();
         call.reply().array(call.count() - 2);
@@ -131,12 +131,10 @@ public final class RegionCommands {
 
     private void merge(Call call) {
         if (!regions.config().isOn()) {
-            call.reply().error(RegionErrors.NO_REGION);
-            return;
+            throw new CommandException(RegionErrors.NO_REGION);
         }
         if (call.count() % 2 != 0) {
-            call.reply().error(RegionErrors.BAD_PAIRS);
-            return;
+            throw new CommandException(RegionErrors.BAD_PAIRS);
         }
         call.reply().array((call.count() - 2) / 2);
         for (int i = 2; i < call.count(); i += 2) {
@@ -208,22 +206,14 @@ public final class RegionCommands {
         Reply reply = call.reply();
         RegionFigures figures = regions.figures();
         reply.map(9);
-        reply.bulk("region");
-        reply.bulk(config.name());
-        reply.bulk("number");
-        reply.integer(config.number());
-        reply.bulk("last-stamp");
-        reply.integer(regions.clock.last());
-        field(reply, "events-applied", figures.applied());
-        field(reply, "events-known", figures.known());
-        field(reply, "events-refused", figures.refused());
-        field(reply, "values-too-large", figures.tooLarge());
-        field(reply, "missing-keys-bytes", figures.missingBytes());
-        field(reply, "missing-keys-forgotten", figures.forgotten());
-    }
-
-    private static void field(Reply reply, String name, long value) {
-        reply.bulk(name);
-        reply.integer(value);
+        reply.field("region", config.name());
+        reply.field("number", config.number());
+        reply.field("last-stamp", regions.clock.last());
+        reply.field("events-applied", figures.applied.sum());
+        reply.field("events-known", figures.known.sum());
+        reply.field("events-refused", figures.refused.sum());
+        reply.field("values-too-large", figures.tooLarge.sum());
+        reply.field("missing-keys-bytes", figures.missingBytes());
+        reply.field("missing-keys-forgotten", figures.forgotten.sum());
     }
 }

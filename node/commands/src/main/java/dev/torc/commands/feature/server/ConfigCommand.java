@@ -4,8 +4,8 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.server.info.Totals;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.Settings;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** CONFIG: reads and changes settings of the running server. */
 final class ConfigCommand {
@@ -16,8 +16,7 @@ final class ConfigCommand {
         Reply reply = call.reply();
         reply.map(found.size());
         for (Settings.Pair pair : found) {
-            reply.bulk(pair.name());
-            reply.bulk(pair.value());
+            reply.field(pair.name(), pair.value());
         }
     }
 
@@ -28,7 +27,7 @@ final class ConfigCommand {
             }
         }
         boolean local = call.client().connection().isLocal();
-        ServerErrors.okOrError(call, call.server().settings().set(words(call), local));
+        call.reply().okOrError(call.server().settings().set(words(call), local));
     }
 
     static void resetStatistics(Call call) {
@@ -37,15 +36,11 @@ final class ConfigCommand {
     }
 
     static void rewrite(Call call) {
-        ServerErrors.okOrError(call, call.server().process().rewriteConfig());
+        call.reply().okOrError(call.server().process().rewriteConfig());
     }
 
     /** Returns the arguments behind the subcommand. */
     private static List<String> words(Call call) {
-        List<String> words = new ArrayList<>(call.count() - 2);
-        for (int i = 2; i < call.count(); i++) {
-            words.add(call.text(i));
-        }
-        return words;
+        return IntStream.range(2, call.count()).mapToObj(call::text).toList();
     }
 }

@@ -17,6 +17,7 @@ import dev.torc.store.SlotCounts;
 import dev.torc.store.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -76,20 +77,15 @@ final class TorcCommand {
         for (HotKeys.Entry entry : hottest) {
             reply.map(5);
             keyFields(reply, entry.key(), entry.db());
-            reply.bulk("uses-per-second");
-            reply.integer(Math.round(entry.perSecond()));
-            reply.bulk("uses-per-second-at-least");
-            reply.integer(Math.round(entry.atLeast()));
+            reply.field("uses-per-second", Math.round(entry.perSecond()));
+            reply.field("uses-per-second-at-least", Math.round(entry.atLeast()));
         }
     }
 
     private static void keyFields(Reply reply, String key, int db) {
-        reply.bulk("key");
-        reply.bulk(key);
-        reply.bulk("db");
-        reply.integer(db);
-        reply.bulk("slot");
-        reply.integer(Slots.of(key.getBytes(StandardCharsets.ISO_8859_1)));
+        reply.field("key", key);
+        reply.field("db", db);
+        reply.field("slot", Slots.of(key.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     // ---- BIGKEYS
@@ -121,8 +117,7 @@ final class TorcCommand {
         for (BigKeys.Entry entry : largest) {
             reply.map(4);
             keyFields(reply, entry.key(), entry.db());
-            reply.bulk("bytes");
-            reply.integer(entry.bytes());
+            reply.field("bytes", entry.bytes());
         }
     }
 
@@ -160,12 +155,9 @@ final class TorcCommand {
         reply.array(busiest.length);
         for (int slot : busiest) {
             reply.map(3);
-            reply.bulk("slot");
-            reply.integer(slot);
-            reply.bulk("operations");
-            reply.integer(operations[slot]);
-            reply.bulk("keys");
-            reply.integer(keys[slot]);
+            reply.field("slot", slot);
+            reply.field("operations", operations[slot]);
+            reply.field("keys", keys[slot]);
         }
     }
 
@@ -184,10 +176,7 @@ final class TorcCommand {
     /** TORC LOAD. Reads no keys, so it can be used while the server is busy. */
     static void load(Call call) {
         long[] operations = operationsBySlot(call);
-        int used = 0;
-        for (long count : operations) {
-            used += count > 0 ? 1 : 0;
-        }
+        long used = Arrays.stream(operations).filter(count -> count > 0).count();
         Reply reply = call.reply();
         reply.array(2L * used);
         for (int slot = 0; slot < operations.length; slot++) {
