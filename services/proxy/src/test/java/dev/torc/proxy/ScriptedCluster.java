@@ -1,5 +1,6 @@
 package dev.torc.proxy;
 
+import dev.torc.proxy.topology.Placement;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,11 +35,18 @@ final class ScriptedCluster {
             new SimulatedLoop(new Random(1), (address, socket) -> nodes.add(new Peer(socket, address.getPort())));
     private final ClientLoop proxy;
 
+    final NetworkMemory.Budget budget = new NetworkMemory.Budget(64L << 20);
+
     /** Starts with all slots at the node of port 1. */
     ScriptedCluster() {
+ this(-1);
+}
+
+/** @param slowMs time from which a request is kept for SLOWLOG */
+ScriptedCluster(long slowMs) {
         LinkSettings links = new LinkSettings(null, null, false, 3_600_000, 3_600_000);
-        ProxyState state = new ProxyState(new ClientSettings(Tenants.open(), 100, 0, PATIENCE_MS, -1, links), () -> {});
-        proxy = new ClientLoop(loop, state, new LoopMemory(PAGES, new NetworkMemory.Budget(64L << 20)));
+        ProxyState state = new ProxyState(new ClientSettings(Tenants.open(), 100, 0, PATIENCE_MS, slowMs, links), () -> {});
+        proxy = new ClientLoop(loop, state, new LoopMemory(PAGES, budget));
         place(1);
     }
 
@@ -92,7 +100,7 @@ final class ScriptedCluster {
                 switch (words.getFirst()) {
                     case "PING" -> owed += words.size() == 1 ? "+PONG\r\n" : "$13\r\n" + words.get(1) + "\r\n";
                     case "CLIENT" -> owed += ":1\r\n";
-                    case "READONLY" -> owed += "+OK\r\n";
+                    case "READONLY", "HELLO" -> owed += "+OK\r\n";
                     default -> unanswered.add(String.join(" ", words));
                 }
                 if (unanswered.isEmpty()) {
@@ -115,7 +123,7 @@ final class ScriptedCluster {
                 .toList()));
     }
 
-    void place(ClusterPlacement placement) {
+    void place(Placement placement) {
         proxy.moveTo(placement);
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Errors;
@@ -24,7 +25,9 @@ final class Splitter {
 
     /** Sends one part for each group of keys. */
     boolean split(Client client, CommandSpec spec, CommandWords words, KeyGroups keys) {
-        if (loop.placement().hasFormer() && spec.isWrite()) {
+        int step = spec.keyStep(); // MSET has a value behind each key
+if ((words.count() - spec.firstKey()) % step != 0) { return client.refuse(Rejection.wrongArity(spec)); }
+if (loop.placement().hasFormer() && spec.isWrite()) {
             loop.warmUp().forget(client, words, keys.positions(spec, words));
         }
         long[] sorted = keys.sorted(words, client);
@@ -32,7 +35,7 @@ final class Splitter {
         for (int i = 1; i < sorted.length; i++) {
             parts += group(sorted[i]) == group(sorted[i - 1]) ? 0 : 1;
         }
-        int step = spec.keyStep(); // MSET has a value behind each key
+        
         int[] partOfKey = new int[sorted.length];
         Merge merge = switch (spec.name()) {
             case "mget" -> new Replies(pool, parts, (replies, to) -> Merges.inOrder(replies, partOfKey, 1, to));

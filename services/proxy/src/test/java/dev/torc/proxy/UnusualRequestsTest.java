@@ -1,0 +1,22 @@
+package dev.torc.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.proxy.ScriptedCluster.Peer;
+import org.junit.jupiter.api.Test;
+
+/** Requests that are malformed or rare, and a proxy whose memory is short. */
+class UnusualRequestsTest {
+    private final ScriptedCluster cluster = new ScriptedCluster(0);
+    private final Peer client = cluster.client();
+
+    @Test
+    void msetWithoutItsLastValueTakesNoWordOfAnEarlierCommand() {
+        Peer other = cluster.client();
+        other.say("HSET user name Ada password secret");
+        cluster.asked("HSET .*").send(":2\r\n");
+        client.say("MSET a 1 b");
+        assertThat(cluster.allAsked("")).isEmpty();
+        assertThat(client.replies()).isEqualTo("-ERR wrong number of arguments for 'mset' command ");
+    }
+}
