@@ -19,4 +19,10 @@ class UnusualRequestsTest {
         assertThat(cluster.allAsked("")).isEmpty();
         assertThat(client.replies()).isEqualTo("-ERR wrong number of arguments for 'mset' command ");
     }
+
+@Test void aRequestWithOtherLineEndsIsEncodedAnew() {
+client.send("*2\r\n$3\r\nGET..$1\r.a\r\n");
+cluster.asked("GET a").send("$1\r\nv\r\n");
+assertThat(client.replies()).isEqualTo("$1 v ");
+}
 }
