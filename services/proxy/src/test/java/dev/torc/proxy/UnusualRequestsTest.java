@@ -25,4 +25,10 @@ client.send("*2\r\n$3\r\nGET..$1\r.a\r\n");
 cluster.asked("GET a").send("$1\r\nv\r\n");
 assertThat(client.replies()).isEqualTo("$1 v ");
 }
+
+@Test void monitorSaysThatMemoryIsLacking() {
+cluster.budget.limit(8 << 10);
+client.say("MONITOR");
+assertThat(client.replies()).startsWith("-OOM ");
+}
 }
