@@ -31,4 +31,15 @@ cluster.budget.limit(8 << 10);
 client.say("MONITOR");
 assertThat(client.replies()).startsWith("-OOM ");
 }
+
+@Test void repliesThatNobodyWantsTakeNoMemory() {
+cluster.budget.limit(192 << 10);
+client.say("CLIENT REPLY OFF");
+for (int i = 0; i < 30; i++) {
+client.say("GET a");
+cluster.asked("GET a").send("$10000\r\n" + "v".repeat(10_000) + "\r\n");
+}
+client.say("CLIENT REPLY ON");
+assertThat(client.replies()).isEqualTo("+OK ");
+}
 }

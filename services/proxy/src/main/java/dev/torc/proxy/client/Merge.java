@@ -14,6 +14,9 @@ interface Merge {
      */
     boolean add(long address, int length, Bytes output);
 
-    /** Frees the replies collected so far, because the client has gone. */
+    /** Returns the size of the replies collected so far. */
+default int heldBytes() { return 0; }
+
+/** Frees the replies collected so far, because the client has gone. */
     default void release() {}
 }

@@ -47,8 +47,9 @@ final class Replies implements Merge {
         return written;
     }
 
-    @Override
-    public void release() {
+    @Override public int heldBytes() { return bytes.length(); }
+
+@Override public void release() {
         bytes.release();
     }
 

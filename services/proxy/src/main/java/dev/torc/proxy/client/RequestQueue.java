@@ -461,13 +461,12 @@ final class RequestQueue {
         size--;
         unblock();
         Merge merge = request.merge;
-        int before = output.length();
         Bytes to = request.muted ? new Bytes(loop.memory().pool()) : output;
         boolean written = merge == null ? to.append(address, length) : merge.add(address, length, to);
         if (request.muted) {
             to.release();
         }
-        gatheredBytes = output.length() == before ? gatheredBytes + length : 0;
+        gatheredBytes = merge == null ? 0 : merge.heldBytes();
         if (!written) {
             client.breakOff("there is no memory for its replies");
         }
