@@ -42,4 +42,10 @@ cluster.asked("GET a").send("$10000\r\n" + "v".repeat(10_000) + "\r\n");
 client.say("CLIENT REPLY ON");
 assertThat(client.replies()).isEqualTo("+OK ");
 }
+
+@Test void slowlogResetIsNotReset() {
+client.say("MULTI");
+client.say("SLOWLOG RESET");
+assertThat(client.replies()).startsWith("+OK -ERR 'slowlog reset' inside MULTI");
+}
 }

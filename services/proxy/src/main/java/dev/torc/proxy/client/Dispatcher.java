@@ -197,7 +197,7 @@ final class Dispatcher {
     /** Sends a command in the bytes that the client has sent. */
     private boolean send(Client client, CommandSpec spec, int group, @Nullable BlockingCommand blocking) {
         HotKeys hot = loop.hotKeys();
-        if (hot != null && spec.name().equals("get") && !client.tracking().isOn() && client.user() == null) {
+        if (hot != null && spec.fullName().equals("get") && !client.tracking().isOn() && client.user() == null) {
             byte[] known = hot.get(client, words.address(1), words.length(1), group);
             if (known != null) {
                 client.queue().answer(known);
@@ -219,7 +219,7 @@ final class Dispatcher {
         request.alone = alone;
         request.written = hot == null ? null : keys.written(spec, words);
         if (loop.placement().hasFormer()) {
-            request.mayWarmUp = spec.name().equals("get");
+            request.mayWarmUp = spec.fullName().equals("get");
             if (spec.isWrite()) {
                 loop.warmUp().forget(client, words, keys.positions(spec, words));
             }

@@ -82,7 +82,7 @@ final class Subscriptions {
         return areThere()
                 && !client.state().resp3
                 && !spec.name().equals("quit")
-                && !spec.name().equals("reset")
+                && !spec.fullName().equals("reset")
                 && !(spec.name().equals("ping") && confirmed.isEmpty());
     }
 

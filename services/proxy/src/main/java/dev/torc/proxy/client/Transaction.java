@@ -56,7 +56,7 @@ final class Transaction {
     }
 
     static boolean controls(CommandSpec spec) {
-        return switch (spec.name()) {
+        return switch (spec.fullName()) {
             case "multi", "exec", "discard", "watch", "quit", "reset" -> true;
             default -> false;
         };
