@@ -320,6 +320,7 @@ final class Dispatcher {
             int asking = request.asking ? 1 : 0;
             if (request.asking) {
                 request.asking = false;
+request.keyWord = 0;
                 encoder.command(1).word("ASKING");
             }
             if (blocking == null) {

@@ -24,6 +24,9 @@ final class WarmUp {
     /** Asks the key's former server for the value. Returns false if there is no such server or it cannot be reached. */
     boolean ask(Client client, ClientRequest request) {
         request.mayWarmUp = false;
+if (request.keyWord == 0) {
+return false; // another command precedes GET, and its reply would go to the next client
+}
         long address = request.address();
         long found = RequestText.find(address, request.keyWord);
         long key = address + (found >>> 32);
