@@ -32,4 +32,11 @@ class WarmUpTest {
         assertThat(cluster.allAsked("")).isEmpty();
         assertThat(client.replies()).isEqualTo("_ ");
     }
+
+@Test void aWriteInATransactionDeletesItsKeyAtTheFormerServer() {
+client.say("MULTI");
+client.say("DEL a");
+client.say("EXEC");
+assertThat(cluster.allAsked("UNLINK a|MULTI, DEL a, EXEC")).map(Peer::port).containsExactlyInAnyOrder(1, 2);
+}
 }

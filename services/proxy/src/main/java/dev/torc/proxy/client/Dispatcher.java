@@ -218,12 +218,8 @@ final class Dispatcher {
         request.keyWord = Math.max(0, spec.firstKey());
         request.alone = alone;
         request.written = hot == null ? null : keys.written(spec, words);
-        if (loop.placement().hasFormer()) {
-            request.mayWarmUp = spec.fullName().equals("get");
-            if (spec.isWrite()) {
-                loop.warmUp().forget(client, words, keys.positions(spec, words));
-            }
-        }
+        request.mayWarmUp = loop.placement().hasFormer() && spec.fullName().equals("get");
+loop.warmUp().forget(client, spec, words);
         if (blocking != null) {
             request.blocking = blocking;
             request.repliesBefore = blocking.questions();

@@ -45,11 +45,7 @@ final class KeyGroups {
         return group;
     }
 
-    /** Finds the keys among a command's words. */
-    KeyPositions positions(CommandSpec spec, CommandWords words) {
-        KeyFinder.find(spec, words, keys);
-        return keys;
-    }
+    
 
     /** Returns the hashes of the keys that a command may write, for {@link WrittenKeys}. */
     int[] written(CommandSpec spec, CommandWords words) {

@@ -27,9 +27,7 @@ final class Splitter {
     boolean split(Client client, CommandSpec spec, CommandWords words, KeyGroups keys) {
         int step = spec.keyStep(); // MSET has a value behind each key
 if ((words.count() - spec.firstKey()) % step != 0) { return client.refuse(Rejection.wrongArity(spec)); }
-if (loop.placement().hasFormer() && spec.isWrite()) {
-            loop.warmUp().forget(client, words, keys.positions(spec, words));
-        }
+loop.warmUp().forget(client, spec, words);
         long[] sorted = keys.sorted(words, client);
         int parts = 1;
         for (int i = 1; i < sorted.length; i++) {

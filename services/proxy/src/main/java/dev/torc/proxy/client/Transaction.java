@@ -134,7 +134,8 @@ final class Transaction {
         if (loop.hotKeys() != null) {
             written = WrittenKeys.join(written, WrittenKeys.of(spec, words, positions));
         }
-        count++;
+        loop.warmUp().forget(client, spec, words);
+count++;
         commands.all(words);
         client.queue().answer(Answer.QUEUED);
     }

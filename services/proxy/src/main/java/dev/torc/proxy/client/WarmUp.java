@@ -1,5 +1,7 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.call.spec.KeyFinder;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.memory.Memory;
 import dev.torc.proxy.link.NodeLink;
@@ -15,6 +17,7 @@ import dev.torc.proxy.topology.Shard;
 final class WarmUp {
     private final ClientLoop loop;
     private final Encoder encoder;
+private final KeyPositions keys = new KeyPositions();
 
     WarmUp(ClientLoop loop) {
         this.loop = loop;
@@ -65,8 +68,9 @@ return false; // another command precedes GET, and its reply would go to the nex
     }
 
     /** Deletes the keys of a write from their former servers. */
-    void forget(Client client, CommandWords words, KeyPositions keys) {
-        Placement placement = loop.placement();
+    void forget(Client client, CommandSpec spec, CommandWords words) { Placement placement = loop.placement();
+if (!placement.hasFormer() || !spec.isWrite()) { return; }
+KeyFinder.find(spec, words, keys);
         for (int i = 0; i < keys.count(); i++) {
             long key = words.address(keys.position(i));
             int length = words.length(keys.position(i));
