@@ -14,7 +14,8 @@ public final class ReplyScanner {
     public static final int LINE_MAX = 64 << 10;
 
     private static final long VALUES_MAX = 1L << 28;
-    private static final int DIGITS_MAX = 19;
+    private static final long LENGTH_MAX = 1L << 40;
+private static final int DIGITS_MAX = 19;
     private static final int ERROR_MAX = 200;
     private static final byte[] NONE = {};
 
@@ -168,7 +169,8 @@ public final class ReplyScanner {
         } else if (isNegative) {
             replyType = isReply ? RespType.NULL : replyType;
             endValue();
-        } else if (type.hasBody()) {
+        } else if (value < 0 || value > LENGTH_MAX) { throw new MalformedReplyException("a length of " + Long.toUnsignedString(value));
+} else if (type.hasBody()) {
             bodyLeft = value;
             state = value == 0 ? State.BODY_END : State.BODY;
         } else {
