@@ -1,13 +1,13 @@
 package dev.torc.proxy;
 
+import dev.torc.protocol.client.MemcachedScanner;
+import dev.torc.protocol.client.ReplyScanner;
+import dev.torc.protocol.client.ReplyEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.MalformedReplyException;
-import dev.torc.proxy.link.MemcachedReplyScanner;
-import dev.torc.proxy.link.ReplyEnd;
-import dev.torc.proxy.link.RespReplyEnd;
 import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,17 +56,17 @@ class ReplyScannerFuzzTest {
 
     @FuzzTest(maxDuration = "2m")
     void piecesGiveTheSameRepliesAsTheWhole(byte[] input) {
-        check(input, new Random(input.length), RespReplyEnd::new);
-        check(input, new Random(input.length), MemcachedReplyScanner::new);
+        check(input, new Random(input.length), ReplyScanner::new);
+        check(input, new Random(input.length), MemcachedScanner::new);
     }
 
     @Test
     void findsTheEndOfEachReplyHoweverItIsCut() {
-        findsEnds(REPLIES, RespReplyEnd::new);
-        findsEnds(MEMCACHED_REPLIES, MemcachedReplyScanner::new);
+        findsEnds(REPLIES, ReplyScanner::new);
+        findsEnds(MEMCACHED_REPLIES, MemcachedScanner::new);
     }
 
-    private static void findsEnds(String[] replies, Supplier<ReplyEnd> scanners) {
+    private static void findsEnds(String[] replies, Supplier<ReplyEnds> scanners) {
         long seed = Long.getLong("torc.seed", 1);
         Random random = new Random(seed);
         for (int run = 0; run < 1_000; run++) {
@@ -84,30 +84,30 @@ class ReplyScannerFuzzTest {
     }
 
     /** Returns the lengths of the replies. A malformed reply counts as -1 and ends the list. */
-    private static List<Integer> check(byte[] input, Random cuts, Supplier<ReplyEnd> scanners) {
+    private static List<Integer> check(byte[] input, Random cuts, Supplier<ReplyEnds> scanners) {
         List<Integer> whole = lengths(input, null, scanners.get());
         assertThat(lengths(input, cuts, scanners.get())).isEqualTo(whole);
         return whole;
     }
 
-    private static List<Integer> lengths(byte[] input, Random cuts, ReplyEnd scanner) {
+    private static List<Integer> lengths(byte[] input, Random cuts, ReplyEnds scanner) {
         List<Integer> lengths = new ArrayList<>();
-        int from = 0;
+        int begin = 0;
+int from = 0;
         int to = cuts == null ? input.length : 0;
         while (true) {
             // This memory has exactly the size of the input, so reading beyond it gives different results in each run.
             try (Arena arena = Arena.ofConfined()) {
                 long address = arena.allocate(Math.max(1, to - from)).address();
                 Memory.copy(input, from, address, to - from);
-                int length = to == from ? 0 : scanner.scan(address, to - from);
-                if (length > 0) {
-                    assertThat(length).isLessThanOrEqualTo(to - from);
-                    lengths.add(length);
-                    from += length;
+                from += scanner.scan(address, to - from);
+assertThat(from).isLessThanOrEqualTo(to);
+if (scanner.isComplete()) { lengths.add(from - begin); begin = from;
                 } else if (to == input.length) {
                     return lengths;
                 } else {
-                    assertThat(to == from || scanner.needed() > to - from).isTrue();
+                    assertThat(from).isEqualTo(to);
+assertThat(scanner.missing()).isPositive();
                     to += 1 + (cuts == null ? 0 : cuts.nextInt(Math.min(5, input.length - to)));
                 }
             } catch (MalformedReplyException e) {

@@ -1,10 +1,10 @@
 package dev.torc.load;
 
+import dev.torc.protocol.client.RespType;
 import dev.torc.load.traffic.KeyChooser;
 import dev.torc.load.traffic.RequestTemplate;
 import dev.torc.load.wire.Protocol;
 import dev.torc.load.wire.ReplyCounter;
-import dev.torc.load.wire.ReplySink;
 import dev.torc.load.wire.ServerChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -96,7 +96,7 @@ final class LoadConnection implements AutoCloseable {
         return n >= 0;
     }
 
-    void scan(ByteBuffer in, ReplySink sink) throws IOException {
+    void scan(ByteBuffer in, ReplyCounter.Sink sink) throws IOException {
         scanner.scan(in, sink);
     }
 

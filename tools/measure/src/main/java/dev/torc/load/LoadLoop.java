@@ -1,11 +1,11 @@
 package dev.torc.load;
 
+import dev.torc.load.wire.ReplyCounter;
+import dev.torc.protocol.client.RespType;
 import dev.torc.load.traffic.CommandMix;
 import dev.torc.load.traffic.KeyChooser;
 import dev.torc.load.traffic.Routes;
 import dev.torc.load.wire.ClusterSlots;
-import dev.torc.load.wire.ReplyKind;
-import dev.torc.load.wire.ReplySink;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -60,7 +60,7 @@ final class LoadLoop {
     private final List<LoadClient> touched = new ArrayList<>();
 
     /** Handles replies. Created once; fields hold the connection and the time of the read. */
-    private final ReplySink sink = this::reply;
+    private final ReplyCounter.Sink sink = this::reply;
 
     private LoadConnection scanned;
     private long scannedNanos;
@@ -219,14 +219,14 @@ final class LoadLoop {
         }
     }
 
-    private void reply(ReplyKind kind, long length) throws IOException {
+    private void reply(RespType kind) throws IOException {
         if (scanned.inFlight() == 0) {
             throw new IOException("a reply that no request asked for");
         }
         int request = scanned.firstRequest();
         tally.reply(request, kind, scannedNanos - scanned.takeFirstTime());
         outstanding--;
-        if (kind == ReplyKind.ERROR) {
+        if (kind.isError()) {
             String error = scanned.lastError();
             tally.errorTexts().add(error);
             ClusterSlots slots = scanned.client.slots();

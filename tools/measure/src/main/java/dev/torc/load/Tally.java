@@ -1,8 +1,9 @@
 package dev.torc.load;
 
+import dev.torc.load.wire.ReplyCounter;
+import dev.torc.protocol.client.RespType;
 import dev.torc.load.report.ErrorTexts;
 import dev.torc.load.report.Latency;
-import dev.torc.load.wire.ReplyKind;
 import java.util.List;
 
 /** Counts and latencies of each request of a mix. One thread fills a tally; then all are added up. */
@@ -32,12 +33,12 @@ final class Tally {
         rows = names.stream().map(Row::new).toList();
     }
 
-    void reply(int request, ReplyKind kind, long latencyNanos) {
+    void reply(int request, RespType kind, long latencyNanos) {
         Row row = rows.get(request);
         row.latency.record(latencyNanos);
-        if (kind == ReplyKind.NULL) {
+        if (kind == RespType.NULL) {
             row.nulls++;
-        } else if (kind == ReplyKind.ERROR) {
+        } else if (kind.isError()) {
             row.errors++;
         }
     }

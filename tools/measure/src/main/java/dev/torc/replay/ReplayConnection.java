@@ -1,8 +1,8 @@
 package dev.torc.replay;
 
+import dev.torc.protocol.client.RespType;
 import dev.torc.load.wire.Protocol;
 import dev.torc.load.wire.ReplyCounter;
-import dev.torc.load.wire.ReplyKind;
 import dev.torc.load.wire.ServerChannel;
 import dev.torc.replay.workload.TraceRequest;
 import java.io.EOFException;
@@ -25,7 +25,7 @@ final class ReplayConnection implements AutoCloseable {
 
     /** Gets every reply. */
     interface Listener {
-        void answered(ReplayConnection connection, Pending pending, ReplyKind kind);
+        void answered(ReplayConnection connection, Pending pending, RespType kind);
     }
 
     private final ServerChannel channel;
@@ -84,7 +84,7 @@ final class ReplayConnection implements AutoCloseable {
                     "connection closed by the server" + (error.isEmpty() ? "" : " after its error '" + error + "'"));
         }
         in.flip();
-        scanner.scan(in, (kind, length) -> {
+        scanner.scan(in, kind -> {
             Pending answered = pending.poll();
             if (answered == null) {
                 throw new IOException("a reply that no request asked for");

@@ -1,6 +1,7 @@
 package dev.torc.replay;
 
-import dev.torc.load.wire.ReplyKind;
+import dev.torc.load.wire.ReplyCounter;
+import dev.torc.protocol.client.RespType;
 import dev.torc.replay.workload.Operation;
 import dev.torc.replay.workload.TraceRequest;
 import dev.torc.replay.workload.Workload;
@@ -200,10 +201,10 @@ final class ReplayRun implements AutoCloseable {
         }
     }
 
-    private void answered(ReplayConnection connection, ReplayConnection.Pending pending, ReplyKind kind) {
+    private void answered(ReplayConnection connection, ReplayConnection.Pending pending, RespType kind) {
         lastReplyNanos = System.nanoTime();
         unanswered--;
-        if (kind == ReplyKind.ERROR) {
+        if (kind.isError()) {
             result.error(connection.lastError());
         }
         TraceRequest request = pending.request();
@@ -212,8 +213,8 @@ final class ReplayRun implements AutoCloseable {
             return;
         }
         long fromNanos = pending.fromNanos() == 0 ? sentNanos : pending.fromNanos();
-        result.answer(request, kind == ReplyKind.VALUE, lastReplyNanos - fromNanos);
-        if (request.operation() == Operation.FETCH && kind == ReplyKind.NULL) {
+        result.answer(request, kind != RespType.NULL && !kind.isError(), lastReplyNanos - fromNanos);
+        if (request.operation() == Operation.FETCH && kind == RespType.NULL) {
             missed.add(request);
         }
     }

@@ -1,5 +1,8 @@
 package dev.torc.proxy.link;
 
+import dev.torc.protocol.client.MemcachedScanner;
+import dev.torc.protocol.client.ReplyScanner;
+import dev.torc.protocol.client.ReplyEnds;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.MalformedReplyException;
 import dev.torc.proxy.link.Request.Fate;
@@ -23,6 +26,9 @@ public final class NodeLink implements ConnectionHandler {
     /** Bytes of unanswered requests from which clients have to wait. */
     private static final long FULL_BYTES = 8L << 20;
 
+/** Longest reply in bytes, so that an offset within it fits an int. */
+private static final int REPLY_MAX = 1 << 30;
+
     /** Gets the messages that a node sends without a request. */
     @FunctionalInterface
     public interface Listener {
@@ -44,7 +50,7 @@ public final class NodeLink implements ConnectionHandler {
     private final LinkTable table;
     private final LoopMemory memory;
     private final RequestLog log;
-    private final ReplyEnd scanner;
+    private final ReplyEnds scanner;
     private final Bytes input;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private State state = State.OPENING;
@@ -81,7 +87,7 @@ public final class NodeLink implements ConnectionHandler {
         this.node = node;
         this.stats = table.stats(node);
         this.kind = kind;
-        this.scanner = LinkKind.isMemcached(kind) ? new MemcachedReplyScanner() : new RespReplyEnd();
+        this.scanner = LinkKind.isMemcached(kind) ? new MemcachedScanner() : new ReplyScanner();
         this.memory = table.memory();
         this.log = new RequestLog(memory.pool());
         this.input = new Bytes(memory.pool());
@@ -287,8 +293,7 @@ public final class NodeLink implements ConnectionHandler {
         if (input.isEmpty()) {
             return LoopMemory.READ_BYTES;
         }
-        long missing = scanner.needed() - input.length();
-        int wanted = Math.clamp(missing, 1024, Math.max(1024, input.length()));
+        int wanted = Math.clamp(scanner.missing(), 1024, Math.max(1024, input.length()));
         if (input.roomLength() == 0 && !input.reserve(wanted)) {
             close("there is no memory for its replies (network-memory)");
             input.release();
@@ -305,15 +310,13 @@ public final class NodeLink implements ConnectionHandler {
         }
         try {
             if (input.isEmpty()) {
-                int done = deliver(memory.readAddress(), bytes);
+                int done = deliver(memory.readAddress(), 0, bytes);
                 if (done < bytes && !input.append(memory.readAddress() + done, bytes - done)) {
                     close("there is no memory for its replies (network-memory)");
                 }
             } else {
                 input.added(bytes);
-                if (input.length() >= scanner.needed()) {
-                    input.drop(deliver(input.first(), input.length()));
-                }
+                input.drop(deliver(input.first(), input.length() - bytes, input.length()));
             }
         } catch (MalformedReplyException e) {
             close(String.valueOf(e.getMessage()));
@@ -323,19 +326,20 @@ public final class NodeLink implements ConnectionHandler {
         }
     }
 
-    /** Passes complete replies on. Returns their length in bytes. */
-    private int deliver(long address, int length) throws MalformedReplyException {
-        int at = 0;
-        while (at < length && state != State.CLOSED) {
-            int reply = scanner.scan(address + at, length - at);
-            if (reply == 0) {
-                break;
-            }
-            deliverOne(address + at, reply);
-            at += reply;
-        }
-        return at;
-    }
+    /**
+ * Passes complete replies on. Returns their length in bytes.
+ *
+ * @param scanned how many of the bytes the scanner has seen before
+ */
+private int deliver(long address, int scanned, int length) throws MalformedReplyException {
+int done = 0;
+int at = scanned;
+while (at < length && state != State.CLOSED) {
+at += scanner.scan(address + at, length - at);
+if (scanner.isComplete()) { deliverOne(address + done, at - done); done = at; }
+else if (at - done + scanner.missing() > REPLY_MAX) { throw new MalformedReplyException("a reply of more than " + REPLY_MAX + " bytes"); }
+}
+return done; }
 
     private void deliverOne(long address, int length) throws MalformedReplyException {
         Listener to = listener;

@@ -1,5 +1,7 @@
 package dev.torc.load.wire;
 
+import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.client.MemcachedScanner;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespType;
@@ -61,23 +63,16 @@ public final class Conversation implements AutoCloseable {
 
     private String exchangeLine(String line) throws IOException {
         channel.write(ByteBuffer.wrap((line + "\r\n").getBytes(StandardCharsets.ISO_8859_1)));
-        ReplyCounter counter = Protocol.MEMCACHED.newCounter();
-        ByteArrayOutputStream reply = new ByteArrayOutputStream();
-        ByteBuffer in = ByteBuffer.allocate(READ_BYTES);
-        boolean[] done = new boolean[1];
-        while (!done[0]) {
-            in.clear();
-            if (channel.read(in) < 0) {
-                throw new IOException("the server closed the connection");
-            }
-            reply.write(in.array(), 0, in.position());
-            in.flip();
-            counter.scan(in, (_, _) -> done[0] = true);
-        }
-        if (!counter.lastError().isEmpty()) {
-            throw new ErrorReplyException(counter.lastError());
-        }
-        return reply.toString(StandardCharsets.ISO_8859_1).strip();
+        MemcachedScanner scanner = new MemcachedScanner();
+ByteArrayOutputStream reply = new ByteArrayOutputStream();
+try (NativeBuffer in = NativeBuffer.confined(READ_BYTES)) {
+while (!scanner.isComplete()) {
+int length = channel.read(in.asByteBuffer());
+if (length < 0) { throw new IOException("the server closed the connection"); }
+reply.writeBytes(in.toArray(0, scanner.scan(in.address(), length)));
+} }
+if (scanner.type().isError()) { throw new ErrorReplyException(scanner.lastError()); }
+return reply.toString(StandardCharsets.ISO_8859_1).strip();
     }
 
     /** Closes the channel if the exchange takes too long, because a Unix socket has no time limit of its own. */

@@ -1,5 +1,7 @@
 package dev.torc.load.wire;
 
+import dev.torc.protocol.client.MemcachedScanner;
+import dev.torc.protocol.client.ReplyScanner;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -11,7 +13,7 @@ public enum Protocol {
     MEMCACHED;
 
     public ReplyCounter newCounter() {
-        return this == MEMCACHED ? new MemcachedCounter() : new RespCounter();
+        return new ReplyCounter(this == MEMCACHED ? new MemcachedScanner() : new ReplyScanner());
     }
 
     public int defaultPort() {

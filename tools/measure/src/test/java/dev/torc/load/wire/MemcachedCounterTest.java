@@ -35,24 +35,24 @@ class MemcachedCounterTest {
     private static final byte[] STREAM = (String.join("\r\n", LINES) + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
 
     private static final List<String> EXPECTED = List.of(
-            "VALUE 0",
-            "VALUE 5",
-            "NULL 0",
-            "VALUE 6",
-            "NULL 0",
-            "VALUE 0",
-            "ERROR 0 ERROR",
-            "ERROR 0 SERVER_ERROR object too large for cache",
-            "VALUE 0",
-            "VALUE 0");
+            "STRING",
+            "STRING",
+            "NULL",
+            "STRING",
+            "NULL",
+            "STRING",
+            "ERROR ERROR",
+            "ERROR SERVER_ERROR object too large for cache",
+            "STRING",
+            "STRING");
 
     private static List<String> scan(byte[] stream, int cut) throws IOException {
         ReplyCounter scanner = Protocol.MEMCACHED.newCounter();
         List<String> told = new ArrayList<>();
-        ReplySink sink = (kind, length) ->
-                told.add(kind + " " + length + (kind == ReplyKind.ERROR ? " " + scanner.lastError() : ""));
-        scanner.scan(ByteBuffer.wrap(stream, 0, cut), sink);
-        scanner.scan(ByteBuffer.wrap(stream, cut, stream.length - cut), sink);
+        ReplyCounter.Sink sink = type -> told.add(type + (type.isError() ? " " + scanner.lastError() : ""));
+ByteBuffer direct = ByteBuffer.allocateDirect(stream.length).put(stream);
+scanner.scan(direct.slice(0, cut), sink);
+scanner.scan(direct.slice(cut, stream.length - cut), sink);
         return told;
     }
 
@@ -66,10 +66,10 @@ class MemcachedCounterTest {
     @Test
     void bytesThatAreNoReplyAreRefused() {
         assertThatThrownBy(() -> scan("VALUE a 0 x\r\n".getBytes(StandardCharsets.ISO_8859_1), 0))
-                .hasMessageContaining("no length");
+                .hasMessageContaining("no number");
         assertThatThrownBy(() -> scan("END\n".getBytes(StandardCharsets.ISO_8859_1), 0))
-                .hasMessageContaining("line feed");
-        assertThatThrownBy(() -> scan("x".repeat(5000).getBytes(StandardCharsets.ISO_8859_1), 0))
-                .hasMessageContaining("a line of over");
+                .hasMessageContaining("CR LF");
+        assertThatThrownBy(() -> scan("X".repeat(70_000).getBytes(StandardCharsets.ISO_8859_1), 0))
+                .hasMessageContaining("a line of more than");
     }
 }

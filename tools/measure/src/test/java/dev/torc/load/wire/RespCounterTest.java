@@ -17,15 +17,14 @@ class RespCounterTest {
         List<String> told = new ArrayList<>();
         counter.scan(
                 ByteBuffer.allocateDirect(bytes.length).put(bytes).flip(),
-                (kind, length) ->
-                        told.add(kind + " " + length + (kind == ReplyKind.ERROR ? " " + counter.lastError() : "")));
+                type -> told.add(type + (type.isError() ? " " + counter.lastError() : "")));
         return told;
     }
 
     @Test
     void tellsValuesNullsAndErrorsApartAndSkipsPushes() throws IOException {
         assertThat(count("+OK\r\n>2\r\n+invalidate\r\n*1\r\n$1\r\nk\r\n$-1\r\n$2\r\nab\r\n!7\r\nERR bad\r\n"))
-                .containsExactly("VALUE 0", "NULL 0", "VALUE 2", "ERROR 7 ERR bad");
+                .containsExactly("STATUS", "NULL", "STRING", "BULK_ERROR ERR bad");
     }
 
     @Test

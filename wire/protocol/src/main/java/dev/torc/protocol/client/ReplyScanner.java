@@ -9,14 +9,11 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>Nested replies need no stack: it is enough to count the values that are still to come.
  */
-public final class ReplyScanner {
-    /** Longest line in bytes: a number, an error or a status. */
-    public static final int LINE_MAX = 64 << 10;
+public final class ReplyScanner implements ReplyEnds {
 
     private static final long VALUES_MAX = 1L << 28;
     private static final long LENGTH_MAX = 1L << 40;
 private static final int DIGITS_MAX = 19;
-    private static final int ERROR_MAX = 200;
     private static final byte[] NONE = {};
 
     private enum State {
@@ -50,17 +47,11 @@ private static final int DIGITS_MAX = 19;
 
     private boolean isComplete;
     private RespType replyType = RespType.NULL;
-    private long number;
+    
     private byte[] error = NONE;
     private int errorLength;
 
-    /**
-     * Scans on, at most to the end of the current reply.
-     *
-     * @param address of the bytes that follow those scanned last
-     * @return how many bytes were scanned: all of them, unless {@link #isComplete}
-     * @throws MalformedReplyException if the bytes are not RESP; the scanner must not be used again
-     */
+    @Override
     public int scan(long address, int length) throws MalformedReplyException {
         isComplete = false;
         int at = 0;
@@ -108,8 +99,7 @@ private static final int DIGITS_MAX = 19;
         if (isReply) {
             isTyped = true;
             replyType = type;
-            number = 0;
-            if (type == RespType.ERROR || type == RespType.BULK_ERROR) {
+            if (type.isError()) {
                 error = error.length == 0 ? new byte[ERROR_MAX] : error;
                 errorLength = 0;
             }
@@ -160,11 +150,7 @@ private static final int DIGITS_MAX = 19;
         if (digits == 0) {
             throw new MalformedReplyException("a number without digits after '" + type.first() + "'");
         }
-        boolean isInteger = type == RespType.INTEGER;
-        if (isReply && (isInteger || !isNegative)) {
-            number = isNegative ? -value : value;
-        }
-        if (isInteger) {
+        if (type == RespType.INTEGER) {
             endValue();
         } else if (isNegative) {
             replyType = isReply ? RespType.NULL : replyType;
@@ -205,27 +191,24 @@ private static final int DIGITS_MAX = 19;
         }
     }
 
-    /** Whether the last {@link #scan} came to the end of a reply. */
+    @Override
     public boolean isComplete() {
         return isComplete;
     }
 
-    /** Returns the least number of bytes that must still arrive to complete the current reply. */
+    @Override
     public long missing() {
         return state == State.BODY ? bodyLeft + 2 : 1;
     }
 
-    /** Returns the type of the complete reply. */
+    @Override
     public RespType type() {
         return replyType;
     }
 
-    /** Returns the complete reply's integer, its length in bytes, or its number of elements; 0 for other types. */
-    public long number() {
-        return number;
-    }
+    
 
-    /** Returns the first 200 bytes of the last error, or an empty string. */
+    @Override
     public String lastError() {
         return new String(error, 0, errorLength, StandardCharsets.ISO_8859_1);
     }

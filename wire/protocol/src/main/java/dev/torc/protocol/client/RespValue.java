@@ -44,7 +44,7 @@ public final class RespValue {
     }
 
     public boolean isError() {
-        return type == RespType.ERROR || type == RespType.BULK_ERROR;
+        return type.isError();
     }
 
     /**

@@ -15,29 +15,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplyScannerTest {
     /** Replies of every kind, each with what shall be reported of it. */
     private static final String[][] REPLIES = {
-        {"+OK\r\n", "STATUS 0"},
-        {"-ERR no such thing\r\n", "ERROR 0 ERR no such thing"},
-        {":-42\r\n", "INTEGER -42"},
-        {":9223372036854775807\r\n", "INTEGER 9223372036854775807"},
-        {"$5\r\nhello\r\n", "STRING 5"},
-        {"$0\r\n\r\n", "STRING 0"},
-        {"$-1\r\n", "NULL 0"},
-        {"*-1\r\n", "NULL 0"},
-        {"_\r\n", "NULL 0"},
-        {"$7\r\n+OK\r\n-E\r\n", "STRING 7"},
-        {"*0\r\n", "ARRAY 0"},
-        {"*3\r\n$1\r\na\r\n$-1\r\n:1\r\n", "ARRAY 3"},
-        {"*2\r\n*2\r\n+a\r\n*0\r\n*1\r\n-ERR inside\r\n", "ARRAY 2"},
-        {"%2\r\n+a\r\n:1\r\n+b\r\n*1\r\n_\r\n", "MAP 2"},
-        {"~2\r\n+a\r\n+b\r\n", "SET 2"},
-        {"#t\r\n", "BOOLEAN 0"},
-        {",3.25\r\n", "DOUBLE 0"},
-        {"(123456789012345678901234567890\r\n", "BIG_NUMBER 0"},
-        {"=8\r\ntxt:abcd\r\n", "VERBATIM 8"},
-        {"!9\r\nERR bulky\r\n", "BULK_ERROR 9 ERR bulky"},
-        {"|1\r\n+ttl\r\n:10\r\n$3\r\nabc\r\n", "STRING 3"},
-        {">2\r\n+invalidate\r\n*1\r\n$1\r\nk\r\n", "PUSH 2"},
-        {"-WRONGTYPE x\r\n", "ERROR 0 WRONGTYPE x"},
+        {"+OK\r\n", "STATUS"},
+        {"-ERR no such thing\r\n", "ERROR ERR no such thing"},
+        {":-42\r\n", "INTEGER"},
+        {":9223372036854775807\r\n", "INTEGER"},
+        {"$5\r\nhello\r\n", "STRING"},
+        {"$0\r\n\r\n", "STRING"},
+        {"$-1\r\n", "NULL"},
+        {"*-1\r\n", "NULL"},
+        {"_\r\n", "NULL"},
+        {"$7\r\n+OK\r\n-E\r\n", "STRING"},
+        {"*0\r\n", "ARRAY"},
+        {"*3\r\n$1\r\na\r\n$-1\r\n:1\r\n", "ARRAY"},
+        {"*2\r\n*2\r\n+a\r\n*0\r\n*1\r\n-ERR inside\r\n", "ARRAY"},
+        {"%2\r\n+a\r\n:1\r\n+b\r\n*1\r\n_\r\n", "MAP"},
+        {"~2\r\n+a\r\n+b\r\n", "SET"},
+        {"#t\r\n", "BOOLEAN"},
+        {",3.25\r\n", "DOUBLE"},
+        {"(123456789012345678901234567890\r\n", "BIG_NUMBER"},
+        {"=8\r\ntxt:abcd\r\n", "VERBATIM"},
+        {"!9\r\nERR bulky\r\n", "BULK_ERROR ERR bulky"},
+        {"|1\r\n+ttl\r\n:10\r\n$3\r\nabc\r\n", "STRING"},
+        {">2\r\n+invalidate\r\n*1\r\n$1\r\nk\r\n", "PUSH"},
+        {"-WRONGTYPE x\r\n", "ERROR WRONGTYPE x"},
     };
 
     private static final byte[] STREAM = stream().getBytes(StandardCharsets.ISO_8859_1);
@@ -72,7 +72,7 @@ class ReplyScannerTest {
                     at += scanner.scan(address + at, to - from - at);
                     if (scanner.isComplete()) {
                         String error = scanner.type().name().contains("ERROR") ? " " + scanner.lastError() : "";
-                        told.add(scanner.type() + " " + scanner.number() + error);
+                        told.add(scanner.type() + error);
                     }
                 }
             }
@@ -112,7 +112,7 @@ class ReplyScannerTest {
     void ofALongErrorTheBeginningIsKept() throws MalformedReplyException {
         String error = "ERR " + "x".repeat(1000);
         assertThat(scan(("-" + error + "\r\n").getBytes(StandardCharsets.ISO_8859_1)))
-                .containsExactly("ERROR 0 " + error.substring(0, 200));
+                .containsExactly("ERROR " + error.substring(0, 200));
     }
 
     @ParameterizedTest
