@@ -1,5 +1,7 @@
 package dev.torc.proxy.client;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import dev.torc.memory.Memory;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
@@ -132,49 +134,23 @@ final class HotKeys {
 
     /** Requests a value from its node, but only its beginning if it is larger than the limit. */
     private void ask(String name, Value value, long now) {
-        Encoder encoder = new Encoder(loop.memory().pool());
-        encoder.command(4).word("GETRANGE").word(name).word("0").word(Integer.toString(ClientSettings.HOT_VALUE_MAX));
         value.uses = 0;
-        value.askedNs = now;
-        Question question = new Question(name, value, now, written.count(value.hash));
-        if (!encoder.sendTo(value.from, question, 0)) {
-            values.remove(name);
-        }
-    }
+value.askedNs = now;
+int writes = written.count(value.hash);
+List<String> words = List.of("GETRANGE", name, "0", Integer.toString(ClientSettings.HOT_VALUE_MAX));
+if (!value.from.ask(words, reply -> store(value, reply, now, writes), _ -> values.remove(name, value))) { values.remove(name); }
+}
 
-    private final class Question extends Request {
-        private final String name;
-        private final Value value;
-        private final long askedNs;
-        private final int writes;
-
-        Question(String name, Value value, long askedNs, int writes) {
-            this.name = name;
-            this.value = value;
-            this.askedNs = askedNs;
-            this.writes = writes;
-        }
-
-        /** Stores the value. If the key was forgotten meanwhile, nobody reads the stored object. */
-        @Override
-        protected void replied(long address, int replyLength) {
-            release();
-            value.askedNs = 0;
-            value.readNs = askedNs;
-            value.writes = writes;
-            // An empty string may stand for a missing key.
-            boolean kept = Memory.getByte(address) == '$'
-                    && Replies.number(address) > 0
-                    && Replies.number(address) <= ClientSettings.HOT_VALUE_MAX;
-            value.reply = kept ? Memory.toArray(address, replyLength) : null;
-        }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
-            values.remove(name, value);
-        }
-    }
+/** Stores a reply. If the key was forgotten meanwhile, nobody reads the stored object. */
+private static void store(Value value, String reply, long askedNs, int writes) {
+value.askedNs = 0;
+value.readNs = askedNs;
+value.writes = writes;
+long length = reply.startsWith("$") ? Long.parseLong(reply, 1, reply.indexOf('\r'), 10) : 0;
+// An empty string may stand for a missing key.
+boolean kept = length > 0 && length <= ClientSettings.HOT_VALUE_MAX;
+value.reply = kept ? reply.getBytes(StandardCharsets.ISO_8859_1) : null;
+}
 
     private void changed(@Nullable String name) {
         if (name == null) {

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import org.jspecify.annotations.Nullable;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.MalformedReplyException;
 import dev.torc.protocol.client.ReplyScanner;
@@ -144,7 +145,10 @@ final class Replies implements Merge {
         return Memory.toLatin1(firstElement(bulk), (int) number(bulk));
     }
 
-    /** Returns the address behind a bulk string. */
+    /** Returns the text of an error reply, or null for any other reply. */
+static @Nullable String error(String reply) { return reply.startsWith("-") ? reply.substring(1, reply.length() - 2) : null; }
+
+/** Returns the address behind a bulk string. */
     static long next(long bulk) {
         return firstElement(bulk) + number(bulk) + 2;
     }

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import java.util.List;
 import dev.torc.memory.Memory;
 import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.NodeLink;
@@ -50,39 +51,23 @@ final class TrackedLink {
             return null;
         }
         open.listen(this::message);
-        Encoder encoder = new Encoder(loop.memory().pool());
-        boolean sent = encoder.command(2).word("HELLO").word("3").sendTo(open, new Setup(open), 0);
-        sent &= encoder.command(3).word("CLIENT").word("TRACKING").word("ON").sendTo(open, new Setup(open), 0);
-        if (!sent) {
+        if (!setUp(open, "HELLO", "3") || !setUp(open, "CLIENT", "TRACKING", "ON")) {
             open.close();
             return null;
         }
         return open;
     }
 
-    /** A command that sets the connection up. If it fails, the connection is useless and closed. */
-    private final class Setup extends Request {
-        private final NodeLink on;
-
-        Setup(NodeLink on) {
-            this.on = on;
-        }
-
-        @Override
-        protected void replied(long address, int replyLength) {
-            release();
-            if (Memory.getByte(address) == '-') {
-                if (!refused) {
-                    LOG.warn(
-                            "Hot keys of {} are not kept, as it does not track keys: {}",
-                            node,
-                            Memory.toLatin1(address + 1, replyLength - 3));
-                }
-                refused = true;
-                on.close();
-            }
-        }
-    }
+    /** Sends a command that sets the connection up. If it fails, the connection is useless and closed. */
+private boolean setUp(NodeLink on, String... words) {
+Consumer<String> onReply = reply -> {
+if (reply.startsWith("-")) {
+if (!refused) { LOG.warn("Hot keys of {} are not kept, as it does not track keys: {}", node, Replies.error(reply)); }
+refused = true;
+on.close();
+} };
+return on.ask(List.of(words), onReply, _ -> {});
+}
 
     /** Handles a message: {@code invalidate} and an array of keys, or null. */
     private void message(long address, int length) {

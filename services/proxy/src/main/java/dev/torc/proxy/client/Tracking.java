@@ -1,5 +1,8 @@
 package dev.torc.proxy.client;
 
+import java.util.function.Consumer;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.reply.Errors;
@@ -35,7 +38,7 @@ final class Tracking {
     /**
      * Commands that turned tracking on, sent on each new connection. CLIENT TRACKING ON adds prefixes to earlier ones.
      */
-    private final List<byte[]> commands = new ArrayList<>();
+    private final List<List<String>> commands = new ArrayList<>();
 
     private final List<String> options = new ArrayList<>();
     private final List<String> prefixes = new ArrayList<>();
@@ -71,69 +74,42 @@ final class Tracking {
             client.queue().answer(Answer.OK);
             return true;
         }
-        String problem = null;
-        for (int i = 3; i < words.count(); i++) {
-            if (words.is(i, "redirect")) {
-                problem =
-                        "ERR REDIRECT is not served by the proxy (expected: HELLO 3, and messages on this connection)";
-            }
-        }
-        if (problem == null && !client.state().resp3) {
-            problem = "ERR CLIENT TRACKING through the proxy needs RESP3 (expected: HELLO 3 ahead of it)";
-        }
-        if (problem == null && loop.placement().shards().isEmpty()) {
-            problem = Errors.CLUSTER_DOWN.text();
-        }
-        if (problem != null) {
-            return client.refuse(problem);
-        }
+        if (IntStream.range(3, words.count()).anyMatch(i -> words.is(i, "redirect"))) { return client.refuse("ERR REDIRECT is not served by the proxy (expected: HELLO 3, and messages on this connection)"); }
+if (!client.state().resp3) { return client.refuse("ERR CLIENT TRACKING through the proxy needs RESP3 (expected: HELLO 3 ahead of it)"); }
+if (loop.placement().shards().isEmpty()) { return client.refuse(Errors.CLUSTER_DOWN); }
         turnOn(words);
         return true;
     }
 
     /** Turns tracking on. The nodes check the options: one node's refusal is the reply. */
     private void turnOn(CommandWords words) {
-        byte[] command = RespClient.encode(IntStream.range(0, words.count())
-                .mapToObj(i -> Memory.toArray(words.address(i), words.length(i)))
-                .toList());
-        List<String> more = new ArrayList<>();
-        List<String> morePrefixes = new ArrayList<>();
-        for (int i = 3; i < words.count(); i++) {
-            if (words.is(i, "prefix") && i + 1 < words.count()) {
-                morePrefixes.add(words.text(++i));
-            } else {
-                more.add(words.text(i).toLowerCase(Locale.ROOT));
-            }
-        }
-        refusal = null;
-        unanswered = 1;
-        Runnable whenAnswered = () -> turnedOn(command, more, morePrefixes);
-        for (NodeAddress node :
-                more.contains("bcast") ? primaries() : primaries().subList(0, 1)) {
-            NodeLink link = link(node);
-            unanswered++;
-            if (link == null || !link.send(new Setup(link, whenAnswered), command, 0)) {
-                refusal = "ERR " + node + " cannot be reached";
-                unanswered--;
-            }
-        }
-        client.waitForNode();
-        answered(whenAnswered);
-    }
+        List<String> command = IntStream.range(0, words.count()).mapToObj(words::text).toList();
+List<String> more = new ArrayList<>();
+List<String> morePrefixes = new ArrayList<>();
+for (int i = 3; i < words.count(); i++) {
+if (words.is(i, "prefix") && i + 1 < words.count()) { morePrefixes.add(words.text(++i)); } else { more.add(words.text(i).toLowerCase(Locale.ROOT)); }
+}
+List<NodeAddress> nodes = more.contains("bcast") ? primaries() : primaries().subList(0, 1);
+refusal = null;
+unanswered = nodes.size();
+Consumer<@Nullable String> answered = error -> {
+refusal = error == null ? refusal : error;
+if (--unanswered == 0) { turnedOn(command, more, morePrefixes); }
+};
+client.waitForNode();
+for (NodeAddress node : nodes) {
+NodeLink link = link(node);
+if (link == null || !link.ask(command, reply -> answered.accept(Replies.error(reply)), why -> answered.accept("ERR " + why))) {
+answered.accept("ERR " + node + " cannot be reached");
+} } }
 
-    private void answered(Runnable whenAllAre) {
-        if (--unanswered == 0) {
-            whenAllAre.run();
-        }
-    }
-
-    private void turnedOn(byte[] command, List<String> more, List<String> morePrefixes) {
+private void turnedOn(List<String> command, List<String> more, List<String> morePrefixes) {
         if (client.isEnding()) {
             return;
         }
         boolean wasOn = isOn();
         if (refusal == null) {
-            if (commands.stream().noneMatch(known -> Arrays.equals(known, command))) {
+            if (!commands.contains(command)) {
                 commands.add(command);
             }
             more.stream().filter(option -> !options.contains(option)).forEach(options::add);
@@ -151,41 +127,6 @@ final class Tracking {
 
     private List<NodeAddress> primaries() {
         return loop.placement().shards().stream().map(Shard::primary).distinct().toList();
-    }
-
-    /** Turns tracking on for a connection, which is of no use if the node refuses. */
-    private final class Setup extends Request {
-        private final NodeLink on;
-        private final @Nullable Runnable whenAnswered;
-
-        /** @param whenAnswered null if the client already has its reply */
-        Setup(NodeLink on, @Nullable Runnable whenAnswered) {
-            this.on = on;
-            this.whenAnswered = whenAnswered;
-        }
-
-        @Override
-        protected void replied(long address, int replyLength) {
-            release();
-            String error = Memory.getByte(address) == '-' ? Memory.toLatin1(address + 1, replyLength - 3) : null;
-            if (whenAnswered != null) {
-                refusal = error == null ? refusal : error;
-                answered(whenAnswered);
-            } else if (error != null) {
-                on.close();
-            } else if (broadcasts()) {
-                allChanged(); // changes before this moment were not reported
-            }
-        }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
-            if (whenAnswered != null) {
-                refusal = "ERR " + why;
-                answered(whenAnswered);
-            }
-        }
     }
 
     // ---- what the client says of it
@@ -252,8 +193,7 @@ final class Tracking {
         link.expectAnswers();
         link.listen((address, length) -> push(Memory.toArray(address, length)));
         link.whenClosed(() -> lost(node, link));
-        for (byte[] command : commands) {
-            if (!link.send(new Setup(link, null), command, 0)) {
+        for (List<String> command : commands) { if (!link.ask(command, reply -> setUp(link, reply), _ -> {})) {
                 link.close();
                 return null;
             }
@@ -261,7 +201,13 @@ final class Tracking {
         return link;
     }
 
-    private void push(byte[] message) {
+    /** Takes the reply to CLIENT TRACKING on a new connection, which is of no use if the node refuses. */
+private void setUp(NodeLink link, String reply) {
+if (reply.startsWith("-")) { link.close(); } else if (broadcasts()) {
+allChanged(); // changes before this moment were not reported
+} }
+
+private void push(byte[] message) {
         if (!client.isEnding()) {
             client.queue().push(message);
             client.wake();

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import java.nio.charset.StandardCharsets;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.LinkKind;
@@ -82,30 +83,12 @@ final class UnblockCommand {
 
     private boolean ask(NodeLink own, String id) {
         NodeLink link = loop.links().shared(own.node(), LinkKind.of(false, false, 0));
-        Encoder encoder = new Encoder(loop.memory().pool());
-        encoder.command(4).word("CLIENT").word("UNBLOCK").word(id).word(reason);
-        return encoder.sendTo(link, new Question(), 0);
-    }
+        return link != null && link.ask(List.of("CLIENT", "UNBLOCK", id, reason), this::replied, _ -> retry());
+}
 
-    private final class Question extends Request {
-        @Override
-        protected void replied(long address, int replyLength) {
-            release();
-            if (Memory.getByte(address) != ':') {
-                answer.accept(Memory.toArray(address, replyLength));
-            } else if (Replies.number(address) == 0) {
-                retry();
-            } else {
-                unblocked = true;
-                waiting.removeFirst();
-                step();
-            }
-        }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
-            retry();
-        }
-    }
+private void replied(String reply) {
+if (!reply.startsWith(":")) { answer.accept(reply.getBytes(StandardCharsets.ISO_8859_1)); }
+else if (reply.startsWith(":0")) { retry(); }
+else { unblocked = true; waiting.removeFirst(); step(); }
+}
 }

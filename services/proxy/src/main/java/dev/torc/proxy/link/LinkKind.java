@@ -1,5 +1,7 @@
 package dev.torc.proxy.link;
 
+import java.nio.charset.Charset;
+import java.util.ArrayList;
 import dev.torc.protocol.client.RespClient;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +29,12 @@ public final class LinkKind {
     private static final int RESP3 = 1;
     private static final int REPLICA = 2;
 
-    private LinkKind() {}
+    static final byte[] CLIENT_ID = command("CLIENT", "ID");
+
+/** The command of a greeting that earlier releases refuse. */
+static final byte[] CLIENT_CAPA = command("CLIENT", "CAPA", "confirmed-deletes");
+
+private LinkKind() {}
 
     public static int of(boolean resp3, boolean fromReplica, int database) {
         return (resp3 ? RESP3 : 0) | (fromReplica ? REPLICA : 0) | database << DATABASE_SHIFT;
@@ -56,50 +63,47 @@ public final class LinkKind {
      * @param as the user that the connection is for; null for the one that the settings name
      * @param mayBlock whether requests may block, so that CLIENT UNBLOCK needs the connection's id
      */
-    static Greeting greeting(int kind, LinkSettings settings, @Nullable String as, boolean mayBlock) {
-        Greeting greeting = new Greeting();
+    static List<byte[]> greeting(int kind, LinkSettings settings, @Nullable String as, boolean mayBlock) {
         String password = settings.password();
         String user = settings.user() == null ? "default" : settings.user();
         if (isMemcached(kind)) {
-            greeting.addLine(password == null ? "version" : authentication(user + " " + password));
-            return greeting;
-        }
+            String line = password == null ? "version" : authentication(user + " " + password);
+return List.of((line + "\r\n").getBytes(StandardCharsets.UTF_8)); }
+List<byte[]> greeting = new ArrayList<>();
         if ((kind & RESP3) != 0) {
             if (password == null) {
-                greeting.add("HELLO", "3");
+                greeting.add(command("HELLO", "3"));
             } else {
-                greeting.add("HELLO", "3", "AUTH", user, password);
+                greeting.add(command("HELLO", "3", "AUTH", user, password));
             }
         } else if (password == null) {
-            greeting.add("PING");
+            greeting.add(command("PING"));
         } else if (settings.user() == null) {
-            greeting.add("AUTH", password);
+            greeting.add(command("AUTH", password));
         } else {
-            greeting.add("AUTH", user, password);
+            greeting.add(command("AUTH", user, password));
         }
         if (kind >> DATABASE_SHIFT != 0) {
-            greeting.add("SELECT", Integer.toString(kind >> DATABASE_SHIFT));
+            greeting.add(command("SELECT", Integer.toString(kind >> DATABASE_SHIFT)));
         }
         if ((kind & REPLICA) != 0) {
-            greeting.add("READONLY");
+            greeting.add(command("READONLY"));
         }
         if ((kind & CONFIRMED_DELETES) != 0) {
-            greeting.optionalCommand = greeting.commands;
-            greeting.add("CLIENT", "CAPA", "confirmed-deletes");
+            greeting.add(CLIENT_CAPA);
         }
         if (mayBlock) {
-            greeting.idCommand = greeting.commands;
-            greeting.add("CLIENT", "ID");
+            greeting.add(CLIENT_ID);
         }
         if (as != null) {
-            greeting.add(List.of(bytes("TORC"), bytes("AS"), as.getBytes(StandardCharsets.ISO_8859_1)));
+            greeting.add(encode(List.of("TORC", "AS", as), StandardCharsets.ISO_8859_1));
         }
         return greeting;
     }
 
-    private static byte[] bytes(String word) {
-        return word.getBytes(StandardCharsets.UTF_8);
-    }
+    private static byte[] command(String... words) { return encode(List.of(words), StandardCharsets.UTF_8); }
+
+static byte[] encode(List<String> words, Charset charset) { return RespClient.encode(words.stream().map(word -> word.getBytes(charset)).toList()); }
 
     /** Returns memcached's login: a "set" with user and password as its value. */
     private static String authentication(String value) {
@@ -114,43 +118,5 @@ public final class LinkKind {
         return reply.startsWith("-") ? reply.substring(1) : null;
     }
 
-    /** The commands that open a connection, encoded. */
-    static final class Greeting {
-        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private int commands;
-        private int idCommand = -1;
-        private int optionalCommand = -1;
-
-        private void add(String... words) {
-            add(Stream.of(words).map(LinkKind::bytes).toList());
-        }
-
-        private void add(List<byte[]> words) {
-            bytes.writeBytes(RespClient.encode(words));
-            commands++;
-        }
-
-        private void addLine(String line) {
-            bytes.writeBytes((line + "\r\n").getBytes(StandardCharsets.UTF_8));
-            commands++;
-        }
-
-        /** Returns the index of CLIENT ID among the commands, or -1. */
-        int idCommand() {
-            return idCommand;
-        }
-
-        /** Returns the index of the command that earlier releases refuse, or -1. */
-        int optionalCommand() {
-            return optionalCommand;
-        }
-
-        int commands() {
-            return commands;
-        }
-
-        byte[] bytes() {
-            return bytes.toByteArray();
-        }
-    }
+    
 }

@@ -1,5 +1,10 @@
 package dev.torc.proxy.link;
 
+import java.io.ByteArrayOutputStream;
+import java.util.function.Consumer;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
 import dev.torc.protocol.client.MemcachedScanner;
 import dev.torc.protocol.client.ReplyScanner;
 import dev.torc.protocol.client.ReplyEnds;
@@ -109,33 +114,28 @@ private static final int REPLY_MAX = 1 << 30;
 
     /** Sends the greeting. Returns false if there is no memory for it. */
     boolean greet(LinkSettings settings, @Nullable String as, boolean mayBlock) {
-        LinkKind.Greeting greeting = LinkKind.greeting(kind, settings, as, mayBlock);
-        byte[] bytes = greeting.bytes();
-        greetingLeft = bytes.length;
-        return send(new Opening(greeting.idCommand(), greeting.optionalCommand()), bytes, greeting.commands() - 1);
-    }
+        List<byte[]> greeting = LinkKind.greeting(kind, settings, as, mayBlock);
+ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+greeting.forEach(bytes::writeBytes);
+greetingLeft = bytes.size();
+return send(new Opening(greeting.iterator()), bytes.toByteArray(), greeting.size() - 1);
+}
 
-    /** A command of the greeting. */
-    private final class Opening extends Request {
-        private final int idCommand;
-        private final int optionalCommand;
-        private int replies;
+/** The commands of the greeting. */
+private final class Opening extends Request {
+private final Iterator<byte[]> commands;
 
-        Opening(int idCommand, int optionalCommand) {
-            this.idCommand = idCommand;
-            this.optionalCommand = optionalCommand;
-        }
+Opening(Iterator<byte[]> commands) { this.commands = commands; }
 
         @Override
         protected void passed(long address, int replyLength) {
             String reply = Memory.toLatin1(address, replyLength - 2);
-            int command = replies++;
-            if (command == idCommand) {
+            byte[] command = commands.next(); if (Arrays.equals(command, LinkKind.CLIENT_ID)) {
                 idReply = reply; // a node that refuses CLIENT still serves all other commands
                 return;
             }
             String refusal = LinkKind.refusal(kind, reply);
-            if (refusal != null && command != optionalCommand) {
+            if (refusal != null && !Arrays.equals(command, LinkKind.CLIENT_CAPA)) {
                 close("it refuses the proxy: " + refusal);
             } else if (refusal != null) {
                 stats.refusesConfirmedDeletes(node, refusal);
@@ -255,8 +255,24 @@ private static final int REPLY_MAX = 1 << 30;
         return true;
     }
 
-    /** Sends a request from the Java heap, like {@link #send(Request, long, int, int)}. */
-    public boolean send(Request request, byte[] commands, int repliesBefore) {
+    /**
+ * Sends a command of the proxy's own. Each character of its words and of its reply is one byte.
+ *
+ * @param onReply gets the whole reply in RESP
+ * @param onLoss gets the reason if no reply will come
+ * @return false if there is no memory for it, or the connection is closed
+ */
+public boolean ask(List<String> words, Consumer<String> onReply, Consumer<String> onLoss) {
+Request question = new Request() {
+@Override protected void replied(long address, int replyLength) { release(); onReply.accept(Memory.toLatin1(address, replyLength)); }
+
+@Override protected void failed(Fate fate, String why) { release(); onLoss.accept(why); }
+};
+return send(question, LinkKind.encode(words, StandardCharsets.ISO_8859_1), 0);
+}
+
+/** Sends a request from the Java heap, like {@link #send(Request, long, int, int)}. */
+    private boolean send(Request request, byte[] commands, int repliesBefore) {
         Bytes copy = new Bytes(memory.pool());
         boolean taken = copy.append(commands) && send(request, copy.first(), copy.length(), repliesBefore);
         copy.release();
