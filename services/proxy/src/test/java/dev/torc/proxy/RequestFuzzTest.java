@@ -103,7 +103,6 @@ class RequestFuzzTest {
         client.send(input);
         for (int i = 0; i < 400; i++) {
             loop.step();
-            proxy.tick(loop.turnStartNs());
             nodes.replaceAll(RequestFuzzTest::answered);
         }
         client.end();

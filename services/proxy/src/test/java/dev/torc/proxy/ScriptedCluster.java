@@ -168,7 +168,6 @@ ScriptedCluster(long slowMs) {
 
     private void step() {
         loop.step();
-        proxy.tick(loop.turnStartNs());
         nodes.removeIf(node -> node.socket.isClosed());
         nodes.forEach(Peer::read);
     }

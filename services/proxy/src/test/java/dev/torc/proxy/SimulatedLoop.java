@@ -1,5 +1,7 @@
 package dev.torc.proxy;
 
+import java.util.Comparator;
+import java.util.PriorityQueue;
 import dev.torc.memory.Memory;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
@@ -21,7 +23,10 @@ final class SimulatedLoop implements EventLoop {
     private final BiConsumer<InetSocketAddress, Socket> connected;
     private final List<Socket> sockets = new ArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
-    private long nowNs = 1;
+    private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueNs));
+private long nowNs = 1;
+
+private record Timer(Runnable task, long dueNs) {}
 
     /** @param connected gets the other end of each connection that the proxy opens */
     SimulatedLoop(Random random, BiConsumer<InetSocketAddress, Socket> connected) {
@@ -183,8 +188,8 @@ final class SimulatedLoop implements EventLoop {
             task.run();
         }
         if (!sockets.isEmpty()) {
-            sockets.get(random.nextInt(sockets.size())).turn();
-        }
+            sockets.get(random.nextInt(sockets.size())).turn(); }
+while (!timers.isEmpty() && timers.peek().dueNs <= nowNs) { timers.remove().task.run(); }
     }
 
     @Override
@@ -212,6 +217,6 @@ final class SimulatedLoop implements EventLoop {
 
     @Override
     public void schedule(Runnable task, long delayNs) {
-        throw new UnsupportedOperationException("the proxy has no timers");
+        timers.add(new Timer(task, nowNs + delayNs));
     }
 }

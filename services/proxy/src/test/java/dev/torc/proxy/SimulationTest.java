@@ -111,7 +111,6 @@ class SimulationTest {
 
         private void step(boolean faults) {
             loop.step();
-            proxy.tick(loop.turnStartNs());
             nodes.get(random.nextInt(NODES)).step();
             users.get(random.nextInt(CLIENTS)).step();
             int fate = random.nextInt(3_000);

@@ -35,7 +35,7 @@ public final class ClientLoop {
     /** Time for which connections to a node that lost its keys stay open, so that pending requests can be answered. */
     private static final long RETIRE_NS = 1_000_000_000;
 
-    private record Timer(long dueNs, Runnable action) {}
+    
 
     private final EventLoop loop;
     private final ProxyState proxy;
@@ -47,12 +47,10 @@ public final class ClientLoop {
     private final WarmUp warmUp;
     private final @Nullable HotKeys hotKeys;
     private final MemcachedDispatcher memcached;
-    private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueNs));
     private final LoopStats stats;
     private final Set<Tracking> tracking = new LinkedHashSet<>();
     private final Set<Subscriptions> subscribers = new LinkedHashSet<>();
     private Placement placement;
-    private long nextCheckNs;
     private long nextTrackingCheckNs;
 
     public ClientLoop(EventLoop loop, ProxyState proxy, LoopMemory memory) {
@@ -67,8 +65,7 @@ public final class ClientLoop {
         this.warmUp = new WarmUp(this);
         int hot = proxy.settings().hotKeys();
         this.hotKeys = hot == 0 ? null : new HotKeys(this, proxy.written(), hot);
-        this.nextCheckNs = System.nanoTime();
-        this.nextTrackingCheckNs = nextCheckNs;
+        this.nextTrackingCheckNs = System.nanoTime();
     }
 
     /**
@@ -104,14 +101,7 @@ public final class ClientLoop {
 
     /** Runs housekeeping. Returns after how many nanoseconds to run it again. */
     public long tick(long nowNs) {
-        Timer next;
-        while ((next = timers.peek()) != null && next.dueNs <= nowNs) {
-            timers.remove();
-            next.action.run();
-        }
-        if (nowNs - nextCheckNs >= 0) {
-            nextCheckNs = nowNs + CHECK_NS;
-            links.check(nowNs);
+        links.check(nowNs);
             if (hotKeys != null) {
                 hotKeys.check();
             }
@@ -119,15 +109,12 @@ public final class ClientLoop {
                 nextTrackingCheckNs = nowNs + TRACKING_CHECK_NS;
                 List.copyOf(tracking).forEach(Tracking::check);
             }
-        }
-        next = timers.peek();
-        return Math.max(1, Math.min(nextCheckNs, next == null ? Long.MAX_VALUE : next.dueNs) - nowNs);
+        return CHECK_NS;
     }
 
     /** Runs an action on this loop after a delay. */
     void later(long delayNs, Runnable action) {
-        timers.add(new Timer(nowNs() + delayNs, action));
-        loop.hurryHousekeeping();
+        loop.schedule(action, delayNs);
     }
 
     /** Applies a new placement of the keys. */
