@@ -347,11 +347,10 @@ class Client implements ConnectionHandler {
         return !queue.isEmpty();
     }
 
-    /** Answers the current command with an error. Returns true, since the command need not be repeated. */
-    boolean refuse(String error) {
-        queue.answer(Answer.error(error));
-        return true;
-    }
+    /** Answers the current command. Returns true, since the command need not be repeated. */
+boolean answer(byte[] reply) { queue.answer(reply); return true; }
+
+boolean refuse(String error) { return answer(Answer.error(error)); }
 
     boolean refuse(ErrorReply error) {
         return refuse(error.text());

@@ -9,19 +9,23 @@ final class ClientCommand {
     private static final byte[] NOTHING = {};
     private static final long PAUSE_MAX_MS = 1L << 40;
 
-    private final ClientLoop loop;
+    private ClientCommand() {}
 
-    ClientCommand(ClientLoop loop) {
-        this.loop = loop;
-    }
+/** Returns false if the command must first wait for earlier replies. */
+static boolean run(Client client, CommandWords words) {
+if (words.is(1, "tracking")) { return client.tracking().turn(words); }
+if (words.is(1, "kill")) { KillCommand.run(client, words); return true; }
+return words.is(1, "unblock") ? UnblockCommand.run(client, words) : client.answer(answer(client, words));
+}
 
-    byte[] run(Client client, CommandWords words) {
+private static byte[] answer(Client client, CommandWords words) {
+ClientLoop loop = client.loop();
         ClientState state = client.state();
         String subcommand = words.text(1).toLowerCase(Locale.ROOT);
         return switch (subcommand) {
             case "pause", "unpause" ->
                 loop.settings().tenants().all().stream().allMatch(state::sees)
-                        ? pause(words)
+                        ? pause(loop, words)
                         : Answer.error(
                                 "ERR a pause holds the commands of other tenants too (expected: sent by the user default)");
             case "reply" -> reply(client, words);
@@ -38,7 +42,7 @@ final class ClientCommand {
         };
     }
 
-    private byte[] pause(CommandWords words) {
+    private static byte[] pause(ClientLoop loop, CommandWords words) {
         if (words.is(1, "unpause")) {
             loop.proxy().pause().end();
             return Answer.OK;

@@ -50,7 +50,7 @@ final class Dispatcher {
         this.words = new CommandWords(loop.requests());
         this.encoder = new Encoder(loop.memory().pool());
         this.local = new LocalCommands(loop);
-        this.routes = Route.of(commands, local.names());
+        this.routes = Route.of(commands, LocalCommands.NAMES);
         this.splitter = new Splitter(loop, this);
     }
 
@@ -151,8 +151,7 @@ final class Dispatcher {
                         : send(client, spec, ClientRequest.ANY_GROUP, null);
             case SPLIT -> {
                 if (loop.placement().hasFormer() && MultiFetch.standsForGet(spec, words)) {
-                    client.queue().answer(MultiFetch.askAlone(words, client.state().resp3));
-                    yield true;
+                    yield client.answer(MultiFetch.askAlone(words, client.state().resp3));
                 }
                 int group = keys.of(spec, words, client);
                 yield group == KeyGroups.SEVERAL
@@ -200,8 +199,7 @@ final class Dispatcher {
         if (hot != null && spec.fullName().equals("get") && !client.tracking().isOn() && client.user() == null) {
             byte[] known = hot.get(client, words.address(1), words.length(1), group);
             if (known != null) {
-                client.queue().answer(known);
-                return true;
+                return client.answer(known);
             }
         }
         boolean alone = blocking != null;

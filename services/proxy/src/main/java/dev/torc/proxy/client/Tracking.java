@@ -71,8 +71,7 @@ final class Tracking {
         }
         if (words.is(2, "off") && words.count() == 3) {
             close();
-            client.queue().answer(Answer.OK);
-            return true;
+            return client.answer(Answer.OK);
         }
         if (IntStream.range(3, words.count()).anyMatch(i -> words.is(i, "redirect"))) { return client.refuse("ERR REDIRECT is not served by the proxy (expected: HELLO 3, and messages on this connection)"); }
 if (!client.state().resp3) { return client.refuse("ERR CLIENT TRACKING through the proxy needs RESP3 (expected: HELLO 3 ahead of it)"); }

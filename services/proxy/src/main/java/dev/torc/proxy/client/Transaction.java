@@ -93,16 +93,12 @@ final class Transaction {
         refused |= open;
     }
 
-    void begin() {
-        if (open) {
-            client.refuse(Errors.NESTED_MULTI);
-            return;
-        }
+    boolean begin() { if (open) { return client.refuse(Errors.NESTED_MULTI); }
         open = true;
         readOnly = true;
         demandsFreshness = false;
         commands.command(1).word("MULTI");
-        client.queue().answer(Answer.OK);
+        return client.answer(Answer.OK);
     }
 
     void add(CommandSpec spec, Route route, CommandWords words, int keys) {
@@ -169,14 +165,8 @@ count++;
         boolean otherGroup = own != null && group != ClientRequest.ANY_GROUP && group != watchedGroup;
         if (own != null && (!own.isUsable() || otherGroup)) {
             discard();
-            client.queue()
-                    .answer(
-                            otherGroup
-                                    ? Answer.error(KeyGroups.crossSlot(loop.placement()))
-                                    : new Answer(client.state().resp3)
-                                            .nullArray()
-                                            .bytes()); // replies as if a watched key had changed
-            return true;
+            // The null array says that a watched key may have changed.
+return otherGroup ? client.refuse(KeyGroups.crossSlot(loop.placement())) : client.answer(new Answer(client.state().resp3).nullArray().bytes());
         }
         ClientRequest request = new ClientRequest(client.queue());
         request.group = own == null ? group : watchedGroup;

@@ -36,29 +36,26 @@ final class UnblockCommand {
         this.waiting = target.queue().blocking();
     }
 
-    static void run(Client by, CommandWords words) {
+    static boolean run(Client by, CommandWords words) {
         if (words.count() > 4) {
-            by.refuse(Errors.SYNTAX);
-            return;
+            return by.refuse(Errors.SYNTAX);
         }
         if (words.count() == 4 && !words.is(3, "timeout") && !words.is(3, "error")) {
-            by.refuse(Errors.BAD_UNBLOCK_REASON);
-            return;
+            return by.refuse(Errors.BAD_UNBLOCK_REASON);
         }
         Client target;
         try {
             target = by.loop().proxy().byId().get(Long.parseLong(words.text(2)));
         } catch (NumberFormatException e) {
-            by.refuse(Errors.NOT_AN_INTEGER);
-            return;
+            return by.refuse(Errors.NOT_AN_INTEGER);
         }
         if (target == null || !by.state().sees(target.state().tenant())) {
-            by.queue().answer(new Answer(false).integer(0).bytes());
-            return;
+            return by.answer(new Answer(false).integer(0).bytes());
         }
         String reason = words.count() == 4 ? words.text(3) : "TIMEOUT";
         Consumer<byte[]> answer = by.queue().answerLater();
         target.loop().eventLoop().execute(() -> new UnblockCommand(target, reason, answer).step());
+return true;
     }
 
     private void step() {
