@@ -34,17 +34,5 @@ final class ProxySlowLog {
             List<SlowRequests.Entry> entries =
                     slow.latest(own, question.count() < 0 ? Long.MAX_VALUE : question.count());
             reply.array(entries.size());
-            entries.forEach(entry -> write(entry, reply));
-        }
-    }
-
-    private static void write(SlowRequests.Entry entry, Reply reply) {
-        List<byte[]> words = entry.words().stream()
-                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
-                .toList();
-        LoggedCommand command = new LoggedCommand(entry.atSeconds(), words, entry.client(), entry.clientName());
-        CommandLogCommands.write(new CommandLog.Entry(entry.id(), entry.totalUs(), command), 1, reply);
-        reply.bulk("queue_us=" + entry.queueUs() + " network_us=" + entry.networkUs() + " node_us=" + entry.nodeUs()
-                + " node=" + entry.node() + " user=" + Tenant.nameOf(entry.tenant()));
-    }
+            for (SlowRequests.Entry entry : entries) { CommandLogCommands.write(entry.logged(), 1, reply); reply.bulk(entry.times()); } } }
 }

@@ -288,7 +288,7 @@ final class RequestQueue {
         loop.stats().answered(ns);
         long slowMs = loop.settings().slowMs();
         if (slowMs >= 0 && ns >= slowMs * MS) {
-            keepSlow(request, ns);
+            loop.proxy().slow().add(request, client, ns);
         }
         finish(request, address, length);
         goOn();
@@ -329,19 +329,7 @@ final class RequestQueue {
         return type == '_' || type == '$' && length == 5;
     }
 
-    private void keepSlow(ClientRequest request, long ns) {
-        long atNode = request.answerNs();
-        long network = Math.min(atNode, request.networkNs());
-        loop.proxy()
-                .slow()
-                .add(
-                        RequestText.words(request.address(), request.length()),
-                        client,
-                        request.node(),
-                        (ns - atNode) / 1_000,
-                        network / 1_000,
-                        (atNode - network) / 1_000);
-    }
+    
 
     void failed(ClientRequest request, Fate fate, String why) {
         if (gone) {
