@@ -13,12 +13,7 @@ import java.util.stream.IntStream;
 /**
  * Writes the reply to INFO, which describes the proxy, not its nodes. It has a server's fields, and one more section.
  */
-final class InfoText {
-    private final ClientLoop loop;
-
-    InfoText(ClientLoop loop) {
-        this.loop = loop;
-    }
+record InfoText(ClientLoop loop) {
 
     String text(CommandWords words) {
         Set<String> wanted = InfoCommand.wanted(

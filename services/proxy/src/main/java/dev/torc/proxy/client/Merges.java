@@ -154,14 +154,7 @@ final class Merges {
     }
 
     /** Returns a page of SCAN. The shard's number is added to its cursor. */
-    static final class Page implements Merge {
-        private final int shard;
-        private final int shards;
-
-        Page(int shard, int shards) {
-            this.shard = shard;
-            this.shards = shards;
-        }
+    record Page(int shard, int shards) implements Merge {
 
         @Override
         public boolean add(long address, int length, Bytes output) {

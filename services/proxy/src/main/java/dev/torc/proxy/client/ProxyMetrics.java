@@ -12,16 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /** Writes the page {@code /metrics} of a proxy. */
-public final class ProxyMetrics {
-    private final ProxyState state;
-    private final Collection<ClientLoop> loops;
-    private final LongSupplier usedBytes;
-
-    public ProxyMetrics(ProxyState state, Collection<ClientLoop> loops, LongSupplier usedBytes) {
-        this.state = state;
-        this.loops = loops;
-        this.usedBytes = usedBytes;
-    }
+public record ProxyMetrics(ProxyState state, Collection<ClientLoop> loops, LongSupplier usedBytes) {
 
     public String text() {
         Exposition page = new Exposition();
