@@ -1,16 +1,13 @@
 package dev.torc.protocol.request;
 
+import dev.torc.protocol.text.QuotedWords;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import java.util.HexFormat;
 
 /**
  * Parses commands typed as a line of words, the way telnet and netcat send them. Words without quotes stay where they
- * are. Words with quotes are unescaped into an area of this object.
- *
- * <p>Quoting is that of Redis: within double quotes {@code \n \r \t \b \a \xHH} and a backslash before any other
- * character, within single quotes only {@code \'}; a closing quote has to be followed by a blank or the line's end;
- * quotes may begin in the middle of a word.
+ * are. Words with quotes are unescaped into an area of this object, by the rules of {@link QuotedWords}.
  */
 final class InlineRequest {
     /**
@@ -20,6 +17,11 @@ final class InlineRequest {
 
     private NativeBuffer area = NativeBuffer.EMPTY;
     private int used;
+
+/** The current line if it has quotes, and its current word. Both are reused, so that requests allocate nothing. */
+private final StringBuilder text = new StringBuilder();
+
+private final StringBuilder unescaped = new StringBuilder();
 
     /** Forgets the words of earlier requests. */
     void clear() {
@@ -38,7 +40,8 @@ final class InlineRequest {
      * @return how many words, or -1 if quotes are unbalanced
      */
     int split(long line, int length, Requests requests) {
-        long end = line + length;
+        text.setLength(0);
+long end = line + length;
         int count = 0;
         long p = line;
         while (true) {
@@ -61,7 +64,7 @@ final class InlineRequest {
                 continue;
             }
             int from = used;
-            p = unescape(word, end);
+            p = unescape(line, length, word);
             if (p < 0) {
                 return -1;
             }
@@ -73,56 +76,15 @@ final class InlineRequest {
     /**
      * Copies one word with quotes in it to the area.
      *
-     * @return the address behind the copy, or -1 if the word's quotes are unbalanced
+     * @return the address behind the word, or -1 if the word's quotes are unbalanced
      */
-    private long unescape(long word, long end) {
-        long to = area() + used;
-        long begin = to;
-        long p = word;
-        int quote = 0;
-        while (true) {
-            int c = at(p, end);
-            if (quote == 0) {
-                if (c < 0 || endsWord((byte) c)) {
-                    break;
-                }
-                if (isQuote((byte) c)) {
-                    quote = c;
-                } else {
-                    Memory.putByte(to++, c);
-                }
-                p++;
-            } else if (c < 0) {
-                return -1;
-            } else if (c == quote) {
-                int behind = at(p + 1, end);
-                if (behind >= 0 && !isSpace((byte) behind)) {
-                    return -1;
-                }
-                p++;
-                break;
-            } else if (c == '\\'
-                    && quote == '"'
-                    && at(p + 1, end) == 'x'
-                    && HexFormat.isHexDigit(at(p + 2, end))
-                    && HexFormat.isHexDigit(at(p + 3, end))) {
-                Memory.putByte(
-                        to++, HexFormat.fromHexDigit(at(p + 2, end)) << 4 | HexFormat.fromHexDigit(at(p + 3, end)));
-                p += 4;
-            } else if (c == '\\' && quote == '"' && at(p + 1, end) >= 0) {
-                Memory.putByte(to++, escaped(at(p + 1, end)));
-                p += 2;
-            } else if (c == '\\' && quote == '\'' && at(p + 1, end) == '\'') {
-                Memory.putByte(to++, '\'');
-                p += 2;
-            } else {
-                Memory.putByte(to++, c);
-                p++;
-            }
-        }
-        used += (int) (to - begin);
-        return p;
-    }
+    private long unescape(long line, int length, long word) {
+for (int i = text.length(); i < length; i++) { text.append((char) Memory.getUnsignedByte(line + i)); }
+unescaped.setLength(0);
+int end = QuotedWords.word(text, (int) (word - line), unescaped);
+long to = area();
+for (int i = 0; i < unescaped.length(); i++) { Memory.putByte(to + used++, unescaped.charAt(i)); }
+return end < 0 ? -1 : line + end; }
 
     private long area() {
         if (area.size() == 0) {
@@ -131,21 +93,7 @@ final class InlineRequest {
         return area.address();
     }
 
-    /** Returns the byte at {@code p}, 0 to 255, or -1 at the line's end. */
-    private static int at(long p, long end) {
-        return p < end ? Memory.getUnsignedByte(p) : -1;
-    }
-
-    private static int escaped(int c) {
-        return switch (c) {
-            case 'n' -> '\n';
-            case 'r' -> '\r';
-            case 't' -> '\t';
-            case 'b' -> '\b';
-            case 'a' -> 7;
-            default -> c;
-        };
-    }
+    
 
     private static boolean isQuote(byte c) {
         return c == '"' || c == '\'';

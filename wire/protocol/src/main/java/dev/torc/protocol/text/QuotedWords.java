@@ -37,8 +37,8 @@ public final class QuotedWords {
         }
     }
 
-    /** Reads one word and returns where it ended, or -1. */
-    private static int word(String line, int start, StringBuilder word) {
+    /** Appends the word that begins at {@code start}. Returns where it ends, or -1 if its quotes are unbalanced. */
+public static int word(CharSequence line, int start, StringBuilder word) {
         int i = start;
         while (i < line.length() && BLANKS.indexOf(line.charAt(i)) < 0) {
             char c = line.charAt(i++);
@@ -52,7 +52,7 @@ public final class QuotedWords {
     }
 
     /** Reads to the closing quote and returns the index behind it, or -1. */
-    private static int quoted(String line, int start, char quote, StringBuilder word) {
+    private static int quoted(CharSequence line, int start, char quote, StringBuilder word) {
         int i = start;
         while (i < line.length()) {
             char c = line.charAt(i++);
@@ -74,7 +74,7 @@ public final class QuotedWords {
         return -1;
     }
 
-    private static boolean isHexEscape(String line, int i) {
+    private static boolean isHexEscape(CharSequence line, int i) {
         return line.charAt(i) == 'x'
                 && i + 2 < line.length()
                 && HexFormat.isHexDigit(line.charAt(i + 1))
