@@ -17,15 +17,10 @@ public final class MetaFlags {
     private final RequestLine words;
     private int first;
     private long given;
-    private long exptime;
-    private long vivify;
-    private long recache;
-    private int clientFlags;
-    private long unique;
-    private long newUnique;
-    private long initial;
-    private long delta;
-    private char mode;
+    
+
+/** The values of the given flags, by their letters from A to Z. */
+private final long[] values = new long[26];
 
     MetaFlags(RequestLine words) {
         this.words = words;
@@ -46,12 +41,7 @@ public final class MetaFlags {
     void clear() {
         given = 0;
         first = words.count();
-        exptime = 0;
-        clientFlags = 0;
-        initial = 0;
-        delta = 1;
-        mode = 0;
-    }
+        }
 
     /** Reads the words from the first flag on. Returns the error to reply, or null. */
     @Nullable String read(int from) {
@@ -66,76 +56,27 @@ public final class MetaFlags {
             if ((given & bit) != 0) {
                 return "CLIENT_ERROR duplicate flag";
             }
-            given |= bit;
-            String error = readValue(letter, i);
-            if (error != null) {
-                return error;
-            }
+            String error = readValue(letter, i); if (error != null) { return error; }
+given |= bit;
         }
         return null;
     }
 
     private @Nullable String readValue(int letter, int word) {
         String badToken = "CLIENT_ERROR bad token in command line format";
-        switch (letter) {
-            case 'T', 'N', 'R' -> {
-                if (!words.readSigned(word, 1)) {
-                    return badToken;
-                }
-                long seconds = words.number();
-                if (letter == 'T') {
-                    exptime = seconds;
-                } else if (letter == 'N') {
-                    vivify = seconds;
-                } else {
-                    recache = seconds;
-                }
-            }
-            case 'C' -> {
-                if (!words.readUnsigned(word, 1)) {
-                    return badToken;
-                }
-                unique = words.number();
-            }
-            case 'E' -> {
-                if (!words.readUnsigned(word, 1)) {
-                    return badToken;
-                }
-                newUnique = words.number();
-            }
-            case 'F' -> {
-                if (!words.readUnsigned(word, 1)) {
-                    return MemcachedRequest.BAD_FORMAT;
-                }
-                clientFlags = (int) words.number();
-            }
-            case 'J' -> {
-                if (!words.readUnsigned(word, 1)) {
-                    return "CLIENT_ERROR invalid numeric initial value";
-                }
-                initial = words.number();
-            }
-            case 'D' -> {
-                if (!words.readUnsigned(word, 1)) {
-                    return "CLIENT_ERROR invalid numeric delta value";
-                }
-                delta = words.number();
-            }
-            case 'M' -> {
-                if (words.length(word) != 2) {
-                    return "CLIENT_ERROR incorrect length for M token";
-                }
-                mode = (char) Memory.getByte(words.address(word) + 1);
-            }
-            case 'O' -> {
-                if (words.length(word) > OPAQUE_MAX) {
-                    return "CLIENT_ERROR opaque token too long";
-                }
-            }
-            default -> {}
-        }
-        return null;
-    }
+String error = switch (letter) {
+case 'T', 'N', 'R' -> words.readSigned(word, 1) ? null : badToken;
+case 'C', 'E' -> words.readUnsigned(word, 1) ? null : badToken;
+case 'F' -> words.readUnsigned(word, 1) ? null : MemcachedRequest.BAD_FORMAT;
+case 'J' -> words.readUnsigned(word, 1) ? null : "CLIENT_ERROR invalid numeric initial value";
+case 'D' -> words.readUnsigned(word, 1) ? null : "CLIENT_ERROR invalid numeric delta value";
+case 'M' -> words.length(word) == 2 ? null : "CLIENT_ERROR incorrect length for M token";
+case 'O' -> words.length(word) <= OPAQUE_MAX ? null : "CLIENT_ERROR opaque token too long";
+default -> null; };
+if (error == null && letter <= 'Z') { values[letter - 'A'] = letter == 'M' ? Memory.getByte(words.address(word) + 1) : words.number(); }
+return error; }
+
+private long value(char letter) { return has(letter) ? values[letter - 'A'] : 0; }
 
     public boolean has(char letter) {
         return (given >>> letter - 'A' & 1) != 0;
@@ -162,12 +103,12 @@ public final class MetaFlags {
 
     /** Returns the value of {@code T}, the time to live in memcached's format; 0 means for ever. */
     public long exptime() {
-        return exptime;
+        return value('T');
     }
 
     /** Returns the value of {@code N}, the time to live of an entry that the command creates on a miss. */
     public long vivify() {
-        return vivify;
+        return value('N');
     }
 
     /**
@@ -175,36 +116,36 @@ public final class MetaFlags {
      * anew.
      */
     public long recache() {
-        return recache;
+        return value('R');
     }
 
     /** Returns the value of {@code F}, the client flags. */
     public int clientFlags() {
-        return clientFlags;
+        return (int) value('F');
     }
 
     /** Returns the value of {@code C}, the unique number that the entry must have. */
     public long unique() {
-        return unique;
+        return value('C');
     }
 
     /** Returns the value of {@code E}, the unique number that the entry gets if the command changes it. */
     public long newUnique() {
-        return newUnique;
+        return value('E');
     }
 
     /** Returns the value of {@code J}, with which arithmetic creates a missing entry. */
     public long initial() {
-        return initial;
+        return value('J');
     }
 
     /** Returns the value of {@code D}, the amount that arithmetic adds or subtracts. */
     public long delta() {
-        return delta;
+        return has('D') ? value('D') : 1;
     }
 
     /** Returns the value of {@code M}, the mode as a letter, or 0 if the flag is missing. */
     public char mode() {
-        return mode;
+        return (char) value('M');
     }
 }
