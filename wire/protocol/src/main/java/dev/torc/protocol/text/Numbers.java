@@ -81,19 +81,9 @@ public final class Numbers {
 
     /** Reads an integer from a string, or returns null if it holds none. For settings and other rare text. */
     public static @Nullable Long parseLong(String text) {
-        int length = text.length();
-        int digits = text.startsWith("-") ? 1 : 0;
-        if (length == digits || length > MAX_LONG_LENGTH || (text.charAt(digits) == '0' && length > 1)) {
-            return null;
-        }
-        for (int i = digits; i < length; i++) {
-            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
-                return null;
-            }
-        }
-        try {
-            return Long.valueOf(text);
-        } catch (NumberFormatException outOfRange) {
+        try { Long value = Long.valueOf(text);
+return value.toString().equals(text) ? value : null; // Redis reads only the form that it writes
+} catch (NumberFormatException e) {
             return null;
         }
     }
