@@ -1,5 +1,6 @@
 package dev.torc.transport.epoll;
 
+import java.util.ArrayDeque;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.AbstractLoop;
@@ -88,11 +89,9 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     private volatile boolean stopping;
     private volatile boolean ended;
 
-    /** Ring of the connections that want a turn. Its length is a power of two. */
-    private @Nullable EpollConnection[] queue = new EpollConnection[64];
+    /** The connections that want a turn. */
+private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
 
-    private int queueHead;
-    private int queueSize;
 
     private final Coalescer coalescer;
     private long taskDueNs = turnStartNs;
@@ -169,8 +168,8 @@ final class EpollLoop extends AbstractLoop implements Runnable {
                 }
             }
         }
-        for (int n = queueSize; n > 0; n--) {
-            current = dequeue();
+        for (int n = queue.size(); n > 0; n--) {
+            current = queue.remove();
             current.queuedTurn();
         }
         current = null;
@@ -196,7 +195,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     /** Waits for events and returns their number. Sleeps only if nothing else is to be done before. */
     private int await() {
         int n;
-        if (queueSize > 0 || turnStartNs - taskDueNs >= 0 || !tasks.isEmpty()) {
+        if (!queue.isEmpty() || turnStartNs - taskDueNs >= 0 || !tasks.isEmpty()) {
             n = libc.pollNow(epollFd, events.address(), EVENTS_PER_TURN);
         } else if (coalescer.pauses()) {
             libc.sleep(PAUSE_NS); // the loop wakes by itself soon, so other threads need not wake it for a task
@@ -385,27 +384,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     }
 
     void enqueue(EpollConnection connection) {
-        if (queueSize == queue.length) {
-            @Nullable EpollConnection[] larger = new EpollConnection[2 * queueSize];
-            for (int i = 0; i < queueSize; i++) {
-                larger[i] = queue[(queueHead + i) & (queueSize - 1)];
-            }
-            queue = larger;
-            queueHead = 0;
-        }
-        queue[(queueHead + queueSize++) & (queue.length - 1)] = connection;
-    }
-
-    private EpollConnection dequeue() {
-        EpollConnection connection = queue[queueHead];
-        if (connection == null) {
-            throw new IllegalStateException("queue is empty");
-        }
-        queue[queueHead] = null;
-        queueHead = (queueHead + 1) & (queue.length - 1);
-        queueSize--;
-        return connection;
-    }
+        queue.add(connection); }
 
     @Override
     @SuppressWarnings("ReferenceEquality") // compares identity: there is one object for each thread
