@@ -1,5 +1,6 @@
 package dev.torc.proxy;
 
+import dev.torc.transport.SocketInfo;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import dev.torc.memory.Memory;
@@ -116,34 +117,13 @@ private record Timer(Runnable task, long dueNs) {}
         }
 
         @Override
-        public String remoteAddress() {
-            return peer;
-        }
+        public SocketInfo socket() { return new SocketInfo(-1, peer, "127.0.0.1:1", true, false, false); }
 
-        @Override
-        public String localAddress() {
-            return "127.0.0.1:1";
-        }
-
-        @Override
-        public boolean isLocal() {
-            return true;
-        }
-
-        @Override
-        public boolean isUnix() {
+@Override public boolean isTls() {
             return false;
         }
 
-        @Override
-        public boolean isTls() {
-            return false;
-        }
-
-        @Override
-        public int fd() {
-            return -1;
-        }
+        
 
         @Override
         public void closeNow() {

@@ -1,5 +1,6 @@
 package dev.torc.transport.epoll;
 
+import dev.torc.transport.SocketInfo;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.Connection;
@@ -10,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection's socket and its turns. An idle connection takes this object of 40 bytes, the text of its peer's
+ * One connection's socket and its turns. An idle connection takes this object, its {@link SocketInfo}, the text of its peer's
  * address, and what the handler keeps.
  *
  * <p>The socket is polled for input all the time, edge-triggered. So the kernel need not check it again after each
@@ -64,28 +65,18 @@ final class EpollConnection implements Connection {
     private static final int ENDS = Libc.EPOLLRDHUP | Libc.EPOLLHUP | Libc.EPOLLERR;
 
     private final EpollLoop loop;
-    private final String remoteAddress;
-    private final String localAddress;
-    private final boolean local;
-    private final boolean unix;
-    /** Whether this server opened the connection, so that the peer is no client. */
-    private final boolean outgoing;
-
-    private final int fd;
+    private final SocketInfo socket;
+private final int fd;
     private int state;
     /** Number of the {@link Coalescer}'s window in which the connection last had an event. */
     private short window;
 
     private @Nullable ConnectionHandler handler;
 
-    EpollConnection(EpollLoop loop, Accepted socket) {
+    EpollConnection(EpollLoop loop, SocketInfo socket) {
         this.loop = loop;
         fd = socket.fd();
-        remoteAddress = socket.remoteAddress();
-        localAddress = socket.localAddress();
-        local = socket.local();
-        unix = socket.unix();
-        outgoing = socket.outgoing();
+        this.socket = socket;
     }
 
     /** Begins to serve the connection with its handler. */
@@ -94,7 +85,7 @@ final class EpollConnection implements Connection {
         state |= opened.wantsRead() ? 0 : PAUSED;
         if (loop.poll(Libc.EPOLL_CTL_ADD, fd, INPUT) < 0) {
             close();
-        } else if (outgoing) {
+        } else if (socket.outgoing()) {
             enqueue(); // whoever opens a connection may speak first
         }
     }
@@ -289,7 +280,7 @@ final class EpollConnection implements Connection {
     }
 
     private void fail(Throwable e) {
-        LOG.error("Connection {} closed: its handler failed", remoteAddress, e);
+        LOG.error("Connection {} closed: its handler failed", remoteAddress(), e);
         close();
     }
 
@@ -299,11 +290,11 @@ final class EpollConnection implements Connection {
             return;
         }
         state |= CLOSED;
-        loop.close(fd, outgoing);
+        loop.close(fd, socket.outgoing());
         try {
             handler().closed();
         } catch (Throwable e) {
-            LOG.error("Handler of {} failed while closing", remoteAddress, e);
+            LOG.error("Handler of {} failed while closing", remoteAddress(), e);
         }
     }
 
@@ -312,7 +303,7 @@ final class EpollConnection implements Connection {
      * connection, and the reset may overtake the last reply, which is the one that says why the connection is closed.
      */
     private void discardInput() {
-        if (unix) {
+        if (socket.unix()) {
             return; // closing delivers what was sent in any case
         }
         loop.libc().endOutput(fd);
@@ -327,12 +318,12 @@ final class EpollConnection implements Connection {
     void refused() {
         discardInput();
         state |= CLOSED;
-        loop.close(fd, outgoing);
+        loop.close(fd, socket.outgoing());
     }
 
     /** Stops reading. The connection finishes the requests it has read and is closed. */
     void drain() {
-        if (!outgoing) {
+        if (!socket.outgoing()) {
             state |= DRAINING;
             enqueue();
         }
@@ -341,7 +332,7 @@ final class EpollConnection implements Connection {
     private ConnectionHandler handler() {
         ConnectionHandler h = handler;
         if (h == null) {
-            throw new IllegalStateException("connection " + remoteAddress + " has no handler");
+            throw new IllegalStateException("connection " + remoteAddress() + " has no handler");
         }
         return h;
     }
@@ -352,34 +343,13 @@ final class EpollConnection implements Connection {
     }
 
     @Override
-    public String remoteAddress() {
-        return remoteAddress;
-    }
+    public SocketInfo socket() { return socket; }
 
-    @Override
-    public String localAddress() {
-        return localAddress;
-    }
-
-    @Override
-    public boolean isLocal() {
-        return local;
-    }
-
-    @Override
-    public boolean isUnix() {
-        return unix;
-    }
-
-    @Override
-    public boolean isTls() {
+@Override public boolean isTls() {
         return false;
     }
 
-    @Override
-    public int fd() {
-        return fd;
-    }
+    
 
     @Override
     public void closeNow() {

@@ -1,5 +1,6 @@
 package dev.torc.transport.epoll;
 
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.AddressText;
 import dev.torc.transport.AddressUnavailableException;
 import dev.torc.transport.Endpoint;
@@ -114,7 +115,7 @@ final class EpollListener implements Listener {
      *
      * @throws AcceptException if a connection is waiting but cannot be accepted
      */
-    synchronized @Nullable Accepted accept() throws AcceptException {
+    synchronized @Nullable SocketInfo accept() throws AcceptException {
         if (closed) {
             return null;
         }
@@ -126,11 +127,11 @@ final class EpollListener implements Listener {
             return null; // no connection is waiting, or it has gone already and the kernel will report the next
         }
         if (localAddress != null && isUnix()) {
-            return new Accepted(accepted, localAddress, localAddress, true, true, false);
+            return new SocketInfo(accepted, localAddress, localAddress, true, true, false);
         }
         String remote = SocketAddresses.text(libc.scratch() + 8);
         boolean loopback = SocketAddresses.isLoopback(libc.scratch() + 8);
-        return new Accepted(
+        return new SocketInfo(
                 accepted,
                 remote,
                 localAddress == null ? localAddressOf(accepted) : localAddress,

@@ -1,5 +1,6 @@
 package dev.torc.transport.epoll;
 
+import dev.torc.transport.SocketInfo;
 import java.util.ArrayDeque;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
@@ -99,7 +100,7 @@ private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
     private long acceptPausedUntilNs;
 
     /** Connections that other loops have accepted for this one. */
-    private final Queue<Accepted> arrivals = new ConcurrentLinkedQueue<>();
+    private final Queue<SocketInfo> arrivals = new ConcurrentLinkedQueue<>();
 
     /** Connection whose turn is running. */
     private @Nullable EpollConnection current;
@@ -246,7 +247,7 @@ private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
     private void accept() {
         try {
             for (EpollListener listener : transport.listeners()) {
-                Accepted accepted;
+                SocketInfo accepted;
                 for (int i = 0; i < ACCEPTS_PER_TURN && (accepted = listener.accept()) != null; i++) {
                     acceptTroubleLogged = false;
                     transport.leastLoaded().assign(accepted);
@@ -275,7 +276,7 @@ private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
     }
 
     /** Takes over a connection. Any thread may call it. */
-    void assign(Accepted accepted) {
+    void assign(SocketInfo accepted) {
         load.incrementAndGet();
         if (inLoop()) {
             open(accepted);
@@ -293,7 +294,7 @@ private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
     }
 
     private void openArrivals() {
-        for (Accepted next = arrivals.poll(); next != null; next = arrivals.poll()) {
+        for (SocketInfo next = arrivals.poll(); next != null; next = arrivals.poll()) {
             open(next);
         }
     }
@@ -326,16 +327,14 @@ private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
         if (tls) {
             throw new IllegalArgumentException("TLS (expected: a transport that has it)");
         }
-        int fd = OutgoingSocket.open(libc, address);
-        String remote = AddressText.of(address.getAddress(), address.getPort());
-        open(new Accepted(fd, remote, "?:0", address.getAddress().isLoopbackAddress(), false, true), factory);
+        open(SocketInfo.to(address, OutgoingSocket.open(libc, address)), factory);
     }
 
-    private void open(Accepted accepted) {
+    private void open(SocketInfo accepted) {
         open(accepted, handlers);
     }
 
-    private void open(Accepted accepted, HandlerFactory factory) {
+    private void open(SocketInfo accepted, HandlerFactory factory) {
         makeRoomFor(accepted.fd()); // a refused connection needs the slot too, since it is closed like any other
         EpollConnection connection = new EpollConnection(this, accepted);
         ConnectionHandler handler = null;

@@ -1,5 +1,6 @@
 package dev.torc.transport.epoll;
 
+import dev.torc.transport.SocketInfo;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.AbstractTransport;
 import dev.torc.transport.Attendant;
@@ -99,7 +100,7 @@ public final class EpollTransport extends AbstractTransport<EpollLoop, EpollList
     private void acceptInItsPlace() {
         try {
             for (EpollListener listener : listeners) {
-                for (Accepted next = listener.accept(); next != null; next = listener.accept()) {
+                for (SocketInfo next = listener.accept(); next != null; next = listener.accept()) {
                     leastLoaded().assign(next);
                 }
             }

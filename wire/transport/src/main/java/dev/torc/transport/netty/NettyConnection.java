@@ -1,5 +1,6 @@
 package dev.torc.transport.netty;
 
+import dev.torc.transport.SocketInfo;
 import dev.torc.memory.Memory;
 import dev.torc.transport.AddressText;
 import dev.torc.transport.Connection;
@@ -66,13 +67,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
 
     private final NettyLoop loop;
     private final Channel channel;
-    /** Whether this server opened the connection, so that the peer is no client. */
-    private final boolean outgoing;
-
-    private final String remoteAddress;
-    private final String localAddress;
-    private final boolean local;
-    private final boolean unix;
+private final SocketInfo socket;
     private int state;
     private final @Nullable TlsHandler ssl;
     private @Nullable HandshakeGate gate;
@@ -82,48 +77,12 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     /** Size of the piece of output that the kernel has not taken yet. A turn follows when it has. */
     private int unsentBytes;
 
-    /**
-     * Creates a connection that this server opens. The handler is told of all that follows, also if the peer cannot be
-     * reached.
-     */
-    NettyConnection(NettyLoop loop, Channel channel, InetSocketAddress address, @Nullable TlsHandler tls) {
-        this.loop = loop;
-        this.channel = channel;
-        ssl = tls;
-        outgoing = true;
-        unix = false;
-        remoteAddress = text(address);
-        localAddress = "?:0";
-        local = address.getAddress().isLoopbackAddress();
-    }
-
-    /** Creates a connection that a listener has accepted. */
-    NettyConnection(NettyLoop loop, NettyListener listener, Channel channel) {
-        this.loop = loop;
-        this.channel = channel;
-        ssl = listener.newTls(channel.alloc());
-        outgoing = false;
-        unix = listener.isUnix();
-        if (unix) {
-            remoteAddress = listener.endpoint() + ":0";
-            localAddress = remoteAddress;
-            local = true;
-        } else {
-            remoteAddress = text(channel.remoteAddress());
-            localAddress = text(channel.localAddress());
-            local = channel.remoteAddress() instanceof InetSocketAddress inet
-                    && inet.getAddress().isLoopbackAddress();
-        }
-    }
-
-    private static String text(@Nullable SocketAddress address) {
-        return address instanceof InetSocketAddress inet ? AddressText.of(inet.getAddress(), inet.getPort()) : "?:0";
-    }
+    NettyConnection(NettyLoop loop, Channel channel, SocketInfo socket, @Nullable TlsHandler ssl) { this.loop = loop; this.channel = channel; this.socket = socket; this.ssl = ssl; }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         if (ssl != null) {
-            if (!outgoing) {
+            if (!socket.outgoing()) {
                 ssl.setHandshakeTimeoutMillis(0); // the gate has the time limit
                 gate = new HandshakeGate(loop.logins(), ssl.handshakeFuture());
                 context.pipeline().addFirst(gate);
@@ -150,7 +109,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     @Override
     public void channelActive(ChannelHandlerContext context) {
         loop.turnStarts();
-        if (outgoing) {
+        if (socket.outgoing()) {
             ConnectionHandler waiting = handler;
             if (waiting != null) {
                 channel.config().setAutoRead(waiting.wantsRead());
@@ -163,7 +122,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
             try {
                 opened = loop.handlers().open(this);
             } catch (Throwable e) {
-                LOG.error("Connection from {} closed: it could not be set up", remoteAddress, e);
+                LOG.error("Connection from {} closed: it could not be set up", remoteAddress(), e);
             }
         }
         if (opened == null) {
@@ -186,7 +145,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     void attend(IoEvent input) {
         boolean free = (state & (BUFFERED | ENDED | DRAINING | DOOMED | ENDING)) == 0 && unsentBytes == 0;
         boolean unread = backlog != null && !backlog.isEmpty();
-        if (!outgoing && free && !unread && handler != null && channel.config().isAutoRead()) {
+        if (!socket.outgoing() && free && !unread && handler != null && channel.config().isAutoRead()) {
             ((IoHandle) channel.unsafe()).handle(AttendedInput.REGISTRATION, input);
         }
     }
@@ -252,7 +211,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         }
         ChannelOutboundBuffer output = channel.unsafe().outboundBuffer();
         if (ssl != null && output != null && output.size() > TLS_RECORDS_MAX) {
-            LOG.info("Connection from {} closed: it does not read what it makes TLS answer", remoteAddress);
+            LOG.info("Connection from {} closed: it does not read what it makes TLS answer", remoteAddress());
             abortTurn();
         } else {
             finishTurn();
@@ -282,11 +241,11 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
             return;
         }
         if (cause instanceof DecoderException) {
-            LOG.info("Connection from {} closed: {}", remoteAddress, String.valueOf(cause.getCause()));
+            LOG.info("Connection from {} closed: {}", remoteAddress(), String.valueOf(cause.getCause()));
         } else if (cause instanceof IOException) {
-            LOG.debug("Connection from {} lost", remoteAddress, cause);
+            LOG.debug("Connection from {} lost", remoteAddress(), cause);
         } else {
-            LOG.error("Connection {} closed: error in its pipeline", remoteAddress, cause);
+            LOG.error("Connection {} closed: error in its pipeline", remoteAddress(), cause);
         }
         abort();
     }
@@ -313,7 +272,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
             try {
                 h.closed();
             } catch (Throwable e) {
-                LOG.error("Handler of {} failed while closing", remoteAddress, e);
+                LOG.error("Handler of {} failed while closing", remoteAddress(), e);
             }
         }
     }
@@ -417,7 +376,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         }
         // Netty's Unix sockets have no half close: they close at the end of input. So they are not read while output is
         // waiting, and do not notice that end.
-        boolean read = wanting && !unread && (!unix || unsentBytes == 0);
+        boolean read = wanting && !unread && (!socket.unix() || unsentBytes == 0);
         if (channel.config().isAutoRead() != read) {
             channel.config().setAutoRead(read);
         }
@@ -474,7 +433,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     private void fail(Throwable e) {
-        LOG.error("Connection {} closed: its handler failed", remoteAddress, e);
+        LOG.error("Connection {} closed: its handler failed", remoteAddress(), e);
         abortTurn();
     }
 
@@ -521,7 +480,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
 
     /** Stops reading. The connection finishes the requests it has read and is closed. */
     void drain() {
-        if (!outgoing) {
+        if (!socket.outgoing()) {
             state |= DRAINING;
             enqueue();
         }
@@ -533,34 +492,13 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     @Override
-    public String remoteAddress() {
-        return remoteAddress;
-    }
+    public SocketInfo socket() { return socket; }
 
-    @Override
-    public String localAddress() {
-        return localAddress;
-    }
-
-    @Override
-    public boolean isLocal() {
-        return local;
-    }
-
-    @Override
-    public boolean isUnix() {
-        return unix;
-    }
-
-    @Override
-    public boolean isTls() {
+@Override public boolean isTls() {
         return ssl != null;
     }
 
-    @Override
-    public int fd() {
-        return -1;
-    }
+    
 
     @Override
     public long bufferedBytes() {

@@ -1,5 +1,7 @@
 package dev.torc.transport.netty;
 
+import dev.torc.transport.AddressText;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.AddressUnavailableException;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.KeepAlive;
@@ -119,7 +121,8 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
         NettyLoop target = transport.leastLoaded();
         try {
             configure(accepted.config());
-            accepted.pipeline().addLast(new NettyConnection(target, this, accepted));
+            TlsHandler tls = endpoint.tls() ? transport.newTls(accepted.alloc()) : null;
+accepted.pipeline().addLast(new NettyConnection(target, accepted, describe(accepted), tls));
         } catch (RuntimeException e) {
             LOG.debug("Connection lost before it was set up", e);
             accepted.unsafe().closeForcibly();
@@ -166,12 +169,15 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
         channel.eventLoop().schedule(() -> channel.config().setAutoRead(true), ACCEPT_PAUSE_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Returns the TLS handler of a new connection, or null if connections are plain. */
-    @Nullable TlsHandler newTls(ByteBufAllocator allocator) {
-        return endpoint.tls() ? transport.newTls(allocator) : null;
-    }
+    private SocketInfo describe(Channel accepted) {
+if (isUnix()) { String path = endpoint + ":0"; return new SocketInfo(-1, path, path, true, true, false); }
+boolean local = accepted.remoteAddress() instanceof InetSocketAddress inet && inet.getAddress().isLoopbackAddress();
+return new SocketInfo(-1, text(accepted.remoteAddress()), text(accepted.localAddress()), local, false, false);
+}
 
-    boolean isUnix() {
+private static String text(@Nullable SocketAddress address) { return address instanceof InetSocketAddress inet ? AddressText.of(inet.getAddress(), inet.getPort()) : "?:0"; }
+
+private boolean isUnix() {
         return endpoint instanceof Endpoint.Unix;
     }
 

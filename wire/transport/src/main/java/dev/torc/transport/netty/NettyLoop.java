@@ -1,5 +1,6 @@
 package dev.torc.transport.netty;
 
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.AbstractLoop;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
@@ -206,7 +207,7 @@ final class NettyLoop extends AbstractLoop {
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         channel.config().setAutoRead(false);
         NettyConnection connection =
-                new NettyConnection(this, channel, address, tls ? transport.newOutgoingTls(address) : null);
+                new NettyConnection(this, channel, SocketInfo.to(address, -1), tls ? transport.newOutgoingTls(address) : null);
         ConnectionHandler opened = factory.open(connection);
         if (opened == null) {
             channel.unsafe().closeForcibly();

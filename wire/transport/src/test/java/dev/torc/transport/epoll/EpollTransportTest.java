@@ -1,5 +1,6 @@
 package dev.torc.transport.epoll;
 
+import dev.torc.transport.SocketInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -99,7 +100,7 @@ class EpollTransportTest {
 
     private static void fill(EpollConnection[] connections, EpollLoop loop) {
         for (int i = 0; i < connections.length; i++) {
-            Accepted accepted = new Accepted(i, "127.0.0.1:" + (10_000 + i), "127.0.0.1:6379", true, false, false);
+            SocketInfo accepted = new SocketInfo(i, "127.0.0.1:" + (10_000 + i), "127.0.0.1:6379", true, false, false);
             connections[i] = new EpollConnection(loop, accepted);
         }
     }
