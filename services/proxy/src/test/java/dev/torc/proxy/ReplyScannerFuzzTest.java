@@ -1,13 +1,13 @@
 package dev.torc.proxy;
 
-import dev.torc.protocol.client.MemcachedScanner;
-import dev.torc.protocol.client.ReplyScanner;
-import dev.torc.protocol.client.ReplyEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.MalformedReplyException;
+import dev.torc.protocol.client.MemcachedScanner;
+import dev.torc.protocol.client.ReplyEnds;
+import dev.torc.protocol.client.ReplyScanner;
 import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ class ReplyScannerFuzzTest {
     private static List<Integer> lengths(byte[] input, Random cuts, ReplyEnds scanner) {
         List<Integer> lengths = new ArrayList<>();
         int begin = 0;
-int from = 0;
+        int from = 0;
         int to = cuts == null ? input.length : 0;
         while (true) {
             // This memory has exactly the size of the input, so reading beyond it gives different results in each run.
@@ -101,13 +101,15 @@ int from = 0;
                 long address = arena.allocate(Math.max(1, to - from)).address();
                 Memory.copy(input, from, address, to - from);
                 from += scanner.scan(address, to - from);
-assertThat(from).isLessThanOrEqualTo(to);
-if (scanner.isComplete()) { lengths.add(from - begin); begin = from;
+                assertThat(from).isLessThanOrEqualTo(to);
+                if (scanner.isComplete()) {
+                    lengths.add(from - begin);
+                    begin = from;
                 } else if (to == input.length) {
                     return lengths;
                 } else {
                     assertThat(from).isEqualTo(to);
-assertThat(scanner.missing()).isPositive();
+                    assertThat(scanner.missing()).isPositive();
                     to += 1 + (cuts == null ? 0 : cuts.nextInt(Math.min(5, input.length - to)));
                 }
             } catch (MalformedReplyException e) {

@@ -1,6 +1,5 @@
 package dev.torc.proxy;
 
-import dev.torc.proxy.topology.Placement;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import dev.torc.proxy.link.LoopMemory;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.ClusterPlacement.Range;
 import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.Placement;
 import dev.torc.server.session.NetworkMemory;
 import dev.torc.store.Slots;
 import java.util.ArrayList;
@@ -39,13 +39,14 @@ final class ScriptedCluster {
 
     /** Starts with all slots at the node of port 1. */
     ScriptedCluster() {
- this(-1);
-}
+        this(-1);
+    }
 
-/** @param slowMs time from which a request is kept for SLOWLOG */
-ScriptedCluster(long slowMs) {
+    /** @param slowMs time from which a request is kept for SLOWLOG */
+    ScriptedCluster(long slowMs) {
         LinkSettings links = new LinkSettings(null, null, false, 3_600_000, 3_600_000);
-        ProxyState state = new ProxyState(new ClientSettings(Tenants.open(), 100, 0, PATIENCE_MS, slowMs, links), () -> {});
+        ProxyState state =
+                new ProxyState(new ClientSettings(Tenants.open(), 100, 0, PATIENCE_MS, slowMs, links), () -> {});
         proxy = new ClientLoop(loop, state, new LoopMemory(PAGES, budget));
         place(1);
     }

@@ -1,17 +1,17 @@
 package dev.torc.proxy;
 
-import dev.torc.transport.SocketInfo;
-import java.util.Comparator;
-import java.util.PriorityQueue;
 import dev.torc.memory.Memory;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
+import dev.torc.transport.SocketInfo;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.BiConsumer;
 
@@ -25,9 +25,9 @@ final class SimulatedLoop implements EventLoop {
     private final List<Socket> sockets = new ArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueNs));
-private long nowNs = 1;
+    private long nowNs = 1;
 
-private record Timer(Runnable task, long dueNs) {}
+    private record Timer(Runnable task, long dueNs) {}
 
     /** @param connected gets the other end of each connection that the proxy opens */
     SimulatedLoop(Random random, BiConsumer<InetSocketAddress, Socket> connected) {
@@ -117,13 +117,14 @@ private record Timer(Runnable task, long dueNs) {}
         }
 
         @Override
-        public SocketInfo socket() { return new SocketInfo(-1, peer, "127.0.0.1:1", true, false, false); }
-
-@Override public boolean isTls() {
-            return false;
+        public SocketInfo socket() {
+            return new SocketInfo(-1, peer, "127.0.0.1:1", true, false, false);
         }
 
-        
+        @Override
+        public boolean isTls() {
+            return false;
+        }
 
         @Override
         public void closeNow() {
@@ -168,8 +169,11 @@ private record Timer(Runnable task, long dueNs) {}
             task.run();
         }
         if (!sockets.isEmpty()) {
-            sockets.get(random.nextInt(sockets.size())).turn(); }
-while (!timers.isEmpty() && timers.peek().dueNs <= nowNs) { timers.remove().task.run(); }
+            sockets.get(random.nextInt(sockets.size())).turn();
+        }
+        while (!timers.isEmpty() && timers.peek().dueNs <= nowNs) {
+            timers.remove().task.run();
+        }
     }
 
     @Override

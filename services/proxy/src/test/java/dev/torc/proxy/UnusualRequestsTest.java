@@ -20,32 +20,36 @@ class UnusualRequestsTest {
         assertThat(client.replies()).isEqualTo("-ERR wrong number of arguments for 'mset' command ");
     }
 
-@Test void aRequestWithOtherLineEndsIsEncodedAnew() {
-client.send("*2\r\n$3\r\nGET..$1\r.a\r\n");
-cluster.asked("GET a").send("$1\r\nv\r\n");
-assertThat(client.replies()).isEqualTo("$1 v ");
-}
+    @Test
+    void aRequestWithOtherLineEndsIsEncodedAnew() {
+        client.send("*2\r\n$3\r\nGET..$1\r.a\r\n");
+        cluster.asked("GET a").send("$1\r\nv\r\n");
+        assertThat(client.replies()).isEqualTo("$1 v ");
+    }
 
-@Test void monitorSaysThatMemoryIsLacking() {
-cluster.budget.limit(8 << 10);
-client.say("MONITOR");
-assertThat(client.replies()).startsWith("-OOM ");
-}
+    @Test
+    void monitorSaysThatMemoryIsLacking() {
+        cluster.budget.limit(8 << 10);
+        client.say("MONITOR");
+        assertThat(client.replies()).startsWith("-OOM ");
+    }
 
-@Test void repliesThatNobodyWantsTakeNoMemory() {
-cluster.budget.limit(192 << 10);
-client.say("CLIENT REPLY OFF");
-for (int i = 0; i < 30; i++) {
-client.say("GET a");
-cluster.asked("GET a").send("$10000\r\n" + "v".repeat(10_000) + "\r\n");
-}
-client.say("CLIENT REPLY ON");
-assertThat(client.replies()).isEqualTo("+OK ");
-}
+    @Test
+    void repliesThatNobodyWantsTakeNoMemory() {
+        cluster.budget.limit(192 << 10);
+        client.say("CLIENT REPLY OFF");
+        for (int i = 0; i < 30; i++) {
+            client.say("GET a");
+            cluster.asked("GET a").send("$10000\r\n" + "v".repeat(10_000) + "\r\n");
+        }
+        client.say("CLIENT REPLY ON");
+        assertThat(client.replies()).isEqualTo("+OK ");
+    }
 
-@Test void slowlogResetIsNotReset() {
-client.say("MULTI");
-client.say("SLOWLOG RESET");
-assertThat(client.replies()).startsWith("+OK -ERR 'slowlog reset' inside MULTI");
-}
+    @Test
+    void slowlogResetIsNotReset() {
+        client.say("MULTI");
+        client.say("SLOWLOG RESET");
+        assertThat(client.replies()).startsWith("+OK -ERR 'slowlog reset' inside MULTI");
+    }
 }

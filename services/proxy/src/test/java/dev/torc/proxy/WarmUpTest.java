@@ -18,7 +18,10 @@ class WarmUpTest {
 
     @BeforeEach
     void place() {
-        cluster.place(new RoutedPlacement(List.of(new OneServer(NodeAddress.of("127.0.0.1", 1)), new OneServer(NodeAddress.of("127.0.0.1", 2))), List.of(), List.of(new Help(-1, 1), Help.NONE)));
+        cluster.place(new RoutedPlacement(
+                List.of(new OneServer(NodeAddress.of("127.0.0.1", 1)), new OneServer(NodeAddress.of("127.0.0.1", 2))),
+                List.of(),
+                List.of(new Help(-1, 1), Help.NONE)));
     }
 
     @Test
@@ -33,10 +36,13 @@ class WarmUpTest {
         assertThat(client.replies()).isEqualTo("_ ");
     }
 
-@Test void aWriteInATransactionDeletesItsKeyAtTheFormerServer() {
-client.say("MULTI");
-client.say("DEL a");
-client.say("EXEC");
-assertThat(cluster.allAsked("UNLINK a|MULTI, DEL a, EXEC")).map(Peer::port).containsExactlyInAnyOrder(1, 2);
-}
+    @Test
+    void aWriteInATransactionDeletesItsKeyAtTheFormerServer() {
+        client.say("MULTI");
+        client.say("DEL a");
+        client.say("EXEC");
+        assertThat(cluster.allAsked("UNLINK a|MULTI, DEL a, EXEC"))
+                .map(Peer::port)
+                .containsExactlyInAnyOrder(1, 2);
+    }
 }

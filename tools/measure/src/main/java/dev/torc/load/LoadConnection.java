@@ -1,6 +1,5 @@
 package dev.torc.load;
 
-import dev.torc.protocol.client.RespType;
 import dev.torc.load.traffic.KeyChooser;
 import dev.torc.load.traffic.RequestTemplate;
 import dev.torc.load.wire.Protocol;

@@ -1,11 +1,11 @@
 package dev.torc.load;
 
-import dev.torc.load.wire.ReplyCounter;
-import dev.torc.protocol.client.RespType;
 import dev.torc.load.traffic.CommandMix;
 import dev.torc.load.traffic.KeyChooser;
 import dev.torc.load.traffic.Routes;
 import dev.torc.load.wire.ClusterSlots;
+import dev.torc.load.wire.ReplyCounter;
+import dev.torc.protocol.client.RespType;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,8 @@
 package dev.torc.load;
 
-import dev.torc.load.wire.ReplyCounter;
-import dev.torc.protocol.client.RespType;
 import dev.torc.load.report.ErrorTexts;
 import dev.torc.load.report.Latency;
+import dev.torc.protocol.client.RespType;
 import java.util.List;
 
 /** Counts and latencies of each request of a mix. One thread fills a tally; then all are added up. */

@@ -1,9 +1,9 @@
 package dev.torc.replay;
 
-import dev.torc.protocol.client.RespType;
 import dev.torc.load.wire.Protocol;
 import dev.torc.load.wire.ReplyCounter;
 import dev.torc.load.wire.ServerChannel;
+import dev.torc.protocol.client.RespType;
 import dev.torc.replay.workload.TraceRequest;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.torc.replay;
 
-import dev.torc.load.wire.ReplyCounter;
 import dev.torc.protocol.client.RespType;
 import dev.torc.replay.workload.Operation;
 import dev.torc.replay.workload.TraceRequest;

@@ -7,26 +7,36 @@ package dev.torc.transport;
 public interface Connection {
     EventLoop loop();
 
-SocketInfo socket();
+    SocketInfo socket();
 
     /**
      * Returns the peer's address as CLIENT LIST prints it: {@code 127.0.0.1:1234}, {@code [::1]:1234}, or
      * {@code /path:0} for a Unix socket.
      */
-    default String remoteAddress() { return socket().remoteAddress(); }
+    default String remoteAddress() {
+        return socket().remoteAddress();
+    }
 
     /** Returns this server's end of the connection, in the form of {@link #remoteAddress()}. */
-    default String localAddress() { return socket().localAddress(); }
+    default String localAddress() {
+        return socket().localAddress();
+    }
 
     /** Whether the peer is on this machine (loopback or Unix socket). Protected mode accepts only such peers. */
-    default boolean isLocal() { return socket().local(); }
+    default boolean isLocal() {
+        return socket().local();
+    }
 
-    default boolean isUnix() { return socket().unix(); }
+    default boolean isUnix() {
+        return socket().unix();
+    }
 
     boolean isTls();
 
     /** Returns the socket's file descriptor, or -1 if the transport does not know it. For display only. */
-    default int fd() { return socket().fd(); }
+    default int fd() {
+        return socket().fd();
+    }
 
     /**
      * Returns the memory that the transport holds for this connection: input that the handler has not taken, and output

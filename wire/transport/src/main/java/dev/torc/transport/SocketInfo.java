@@ -8,7 +8,8 @@ import java.net.InetSocketAddress;
  *
  * @param outgoing whether this server opened the connection, so that the peer is no client
  */
-public record SocketInfo(int fd, String remoteAddress, String localAddress, boolean local, boolean unix, boolean outgoing) {
+public record SocketInfo(
+        int fd, String remoteAddress, String localAddress, boolean local, boolean unix, boolean outgoing) {
     /** Describes a connection to another server. */
     public static SocketInfo to(InetSocketAddress server, int fd) {
         InetAddress host = server.getAddress();

@@ -125,7 +125,8 @@ class Client implements ConnectionHandler {
     }
 
     /** Returns the user of the nodes that the client has logged in as; null for a tenant of the proxy's own. */
-    @Nullable User user() {
+    @Nullable
+    User user() {
         Tenant tenant = state.tenant();
         return tenant == null ? null : tenant.user();
     }
@@ -348,9 +349,14 @@ class Client implements ConnectionHandler {
     }
 
     /** Answers the current command. Returns true, since the command need not be repeated. */
-boolean answer(byte[] reply) { queue.answer(reply); return true; }
+    boolean answer(byte[] reply) {
+        queue.answer(reply);
+        return true;
+    }
 
-boolean refuse(String error) { return answer(Answer.error(error)); }
+    boolean refuse(String error) {
+        return answer(Answer.error(error));
+    }
 
     boolean refuse(ErrorReply error) {
         return refuse(error.text());

@@ -11,15 +11,20 @@ final class ClientCommand {
 
     private ClientCommand() {}
 
-/** Returns false if the command must first wait for earlier replies. */
-static boolean run(Client client, CommandWords words) {
-if (words.is(1, "tracking")) { return client.tracking().turn(words); }
-if (words.is(1, "kill")) { KillCommand.run(client, words); return true; }
-return words.is(1, "unblock") ? UnblockCommand.run(client, words) : client.answer(answer(client, words));
-}
+    /** Returns false if the command must first wait for earlier replies. */
+    static boolean run(Client client, CommandWords words) {
+        if (words.is(1, "tracking")) {
+            return client.tracking().turn(words);
+        }
+        if (words.is(1, "kill")) {
+            KillCommand.run(client, words);
+            return true;
+        }
+        return words.is(1, "unblock") ? UnblockCommand.run(client, words) : client.answer(answer(client, words));
+    }
 
-private static byte[] answer(Client client, CommandWords words) {
-ClientLoop loop = client.loop();
+    private static byte[] answer(Client client, CommandWords words) {
+        ClientLoop loop = client.loop();
         ClientState state = client.state();
         String subcommand = words.text(1).toLowerCase(Locale.ROOT);
         return switch (subcommand) {

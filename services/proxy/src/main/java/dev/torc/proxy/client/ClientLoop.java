@@ -11,11 +11,9 @@ import dev.torc.proxy.topology.Placement;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +32,6 @@ public final class ClientLoop {
 
     /** Time for which connections to a node that lost its keys stay open, so that pending requests can be answered. */
     private static final long RETIRE_NS = 1_000_000_000;
-
-    
 
     private final EventLoop loop;
     private final ProxyState proxy;
@@ -102,13 +98,13 @@ public final class ClientLoop {
     /** Runs housekeeping. Returns after how many nanoseconds to run it again. */
     public long tick(long nowNs) {
         links.check(nowNs);
-            if (hotKeys != null) {
-                hotKeys.check();
-            }
-            if (!tracking.isEmpty() && nowNs - nextTrackingCheckNs >= 0) {
-                nextTrackingCheckNs = nowNs + TRACKING_CHECK_NS;
-                List.copyOf(tracking).forEach(Tracking::check);
-            }
+        if (hotKeys != null) {
+            hotKeys.check();
+        }
+        if (!tracking.isEmpty() && nowNs - nextTrackingCheckNs >= 0) {
+            nextTrackingCheckNs = nowNs + TRACKING_CHECK_NS;
+            List.copyOf(tracking).forEach(Tracking::check);
+        }
         return CHECK_NS;
     }
 
@@ -210,7 +206,8 @@ public final class ClientLoop {
     }
 
     /** Returns the loop's hot keys, or null if the proxy keeps none. */
-    @Nullable HotKeys hotKeys() {
+    @Nullable
+    HotKeys hotKeys() {
         return hotKeys;
     }
 

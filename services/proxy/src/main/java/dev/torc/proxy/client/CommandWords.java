@@ -11,7 +11,7 @@ import dev.torc.protocol.request.Requests;
 final class CommandWords implements Arguments {
     private static final int CRLF = '\r' | '\n' << 8;
 
-private final Requests requests;
+    private final Requests requests;
     private int first;
     private int count;
     private long start;
@@ -32,18 +32,26 @@ private final Requests requests;
         long end = input + requests.end(command);
         long before = input + (command == 0 ? 0 : requests.end(command - 1));
         int countLine = 1 + digits(count) + 2;
-start = address(0) - countLine - 1 - digits(length(0)) - 2;
-// A command typed by hand has no dollar sign before its first word.
-boolean asItCame = address(0) < end && start >= before && Memory.getByte(start) == '*' && Memory.getByte(start + countLine) == '$' && Memory.getShort(start + countLine - 2) == CRLF && hasLineEnds();
-length = asItCame ? (int) (end - start) : 0; }
+        start = address(0) - countLine - 1 - digits(length(0)) - 2;
+        // A command typed by hand has no dollar sign before its first word.
+        boolean asItCame = address(0) < end
+                && start >= before
+                && Memory.getByte(start) == '*'
+                && Memory.getByte(start + countLine) == '$'
+                && Memory.getShort(start + countLine - 2) == CRLF
+                && hasLineEnds();
+        length = asItCame ? (int) (end - start) : 0;
+    }
 
-/** Whether CRLF surrounds each word. The parser does not check that, but whoever reads a kept request needs it. */
-private boolean hasLineEnds() {
-for (int i = 0; i < count; i++) {
-if (Memory.getShort(address(i) - 2) != CRLF || Memory.getShort(address(i) + length(i)) != CRLF) { return false; }
-}
-return true;
-}
+    /** Whether CRLF surrounds each word. The parser does not check that, but whoever reads a kept request needs it. */
+    private boolean hasLineEnds() {
+        for (int i = 0; i < count; i++) {
+            if (Memory.getShort(address(i) - 2) != CRLF || Memory.getShort(address(i) + length(i)) != CRLF) {
+                return false;
+            }
+        }
+        return true;
+    }
 
     private static int digits(int number) {
         int digits = 1;

@@ -217,7 +217,7 @@ final class Dispatcher {
         request.alone = alone;
         request.written = hot == null ? null : keys.written(spec, words);
         request.mayWarmUp = loop.placement().hasFormer() && spec.fullName().equals("get");
-loop.warmUp().forget(client, spec, words);
+        loop.warmUp().forget(client, spec, words);
         if (blocking != null) {
             request.blocking = blocking;
             request.repliesBefore = blocking.questions();
@@ -308,13 +308,14 @@ loop.warmUp().forget(client, spec, words);
     }
 
     /** Sends a request once more. Returns null, or the reason why it cannot be sent now. */
-    @Nullable String sendAgain(Client client, ClientRequest request) {
+    @Nullable
+    String sendAgain(Client client, ClientRequest request) {
         BlockingCommand blocking = request.blocking;
         if (request.asking || blocking != null) {
             int asking = request.asking ? 1 : 0;
             if (request.asking) {
                 request.asking = false;
-request.keyWord = 0;
+                request.keyWord = 0;
                 encoder.command(1).word("ASKING");
             }
             if (blocking == null) {
@@ -340,7 +341,8 @@ request.keyWord = 0;
     }
 
     /** Returns the server that answers while a request's own server cannot be reached; null if there is none. */
-    @Nullable NodeAddress standIn(ClientRequest request) {
+    @Nullable
+    NodeAddress standIn(ClientRequest request) {
         return request.address() == 0 ? null : standIn(request, request.address());
     }
 

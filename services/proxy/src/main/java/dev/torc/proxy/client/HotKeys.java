@@ -1,13 +1,12 @@
 package dev.torc.proxy.client;
 
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import dev.torc.memory.Memory;
 import dev.torc.proxy.link.NodeLink;
-import dev.torc.proxy.link.Request;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -135,22 +134,24 @@ final class HotKeys {
     /** Requests a value from its node, but only its beginning if it is larger than the limit. */
     private void ask(String name, Value value, long now) {
         value.uses = 0;
-value.askedNs = now;
-int writes = written.count(value.hash);
-List<String> words = List.of("GETRANGE", name, "0", Integer.toString(ClientSettings.HOT_VALUE_MAX));
-if (!value.from.ask(words, reply -> store(value, reply, now, writes), _ -> values.remove(name, value))) { values.remove(name); }
-}
+        value.askedNs = now;
+        int writes = written.count(value.hash);
+        List<String> words = List.of("GETRANGE", name, "0", Integer.toString(ClientSettings.HOT_VALUE_MAX));
+        if (!value.from.ask(words, reply -> store(value, reply, now, writes), _ -> values.remove(name, value))) {
+            values.remove(name);
+        }
+    }
 
-/** Stores a reply. If the key was forgotten meanwhile, nobody reads the stored object. */
-private static void store(Value value, String reply, long askedNs, int writes) {
-value.askedNs = 0;
-value.readNs = askedNs;
-value.writes = writes;
-long length = reply.startsWith("$") ? Long.parseLong(reply, 1, reply.indexOf('\r'), 10) : 0;
-// An empty string may stand for a missing key.
-boolean kept = length > 0 && length <= ClientSettings.HOT_VALUE_MAX;
-value.reply = kept ? reply.getBytes(StandardCharsets.ISO_8859_1) : null;
-}
+    /** Stores a reply. If the key was forgotten meanwhile, nobody reads the stored object. */
+    private static void store(Value value, String reply, long askedNs, int writes) {
+        value.askedNs = 0;
+        value.readNs = askedNs;
+        value.writes = writes;
+        long length = reply.startsWith("$") ? Long.parseLong(reply, 1, reply.indexOf('\r'), 10) : 0;
+        // An empty string may stand for a missing key.
+        boolean kept = length > 0 && length <= ClientSettings.HOT_VALUE_MAX;
+        value.reply = kept ? reply.getBytes(StandardCharsets.ISO_8859_1) : null;
+    }
 
     private void changed(@Nullable String name) {
         if (name == null) {

@@ -45,8 +45,6 @@ final class KeyGroups {
         return group;
     }
 
-    
-
     /** Returns the hashes of the keys that a command may write, for {@link WrittenKeys}. */
     int[] written(CommandSpec spec, CommandWords words) {
         return WrittenKeys.of(spec, words, keys);

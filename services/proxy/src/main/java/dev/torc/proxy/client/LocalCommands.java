@@ -7,8 +7,6 @@ import dev.torc.commands.feature.connection.ConnectionCall;
 import dev.torc.commands.feature.connection.Hello;
 import dev.torc.protocol.reply.Errors;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -18,16 +16,18 @@ import java.util.function.Consumer;
  */
 final class LocalCommands {
     /** Names of the commands, and of containers all of whose subcommands are handled here. */
-static final Set<String> NAMES = Set.of("""
+    static final Set<String> NAMES = Set.of("""
             asking auth client cluster commandlog discard echo exec hello info multi ping quit readonly readwrite reset
             role select slowlog unwatch wait waitaof watch""".split("\\s"));
 
-static final String WRONG_PING = "ERR wrong number of arguments for 'ping' command";
+    static final String WRONG_PING = "ERR wrong number of arguments for 'ping' command";
 
     private final ClientLoop loop;
-private final KeyGroups keys = new KeyGroups();
+    private final KeyGroups keys = new KeyGroups();
 
-LocalCommands(ClientLoop loop) { this.loop = loop; }
+    LocalCommands(ClientLoop loop) {
+        this.loop = loop;
+    }
 
     /** Runs the command. Returns false if it must first wait for earlier replies. */
     boolean run(Client client, CommandSpec spec, CommandWords words) {
@@ -37,41 +37,70 @@ LocalCommands(ClientLoop loop) { this.loop = loop; }
                         ? call -> HelpText.reply(spec, call.reply())
                         : ClientOptions.HANDLERS.get(spec.fullName());
         if (shared != null) {
-            return client.answer(ProxyCall.run(client, words, shared)); }
-String name = container == null ? spec.name() : container.name();
-return switch (name) {
-case "ping", "echo" -> client.answer(echo(words));
-case "hello" -> mayLogIn(client, words) && client.answer(ProxyCall.run(client, words, Hello::run));
-case "auth" -> mayLogIn(client, words) && client.answer(Greetings.auth(client, words));
-case "reset" -> maySwitch(client) && client.answer(reset(client));
-case "client" -> ClientCommand.run(client, words);
-case "slowlog", "commandlog" -> client.answer(ProxyCall.run(client, words, ProxySlowLog::run));
-case "info" -> client.answer(new Answer(client.state().resp3).verbatim(new InfoText(loop).text(words)).bytes());
-case "role" -> client.answer(new Answer(false).array(3).bulk("master").integer(0).array(0).bytes());
-case "cluster", "readonly", "readwrite", "asking" -> client.refuse(Errors.NO_CLUSTER);
-case "select" -> new SelectCommand(loop).run(client, words);
-case "wait", "waitaof" -> client.writes().await(spec, words);
-case "multi" -> client.transaction().begin();
-case "exec" -> client.transaction().execute();
-case "watch" -> client.transaction().watch(words, keys.of(spec, words, client));
-case "discard" -> {
-if (!client.transaction().isOpen()) { yield client.refuse(Errors.DISCARD_WITHOUT_MULTI); }
-client.transaction().discard();
-yield client.answer(Answer.OK); }
-case "unwatch" -> { client.transaction().unwatch(); yield client.answer(Answer.OK); }
-case "quit" -> { client.closeAfterReplies(); yield client.answer(Answer.OK); }
-default -> throw new IllegalStateException("no handler for " + spec);
-}; }
+            return client.answer(ProxyCall.run(client, words, shared));
+        }
+        String name = container == null ? spec.name() : container.name();
+        return switch (name) {
+            case "ping", "echo" -> client.answer(echo(words));
+            case "hello" -> mayLogIn(client, words) && client.answer(ProxyCall.run(client, words, Hello::run));
+            case "auth" -> mayLogIn(client, words) && client.answer(Greetings.auth(client, words));
+            case "reset" -> maySwitch(client) && client.answer(reset(client));
+            case "client" -> ClientCommand.run(client, words);
+            case "slowlog", "commandlog" -> client.answer(ProxyCall.run(client, words, ProxySlowLog::run));
+            case "info" ->
+                client.answer(new Answer(client.state().resp3)
+                        .verbatim(new InfoText(loop).text(words))
+                        .bytes());
+            case "role" ->
+                client.answer(new Answer(false)
+                        .array(3)
+                        .bulk("master")
+                        .integer(0)
+                        .array(0)
+                        .bytes());
+            case "cluster", "readonly", "readwrite", "asking" -> client.refuse(Errors.NO_CLUSTER);
+            case "select" -> new SelectCommand(loop).run(client, words);
+            case "wait", "waitaof" -> client.writes().await(spec, words);
+            case "multi" -> client.transaction().begin();
+            case "exec" -> client.transaction().execute();
+            case "watch" -> client.transaction().watch(words, keys.of(spec, words, client));
+            case "discard" -> {
+                if (!client.transaction().isOpen()) {
+                    yield client.refuse(Errors.DISCARD_WITHOUT_MULTI);
+                }
+                client.transaction().discard();
+                yield client.answer(Answer.OK);
+            }
+            case "unwatch" -> {
+                client.transaction().unwatch();
+                yield client.answer(Answer.OK);
+            }
+            case "quit" -> {
+                client.closeAfterReplies();
+                yield client.answer(Answer.OK);
+            }
+            default -> throw new IllegalStateException("no handler for " + spec);
+        };
+    }
 
-private static byte[] echo(CommandWords words) {
-return switch (words.count()) { case 1 -> Answer.PONG; case 2 -> new Answer(false).bulk(words.text(1)).bytes(); default -> Answer.error(WRONG_PING); }; }
+    private static byte[] echo(CommandWords words) {
+        return switch (words.count()) {
+            case 1 -> Answer.PONG;
+            case 2 -> new Answer(false).bulk(words.text(1)).bytes();
+            default -> Answer.error(WRONG_PING);
+        };
+    }
 
-/** Whether a command may end CLIENT TRACKING or a user's session now. If not, it waits for earlier replies. */
-private static boolean maySwitch(Client client) { return !client.tracking().isOn() && client.user() == null || !client.mustWaitForAll(); }
+    /** Whether a command may end CLIENT TRACKING or a user's session now. If not, it waits for earlier replies. */
+    private static boolean maySwitch(Client client) {
+        return !client.tracking().isOn() && client.user() == null || !client.mustWaitForAll();
+    }
 
-private static boolean mayLogIn(Client client, CommandWords words) { return maySwitch(client) && Greetings.isReady(client, words); }
+    private static boolean mayLogIn(Client client, CommandWords words) {
+        return maySwitch(client) && Greetings.isReady(client, words);
+    }
 
-private byte[] reset(Client client) {
+    private byte[] reset(Client client) {
         client.transaction().discard();
         client.subscriptions().close();
         client.tracking().close();

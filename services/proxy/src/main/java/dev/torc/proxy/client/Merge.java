@@ -15,8 +15,10 @@ interface Merge {
     boolean add(long address, int length, Bytes output);
 
     /** Returns the size of the replies collected so far. */
-default int heldBytes() { return 0; }
+    default int heldBytes() {
+        return 0;
+    }
 
-/** Frees the replies collected so far, because the client has gone. */
+    /** Frees the replies collected so far, because the client has gone. */
     default void release() {}
 }

@@ -30,28 +30,37 @@ final class Monitor {
         } else if (!isOn()) {
             encoder.command(1).word("MONITOR");
             for (Shard shard : loop.placement().shards()) {
-if (!watch(shard, encoder)) { break; }
-}
+                if (!watch(shard, encoder)) {
+                    break;
+                }
+            }
             encoder.clear();
         }
     }
 
     /** Returns false if MONITOR has failed. */
-private boolean watch(Shard shard, Encoder command) {
-if (shard.primary().resolved() == null) { client.breakOff("a node that it monitors cannot be reached"); return false; }
-NodeLink link = command.isComplete() ? client.links().open(shard.primary(), client.linkKind()) : null;
-if (link != null) { links.add(link); }
-if (link == null || !link.tell(command.address(), command.length())) {
-close();
-client.refuse("OOM the proxy has no memory or no socket left for MONITOR");
-return false;
-}
+    private boolean watch(Shard shard, Encoder command) {
+        if (shard.primary().resolved() == null) {
+            client.breakOff("a node that it monitors cannot be reached");
+            return false;
+        }
+        NodeLink link = command.isComplete() ? client.links().open(shard.primary(), client.linkKind()) : null;
+        if (link != null) {
+            links.add(link);
+        }
+        if (link == null || !link.tell(command.address(), command.length())) {
+            close();
+            client.refuse("OOM the proxy has no memory or no socket left for MONITOR");
+            return false;
+        }
         link.expectOnlyMessages();
         link.listen(this::show);
         link.whenClosed(() -> {
             if (links.contains(link)) {
-                client.breakOff("a node that it monitors was lost"); } });
-return true;
+                client.breakOff("a node that it monitors was lost");
+            }
+        });
+        return true;
     }
 
     private void show(long address, int length) {

@@ -2,10 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.server.CommandLogCommands;
 import dev.torc.commands.feature.server.CommandLogCommands.Question;
-import dev.torc.commands.feature.stats.CommandLog;
-import dev.torc.commands.feature.stats.LoggedCommand;
 import dev.torc.protocol.reply.Reply;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -34,5 +31,10 @@ final class ProxySlowLog {
             List<SlowRequests.Entry> entries =
                     slow.latest(own, question.count() < 0 ? Long.MAX_VALUE : question.count());
             reply.array(entries.size());
-            for (SlowRequests.Entry entry : entries) { CommandLogCommands.write(entry.logged(), 1, reply); reply.bulk(entry.times()); } } }
+            for (SlowRequests.Entry entry : entries) {
+                CommandLogCommands.write(entry.logged(), 1, reply);
+                reply.bulk(entry.times());
+            }
+        }
+    }
 }

@@ -1,12 +1,12 @@
 package dev.torc.proxy.client;
 
-import org.jspecify.annotations.Nullable;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.MalformedReplyException;
 import dev.torc.protocol.client.ReplyScanner;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.proxy.link.Bytes;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the replies to all parts of a command, one behind the other. */
 final class Replies implements Merge {
@@ -48,9 +48,13 @@ final class Replies implements Merge {
         return written;
     }
 
-    @Override public int heldBytes() { return bytes.length(); }
+    @Override
+    public int heldBytes() {
+        return bytes.length();
+    }
 
-@Override public void release() {
+    @Override
+    public void release() {
         bytes.release();
     }
 
@@ -146,9 +150,11 @@ final class Replies implements Merge {
     }
 
     /** Returns the text of an error reply, or null for any other reply. */
-static @Nullable String error(String reply) { return reply.startsWith("-") ? reply.substring(1, reply.length() - 2) : null; }
+    static @Nullable String error(String reply) {
+        return reply.startsWith("-") ? reply.substring(1, reply.length() - 2) : null;
+    }
 
-/** Returns the address behind a bulk string. */
+    /** Returns the address behind a bulk string. */
     static long next(long bulk) {
         return firstElement(bulk) + number(bulk) + 2;
     }

@@ -329,8 +329,6 @@ final class RequestQueue {
         return type == '_' || type == '$' && length == 5;
     }
 
-    
-
     void failed(ClientRequest request, Fate fate, String why) {
         if (gone) {
             drop(request);

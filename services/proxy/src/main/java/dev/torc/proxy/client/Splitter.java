@@ -1,7 +1,7 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Rejection;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.topology.Shard;
@@ -26,14 +26,16 @@ final class Splitter {
     /** Sends one part for each group of keys. */
     boolean split(Client client, CommandSpec spec, CommandWords words, KeyGroups keys) {
         int step = spec.keyStep(); // MSET has a value behind each key
-if ((words.count() - spec.firstKey()) % step != 0) { return client.refuse(Rejection.wrongArity(spec)); }
-loop.warmUp().forget(client, spec, words);
+        if ((words.count() - spec.firstKey()) % step != 0) {
+            return client.refuse(Rejection.wrongArity(spec));
+        }
+        loop.warmUp().forget(client, spec, words);
         long[] sorted = keys.sorted(words, client);
         int parts = 1;
         for (int i = 1; i < sorted.length; i++) {
             parts += group(sorted[i]) == group(sorted[i - 1]) ? 0 : 1;
         }
-        
+
         int[] partOfKey = new int[sorted.length];
         Merge merge = switch (spec.name()) {
             case "mget" -> new Replies(pool, parts, (replies, to) -> Merges.inOrder(replies, partOfKey, 1, to));

@@ -1,11 +1,10 @@
 package dev.torc.proxy.client;
 
-import java.util.List;
 import dev.torc.memory.Memory;
 import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.NodeLink;
-import dev.torc.proxy.link.Request;
 import dev.torc.proxy.topology.NodeAddress;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +33,8 @@ final class TrackedLink {
     }
 
     /** Returns the open connection, or null if there is none at the moment. */
-    @Nullable NodeLink get(long nowNs) {
+    @Nullable
+    NodeLink get(long nowNs) {
         NodeLink open = link;
         if (open != null && open.isUsable()) {
             return open;
@@ -59,15 +59,18 @@ final class TrackedLink {
     }
 
     /** Sends a command that sets the connection up. If it fails, the connection is useless and closed. */
-private boolean setUp(NodeLink on, String... words) {
-Consumer<String> onReply = reply -> {
-if (reply.startsWith("-")) {
-if (!refused) { LOG.warn("Hot keys of {} are not kept, as it does not track keys: {}", node, Replies.error(reply)); }
-refused = true;
-on.close();
-} };
-return on.ask(List.of(words), onReply, _ -> {});
-}
+    private boolean setUp(NodeLink on, String... words) {
+        Consumer<String> onReply = reply -> {
+            if (reply.startsWith("-")) {
+                if (!refused) {
+                    LOG.warn("Hot keys of {} are not kept, as it does not track keys: {}", node, Replies.error(reply));
+                }
+                refused = true;
+                on.close();
+            }
+        };
+        return on.ask(List.of(words), onReply, _ -> {});
+    }
 
     /** Handles a message: {@code invalidate} and an array of keys, or null. */
     private void message(long address, int length) {

@@ -1,22 +1,17 @@
 package dev.torc.proxy.client;
 
-import java.util.function.Consumer;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import dev.torc.memory.Memory;
-import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.NodeLink;
-import dev.torc.proxy.link.Request;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,36 +68,57 @@ final class Tracking {
             close();
             return client.answer(Answer.OK);
         }
-        if (IntStream.range(3, words.count()).anyMatch(i -> words.is(i, "redirect"))) { return client.refuse("ERR REDIRECT is not served by the proxy (expected: HELLO 3, and messages on this connection)"); }
-if (!client.state().resp3) { return client.refuse("ERR CLIENT TRACKING through the proxy needs RESP3 (expected: HELLO 3 ahead of it)"); }
-if (loop.placement().shards().isEmpty()) { return client.refuse(Errors.CLUSTER_DOWN); }
+        if (IntStream.range(3, words.count()).anyMatch(i -> words.is(i, "redirect"))) {
+            return client.refuse(
+                    "ERR REDIRECT is not served by the proxy (expected: HELLO 3, and messages on this connection)");
+        }
+        if (!client.state().resp3) {
+            return client.refuse("ERR CLIENT TRACKING through the proxy needs RESP3 (expected: HELLO 3 ahead of it)");
+        }
+        if (loop.placement().shards().isEmpty()) {
+            return client.refuse(Errors.CLUSTER_DOWN);
+        }
         turnOn(words);
         return true;
     }
 
     /** Turns tracking on. The nodes check the options: one node's refusal is the reply. */
     private void turnOn(CommandWords words) {
-        List<String> command = IntStream.range(0, words.count()).mapToObj(words::text).toList();
-List<String> more = new ArrayList<>();
-List<String> morePrefixes = new ArrayList<>();
-for (int i = 3; i < words.count(); i++) {
-if (words.is(i, "prefix") && i + 1 < words.count()) { morePrefixes.add(words.text(++i)); } else { more.add(words.text(i).toLowerCase(Locale.ROOT)); }
-}
-List<NodeAddress> nodes = more.contains("bcast") ? primaries() : primaries().subList(0, 1);
-refusal = null;
-unanswered = nodes.size();
-Consumer<@Nullable String> answered = error -> {
-refusal = error == null ? refusal : error;
-if (--unanswered == 0) { turnedOn(command, more, morePrefixes); }
-};
-client.waitForNode();
-for (NodeAddress node : nodes) {
-NodeLink link = link(node);
-if (link == null || !link.ask(command, reply -> answered.accept(Replies.error(reply)), why -> answered.accept("ERR " + why))) {
-answered.accept("ERR " + node + " cannot be reached");
-} } }
+        List<String> command =
+                IntStream.range(0, words.count()).mapToObj(words::text).toList();
+        List<String> more = new ArrayList<>();
+        List<String> morePrefixes = new ArrayList<>();
+        for (int i = 3; i < words.count(); i++) {
+            if (words.is(i, "prefix") && i + 1 < words.count()) {
+                morePrefixes.add(words.text(++i));
+            } else {
+                more.add(words.text(i).toLowerCase(Locale.ROOT));
+            }
+        }
+        List<NodeAddress> nodes =
+                more.contains("bcast") ? primaries() : primaries().subList(0, 1);
+        refusal = null;
+        unanswered = nodes.size();
+        Consumer<@Nullable String> answered = error -> {
+            refusal = error == null ? refusal : error;
+            if (--unanswered == 0) {
+                turnedOn(command, more, morePrefixes);
+            }
+        };
+        client.waitForNode();
+        for (NodeAddress node : nodes) {
+            NodeLink link = link(node);
+            if (link == null
+                    || !link.ask(
+                            command,
+                            reply -> answered.accept(Replies.error(reply)),
+                            why -> answered.accept("ERR " + why))) {
+                answered.accept("ERR " + node + " cannot be reached");
+            }
+        }
+    }
 
-private void turnedOn(List<String> command, List<String> more, List<String> morePrefixes) {
+    private void turnedOn(List<String> command, List<String> more, List<String> morePrefixes) {
         if (client.isEnding()) {
             return;
         }
@@ -179,7 +195,8 @@ private void turnedOn(List<String> command, List<String> more, List<String> more
     // ---- connections
 
     /** Returns the client's connection to a node, or null if it cannot be opened now. */
-    @Nullable NodeLink link(NodeAddress node) {
+    @Nullable
+    NodeLink link(NodeAddress node) {
         NodeLink known = links.get(node);
         if (known != null && known.isUsable()) {
             return known;
@@ -192,7 +209,8 @@ private void turnedOn(List<String> command, List<String> more, List<String> more
         link.expectAnswers();
         link.listen((address, length) -> push(Memory.toArray(address, length)));
         link.whenClosed(() -> lost(node, link));
-        for (List<String> command : commands) { if (!link.ask(command, reply -> setUp(link, reply), _ -> {})) {
+        for (List<String> command : commands) {
+            if (!link.ask(command, reply -> setUp(link, reply), _ -> {})) {
                 link.close();
                 return null;
             }
@@ -201,12 +219,15 @@ private void turnedOn(List<String> command, List<String> more, List<String> more
     }
 
     /** Takes the reply to CLIENT TRACKING on a new connection, which is of no use if the node refuses. */
-private void setUp(NodeLink link, String reply) {
-if (reply.startsWith("-")) { link.close(); } else if (broadcasts()) {
-allChanged(); // changes before this moment were not reported
-} }
+    private void setUp(NodeLink link, String reply) {
+        if (reply.startsWith("-")) {
+            link.close();
+        } else if (broadcasts()) {
+            allChanged(); // changes before this moment were not reported
+        }
+    }
 
-private void push(byte[] message) {
+    private void push(byte[] message) {
         if (!client.isEnding()) {
             client.queue().push(message);
             client.wake();

@@ -93,7 +93,10 @@ final class Transaction {
         refused |= open;
     }
 
-    boolean begin() { if (open) { return client.refuse(Errors.NESTED_MULTI); }
+    boolean begin() {
+        if (open) {
+            return client.refuse(Errors.NESTED_MULTI);
+        }
         open = true;
         readOnly = true;
         demandsFreshness = false;
@@ -131,7 +134,7 @@ final class Transaction {
             written = WrittenKeys.join(written, WrittenKeys.of(spec, words, positions));
         }
         loop.warmUp().forget(client, spec, words);
-count++;
+        count++;
         commands.all(words);
         client.queue().answer(Answer.QUEUED);
     }
@@ -166,7 +169,9 @@ count++;
         if (own != null && (!own.isUsable() || otherGroup)) {
             discard();
             // The null array says that a watched key may have changed.
-return otherGroup ? client.refuse(KeyGroups.crossSlot(loop.placement())) : client.answer(new Answer(client.state().resp3).nullArray().bytes());
+            return otherGroup
+                    ? client.refuse(KeyGroups.crossSlot(loop.placement()))
+                    : client.answer(new Answer(client.state().resp3).nullArray().bytes());
         }
         ClientRequest request = new ClientRequest(client.queue());
         request.group = own == null ? group : watchedGroup;

@@ -1,11 +1,9 @@
 package dev.torc.proxy.client;
 
-import java.nio.charset.StandardCharsets;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.NodeLink;
-import dev.torc.proxy.link.Request;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -55,7 +53,7 @@ final class UnblockCommand {
         String reason = words.count() == 4 ? words.text(3) : "TIMEOUT";
         Consumer<byte[]> answer = by.queue().answerLater();
         target.loop().eventLoop().execute(() -> new UnblockCommand(target, reason, answer).step());
-return true;
+        return true;
     }
 
     private void step() {
@@ -81,11 +79,17 @@ return true;
     private boolean ask(NodeLink own, String id) {
         NodeLink link = loop.links().shared(own.node(), LinkKind.of(false, false, 0));
         return link != null && link.ask(List.of("CLIENT", "UNBLOCK", id, reason), this::replied, _ -> retry());
-}
+    }
 
-private void replied(String reply) {
-if (!reply.startsWith(":")) { answer.accept(reply.getBytes(StandardCharsets.ISO_8859_1)); }
-else if (reply.startsWith(":0")) { retry(); }
-else { unblocked = true; waiting.removeFirst(); step(); }
-}
+    private void replied(String reply) {
+        if (!reply.startsWith(":")) {
+            answer.accept(reply.getBytes(StandardCharsets.ISO_8859_1));
+        } else if (reply.startsWith(":0")) {
+            retry();
+        } else {
+            unblocked = true;
+            waiting.removeFirst();
+            step();
+        }
+    }
 }

@@ -1,7 +1,7 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.memory.Memory;
 import dev.torc.proxy.link.NodeLink;
@@ -17,7 +17,7 @@ import dev.torc.proxy.topology.Shard;
 final class WarmUp {
     private final ClientLoop loop;
     private final Encoder encoder;
-private final KeyPositions keys = new KeyPositions();
+    private final KeyPositions keys = new KeyPositions();
 
     WarmUp(ClientLoop loop) {
         this.loop = loop;
@@ -27,9 +27,9 @@ private final KeyPositions keys = new KeyPositions();
     /** Asks the key's former server for the value. Returns false if there is no such server or it cannot be reached. */
     boolean ask(Client client, ClientRequest request) {
         request.mayWarmUp = false;
-if (request.keyWord == 0) {
-return false; // another command precedes GET, and its reply would go to the next client
-}
+        if (request.keyWord == 0) {
+            return false; // another command precedes GET, and its reply would go to the next client
+        }
         long address = request.address();
         long found = RequestText.find(address, request.keyWord);
         long key = address + (found >>> 32);
@@ -68,9 +68,12 @@ return false; // another command precedes GET, and its reply would go to the nex
     }
 
     /** Deletes the keys of a write from their former servers. */
-    void forget(Client client, CommandSpec spec, CommandWords words) { Placement placement = loop.placement();
-if (!placement.hasFormer() || !spec.isWrite()) { return; }
-KeyFinder.find(spec, words, keys);
+    void forget(Client client, CommandSpec spec, CommandWords words) {
+        Placement placement = loop.placement();
+        if (!placement.hasFormer() || !spec.isWrite()) {
+            return;
+        }
+        KeyFinder.find(spec, words, keys);
         for (int i = 0; i < keys.count(); i++) {
             long key = words.address(keys.position(i));
             int length = words.length(keys.position(i));

@@ -1,12 +1,10 @@
 package dev.torc.proxy.link;
 
-import java.nio.charset.Charset;
-import java.util.ArrayList;
 import dev.torc.protocol.client.RespClient;
-import java.io.ByteArrayOutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +29,10 @@ public final class LinkKind {
 
     static final byte[] CLIENT_ID = command("CLIENT", "ID");
 
-/** The command of a greeting that earlier releases refuse. */
-static final byte[] CLIENT_CAPA = command("CLIENT", "CAPA", "confirmed-deletes");
+    /** The command of a greeting that earlier releases refuse. */
+    static final byte[] CLIENT_CAPA = command("CLIENT", "CAPA", "confirmed-deletes");
 
-private LinkKind() {}
+    private LinkKind() {}
 
     public static int of(boolean resp3, boolean fromReplica, int database) {
         return (resp3 ? RESP3 : 0) | (fromReplica ? REPLICA : 0) | database << DATABASE_SHIFT;
@@ -68,8 +66,9 @@ private LinkKind() {}
         String user = settings.user() == null ? "default" : settings.user();
         if (isMemcached(kind)) {
             String line = password == null ? "version" : authentication(user + " " + password);
-return List.of((line + "\r\n").getBytes(StandardCharsets.UTF_8)); }
-List<byte[]> greeting = new ArrayList<>();
+            return List.of((line + "\r\n").getBytes(StandardCharsets.UTF_8));
+        }
+        List<byte[]> greeting = new ArrayList<>();
         if ((kind & RESP3) != 0) {
             if (password == null) {
                 greeting.add(command("HELLO", "3"));
@@ -101,9 +100,14 @@ List<byte[]> greeting = new ArrayList<>();
         return greeting;
     }
 
-    private static byte[] command(String... words) { return encode(List.of(words), StandardCharsets.UTF_8); }
+    private static byte[] command(String... words) {
+        return encode(List.of(words), StandardCharsets.UTF_8);
+    }
 
-static byte[] encode(List<String> words, Charset charset) { return RespClient.encode(words.stream().map(word -> word.getBytes(charset)).toList()); }
+    static byte[] encode(List<String> words, Charset charset) {
+        return RespClient.encode(
+                words.stream().map(word -> word.getBytes(charset)).toList());
+    }
 
     /** Returns memcached's login: a "set" with user and password as its value. */
     private static String authentication(String value) {
@@ -117,6 +121,4 @@ static byte[] encode(List<String> words, Charset charset) { return RespClient.en
         }
         return reply.startsWith("-") ? reply.substring(1) : null;
     }
-
-    
 }

@@ -1,22 +1,22 @@
 package dev.torc.proxy.link;
 
-import java.io.ByteArrayOutputStream;
-import java.util.function.Consumer;
-import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
-import dev.torc.protocol.client.MemcachedScanner;
-import dev.torc.protocol.client.ReplyScanner;
-import dev.torc.protocol.client.ReplyEnds;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.MalformedReplyException;
+import dev.torc.protocol.client.MemcachedScanner;
+import dev.torc.protocol.client.ReplyEnds;
+import dev.torc.protocol.client.ReplyScanner;
 import dev.torc.proxy.link.Request.Fate;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Queue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +31,8 @@ public final class NodeLink implements ConnectionHandler {
     /** Bytes of unanswered requests from which clients have to wait. */
     private static final long FULL_BYTES = 8L << 20;
 
-/** Longest reply in bytes, so that an offset within it fits an int. */
-private static final int REPLY_MAX = 1 << 30;
+    /** Longest reply in bytes, so that an offset within it fits an int. */
+    private static final int REPLY_MAX = 1 << 30;
 
     /** Gets the messages that a node sends without a request. */
     @FunctionalInterface
@@ -115,22 +115,25 @@ private static final int REPLY_MAX = 1 << 30;
     /** Sends the greeting. Returns false if there is no memory for it. */
     boolean greet(LinkSettings settings, @Nullable String as, boolean mayBlock) {
         List<byte[]> greeting = LinkKind.greeting(kind, settings, as, mayBlock);
-ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-greeting.forEach(bytes::writeBytes);
-greetingLeft = bytes.size();
-return send(new Opening(greeting.iterator()), bytes.toByteArray(), greeting.size() - 1);
-}
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        greeting.forEach(bytes::writeBytes);
+        greetingLeft = bytes.size();
+        return send(new Opening(greeting.iterator()), bytes.toByteArray(), greeting.size() - 1);
+    }
 
-/** The commands of the greeting. */
-private final class Opening extends Request {
-private final Iterator<byte[]> commands;
+    /** The commands of the greeting. */
+    private final class Opening extends Request {
+        private final Iterator<byte[]> commands;
 
-Opening(Iterator<byte[]> commands) { this.commands = commands; }
+        Opening(Iterator<byte[]> commands) {
+            this.commands = commands;
+        }
 
         @Override
         protected void passed(long address, int replyLength) {
             String reply = Memory.toLatin1(address, replyLength - 2);
-            byte[] command = commands.next(); if (Arrays.equals(command, LinkKind.CLIENT_ID)) {
+            byte[] command = commands.next();
+            if (Arrays.equals(command, LinkKind.CLIENT_ID)) {
                 idReply = reply; // a node that refuses CLIENT still serves all other commands
                 return;
             }
@@ -256,22 +259,30 @@ Opening(Iterator<byte[]> commands) { this.commands = commands; }
     }
 
     /**
- * Sends a command of the proxy's own. Each character of its words and of its reply is one byte.
- *
- * @param onReply gets the whole reply in RESP
- * @param onLoss gets the reason if no reply will come
- * @return false if there is no memory for it, or the connection is closed
- */
-public boolean ask(List<String> words, Consumer<String> onReply, Consumer<String> onLoss) {
-Request question = new Request() {
-@Override protected void replied(long address, int replyLength) { release(); onReply.accept(Memory.toLatin1(address, replyLength)); }
+     * Sends a command of the proxy's own. Each character of its words and of its reply is one byte.
+     *
+     * @param onReply gets the whole reply in RESP
+     * @param onLoss gets the reason if no reply will come
+     * @return false if there is no memory for it, or the connection is closed
+     */
+    public boolean ask(List<String> words, Consumer<String> onReply, Consumer<String> onLoss) {
+        Request question = new Request() {
+            @Override
+            protected void replied(long address, int replyLength) {
+                release();
+                onReply.accept(Memory.toLatin1(address, replyLength));
+            }
 
-@Override protected void failed(Fate fate, String why) { release(); onLoss.accept(why); }
-};
-return send(question, LinkKind.encode(words, StandardCharsets.ISO_8859_1), 0);
-}
+            @Override
+            protected void failed(Fate fate, String why) {
+                release();
+                onLoss.accept(why);
+            }
+        };
+        return send(question, LinkKind.encode(words, StandardCharsets.ISO_8859_1), 0);
+    }
 
-/** Sends a request from the Java heap, like {@link #send(Request, long, int, int)}. */
+    /** Sends a request from the Java heap, like {@link #send(Request, long, int, int)}. */
     private boolean send(Request request, byte[] commands, int repliesBefore) {
         Bytes copy = new Bytes(memory.pool());
         boolean taken = copy.append(commands) && send(request, copy.first(), copy.length(), repliesBefore);
@@ -343,19 +354,24 @@ return send(question, LinkKind.encode(words, StandardCharsets.ISO_8859_1), 0);
     }
 
     /**
- * Passes complete replies on. Returns their length in bytes.
- *
- * @param scanned how many of the bytes the scanner has seen before
- */
-private int deliver(long address, int scanned, int length) throws MalformedReplyException {
-int done = 0;
-int at = scanned;
-while (at < length && state != State.CLOSED) {
-at += scanner.scan(address + at, length - at);
-if (scanner.isComplete()) { deliverOne(address + done, at - done); done = at; }
-else if (at - done + scanner.missing() > REPLY_MAX) { throw new MalformedReplyException("a reply of more than " + REPLY_MAX + " bytes"); }
-}
-return done; }
+     * Passes complete replies on. Returns their length in bytes.
+     *
+     * @param scanned how many of the bytes the scanner has seen before
+     */
+    private int deliver(long address, int scanned, int length) throws MalformedReplyException {
+        int done = 0;
+        int at = scanned;
+        while (at < length && state != State.CLOSED) {
+            at += scanner.scan(address + at, length - at);
+            if (scanner.isComplete()) {
+                deliverOne(address + done, at - done);
+                done = at;
+            } else if (at - done + scanner.missing() > REPLY_MAX) {
+                throw new MalformedReplyException("a reply of more than " + REPLY_MAX + " bytes");
+            }
+        }
+        return done;
+    }
 
     private void deliverOne(long address, int length) throws MalformedReplyException {
         Listener to = listener;

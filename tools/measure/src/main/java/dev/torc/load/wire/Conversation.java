@@ -1,8 +1,8 @@
 package dev.torc.load.wire;
 
 import dev.torc.memory.NativeBuffer;
-import dev.torc.protocol.client.MemcachedScanner;
 import dev.torc.protocol.client.ErrorReplyException;
+import dev.torc.protocol.client.MemcachedScanner;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespType;
 import dev.torc.protocol.client.RespValue;
@@ -64,15 +64,20 @@ public final class Conversation implements AutoCloseable {
     private String exchangeLine(String line) throws IOException {
         channel.write(ByteBuffer.wrap((line + "\r\n").getBytes(StandardCharsets.ISO_8859_1)));
         MemcachedScanner scanner = new MemcachedScanner();
-ByteArrayOutputStream reply = new ByteArrayOutputStream();
-try (NativeBuffer in = NativeBuffer.confined(READ_BYTES)) {
-while (!scanner.isComplete()) {
-int length = channel.read(in.asByteBuffer());
-if (length < 0) { throw new IOException("the server closed the connection"); }
-reply.writeBytes(in.toArray(0, scanner.scan(in.address(), length)));
-} }
-if (scanner.type().isError()) { throw new ErrorReplyException(scanner.lastError()); }
-return reply.toString(StandardCharsets.ISO_8859_1).strip();
+        ByteArrayOutputStream reply = new ByteArrayOutputStream();
+        try (NativeBuffer in = NativeBuffer.confined(READ_BYTES)) {
+            while (!scanner.isComplete()) {
+                int length = channel.read(in.asByteBuffer());
+                if (length < 0) {
+                    throw new IOException("the server closed the connection");
+                }
+                reply.writeBytes(in.toArray(0, scanner.scan(in.address(), length)));
+            }
+        }
+        if (scanner.type().isError()) {
+            throw new ErrorReplyException(scanner.lastError());
+        }
+        return reply.toString(StandardCharsets.ISO_8859_1).strip();
     }
 
     /** Closes the channel if the exchange takes too long, because a Unix socket has no time limit of its own. */

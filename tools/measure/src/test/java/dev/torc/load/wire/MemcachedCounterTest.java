@@ -50,9 +50,9 @@ class MemcachedCounterTest {
         ReplyCounter scanner = Protocol.MEMCACHED.newCounter();
         List<String> told = new ArrayList<>();
         ReplyCounter.Sink sink = type -> told.add(type + (type.isError() ? " " + scanner.lastError() : ""));
-ByteBuffer direct = ByteBuffer.allocateDirect(stream.length).put(stream);
-scanner.scan(direct.slice(0, cut), sink);
-scanner.scan(direct.slice(cut, stream.length - cut), sink);
+        ByteBuffer direct = ByteBuffer.allocateDirect(stream.length).put(stream);
+        scanner.scan(direct.slice(0, cut), sink);
+        scanner.scan(direct.slice(cut, stream.length - cut), sink);
         return told;
     }
 

@@ -5,7 +5,8 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Finds where memcached's replies end, in its text and its meta protocol. {@code VA} and {@code VALUE} have data behind
- * their line. After {@code VALUE} and {@code STAT}, the reply goes on up to a line of another kind. Any other reply is one line.
+ * their line. After {@code VALUE} and {@code STAT}, the reply goes on up to a line of another kind. Any other reply is
+ * one line.
  *
  * <p>A reply's type is an error, a string, or null: for a lone END, NOT_FOUND, NOT_STORED and EXISTS.
  */
@@ -45,7 +46,8 @@ public final class MemcachedScanner implements ReplyEnds {
 
     private void addToLine(byte b) throws MalformedReplyException {
         if (lineLength == 0 && (b < 'A' || b > 'Z') && (b < '0' || b > '9')) {
-            throw new MalformedReplyException(String.format("it begins with 0x%02x (expected: a reply of memcached)", b & 0xFF));
+            throw new MalformedReplyException(
+                    String.format("it begins with 0x%02x (expected: a reply of memcached)", b & 0xFF));
         }
         if (b == '\n') { // a lone CR ends no line, since keys may contain one
             requireLineEnd(previous == '\r');
@@ -113,14 +115,22 @@ public final class MemcachedScanner implements ReplyEnds {
     }
 
     @Override
-    public boolean isComplete() { return isComplete; }
+    public boolean isComplete() {
+        return isComplete;
+    }
 
     @Override
-    public long missing() { return Math.max(1, dataLeft); }
+    public long missing() {
+        return Math.max(1, dataLeft);
+    }
 
     @Override
-    public RespType type() { return type; }
+    public RespType type() {
+        return type;
+    }
 
     @Override
-    public String lastError() { return lastError; }
+    public String lastError() {
+        return lastError;
+    }
 }

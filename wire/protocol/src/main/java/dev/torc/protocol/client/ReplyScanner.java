@@ -13,7 +13,7 @@ public final class ReplyScanner implements ReplyEnds {
 
     private static final long VALUES_MAX = 1L << 28;
     private static final long LENGTH_MAX = 1L << 40;
-private static final int DIGITS_MAX = 19;
+    private static final int DIGITS_MAX = 19;
     private static final byte[] NONE = {};
 
     private enum State {
@@ -47,7 +47,7 @@ private static final int DIGITS_MAX = 19;
 
     private boolean isComplete;
     private RespType replyType = RespType.NULL;
-    
+
     private byte[] error = NONE;
     private int errorLength;
 
@@ -155,8 +155,9 @@ private static final int DIGITS_MAX = 19;
         } else if (isNegative) {
             replyType = isReply ? RespType.NULL : replyType;
             endValue();
-        } else if (value < 0 || value > LENGTH_MAX) { throw new MalformedReplyException("a length of " + Long.toUnsignedString(value));
-} else if (type.hasBody()) {
+        } else if (value < 0 || value > LENGTH_MAX) {
+            throw new MalformedReplyException("a length of " + Long.toUnsignedString(value));
+        } else if (type.hasBody()) {
             bodyLeft = value;
             state = value == 0 ? State.BODY_END : State.BODY;
         } else {
@@ -205,8 +206,6 @@ private static final int DIGITS_MAX = 19;
     public RespType type() {
         return replyType;
     }
-
-    
 
     @Override
     public String lastError() {

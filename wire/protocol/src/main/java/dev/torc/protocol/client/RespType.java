@@ -50,9 +50,11 @@ public enum RespType {
         return first >= 0 && first < BY_BYTE.length ? BY_BYTE[first] : null;
     }
 
-    public boolean isError() { return this == ERROR || this == BULK_ERROR; }
+    public boolean isError() {
+        return this == ERROR || this == BULK_ERROR;
+    }
 
-/** Whether the number in a value's first line counts bytes that follow. */
+    /** Whether the number in a value's first line counts bytes that follow. */
     public boolean hasBody() {
         return this == STRING || this == VERBATIM || this == BULK_ERROR;
     }

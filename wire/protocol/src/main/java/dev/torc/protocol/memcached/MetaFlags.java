@@ -17,10 +17,9 @@ public final class MetaFlags {
     private final RequestLine words;
     private int first;
     private long given;
-    
 
-/** The values of the given flags, by their letters from A to Z. */
-private final long[] values = new long[26];
+    /** The values of the given flags, by their letters from A to Z. */
+    private final long[] values = new long[26];
 
     MetaFlags(RequestLine words) {
         this.words = words;
@@ -41,10 +40,11 @@ private final long[] values = new long[26];
     void clear() {
         given = 0;
         first = words.count();
-        }
+    }
 
     /** Reads the words from the first flag on. Returns the error to reply, or null. */
-    @Nullable String read(int from) {
+    @Nullable
+    String read(int from) {
         clear();
         first = from;
         for (int i = from; i < words.count(); i++) {
@@ -56,27 +56,36 @@ private final long[] values = new long[26];
             if ((given & bit) != 0) {
                 return "CLIENT_ERROR duplicate flag";
             }
-            String error = readValue(letter, i); if (error != null) { return error; }
-given |= bit;
+            String error = readValue(letter, i);
+            if (error != null) {
+                return error;
+            }
+            given |= bit;
         }
         return null;
     }
 
     private @Nullable String readValue(int letter, int word) {
         String badToken = "CLIENT_ERROR bad token in command line format";
-String error = switch (letter) {
-case 'T', 'N', 'R' -> words.readSigned(word, 1) ? null : badToken;
-case 'C', 'E' -> words.readUnsigned(word, 1) ? null : badToken;
-case 'F' -> words.readUnsigned(word, 1) ? null : MemcachedRequest.BAD_FORMAT;
-case 'J' -> words.readUnsigned(word, 1) ? null : "CLIENT_ERROR invalid numeric initial value";
-case 'D' -> words.readUnsigned(word, 1) ? null : "CLIENT_ERROR invalid numeric delta value";
-case 'M' -> words.length(word) == 2 ? null : "CLIENT_ERROR incorrect length for M token";
-case 'O' -> words.length(word) <= OPAQUE_MAX ? null : "CLIENT_ERROR opaque token too long";
-default -> null; };
-if (error == null && letter <= 'Z') { values[letter - 'A'] = letter == 'M' ? Memory.getByte(words.address(word) + 1) : words.number(); }
-return error; }
+        String error = switch (letter) {
+            case 'T', 'N', 'R' -> words.readSigned(word, 1) ? null : badToken;
+            case 'C', 'E' -> words.readUnsigned(word, 1) ? null : badToken;
+            case 'F' -> words.readUnsigned(word, 1) ? null : MemcachedRequest.BAD_FORMAT;
+            case 'J' -> words.readUnsigned(word, 1) ? null : "CLIENT_ERROR invalid numeric initial value";
+            case 'D' -> words.readUnsigned(word, 1) ? null : "CLIENT_ERROR invalid numeric delta value";
+            case 'M' -> words.length(word) == 2 ? null : "CLIENT_ERROR incorrect length for M token";
+            case 'O' -> words.length(word) <= OPAQUE_MAX ? null : "CLIENT_ERROR opaque token too long";
+            default -> null;
+        };
+        if (error == null && letter <= 'Z') {
+            values[letter - 'A'] = letter == 'M' ? Memory.getByte(words.address(word) + 1) : words.number();
+        }
+        return error;
+    }
 
-private long value(char letter) { return has(letter) ? values[letter - 'A'] : 0; }
+    private long value(char letter) {
+        return has(letter) ? values[letter - 'A'] : 0;
+    }
 
     public boolean has(char letter) {
         return (given >>> letter - 'A' & 1) != 0;

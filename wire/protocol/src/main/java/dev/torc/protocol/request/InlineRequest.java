@@ -1,9 +1,8 @@
 package dev.torc.protocol.request;
 
-import dev.torc.protocol.text.QuotedWords;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
-import java.util.HexFormat;
+import dev.torc.protocol.text.QuotedWords;
 
 /**
  * Parses commands typed as a line of words, the way telnet and netcat send them. Words without quotes stay where they
@@ -18,10 +17,10 @@ final class InlineRequest {
     private NativeBuffer area = NativeBuffer.EMPTY;
     private int used;
 
-/** The current line if it has quotes, and its current word. Both are reused, so that requests allocate nothing. */
-private final StringBuilder text = new StringBuilder();
+    /** The current line if it has quotes, and its current word. Both are reused, so that requests allocate nothing. */
+    private final StringBuilder text = new StringBuilder();
 
-private final StringBuilder unescaped = new StringBuilder();
+    private final StringBuilder unescaped = new StringBuilder();
 
     /** Forgets the words of earlier requests. */
     void clear() {
@@ -41,7 +40,7 @@ private final StringBuilder unescaped = new StringBuilder();
      */
     int split(long line, int length, Requests requests) {
         text.setLength(0);
-long end = line + length;
+        long end = line + length;
         int count = 0;
         long p = line;
         while (true) {
@@ -79,12 +78,17 @@ long end = line + length;
      * @return the address behind the word, or -1 if the word's quotes are unbalanced
      */
     private long unescape(long line, int length, long word) {
-for (int i = text.length(); i < length; i++) { text.append((char) Memory.getUnsignedByte(line + i)); }
-unescaped.setLength(0);
-int end = QuotedWords.word(text, (int) (word - line), unescaped);
-long to = area();
-for (int i = 0; i < unescaped.length(); i++) { Memory.putByte(to + used++, unescaped.charAt(i)); }
-return end < 0 ? -1 : line + end; }
+        for (int i = text.length(); i < length; i++) {
+            text.append((char) Memory.getUnsignedByte(line + i));
+        }
+        unescaped.setLength(0);
+        int end = QuotedWords.word(text, (int) (word - line), unescaped);
+        long to = area();
+        for (int i = 0; i < unescaped.length(); i++) {
+            Memory.putByte(to + used++, unescaped.charAt(i));
+        }
+        return end < 0 ? -1 : line + end;
+    }
 
     private long area() {
         if (area.size() == 0) {
@@ -92,8 +96,6 @@ return end < 0 ? -1 : line + end; }
         }
         return area.address();
     }
-
-    
 
     private static boolean isQuote(byte c) {
         return c == '"' || c == '\'';

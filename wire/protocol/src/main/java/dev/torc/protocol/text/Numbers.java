@@ -81,9 +81,10 @@ public final class Numbers {
 
     /** Reads an integer from a string, or returns null if it holds none. For settings and other rare text. */
     public static @Nullable Long parseLong(String text) {
-        try { Long value = Long.valueOf(text);
-return value.toString().equals(text) ? value : null; // Redis reads only the form that it writes
-} catch (NumberFormatException e) {
+        try {
+            Long value = Long.valueOf(text);
+            return value.toString().equals(text) ? value : null; // Redis reads only the form that it writes
+        } catch (NumberFormatException e) {
             return null;
         }
     }

@@ -38,7 +38,7 @@ public final class QuotedWords {
     }
 
     /** Appends the word that begins at {@code start}. Returns where it ends, or -1 if its quotes are unbalanced. */
-public static int word(CharSequence line, int start, StringBuilder word) {
+    public static int word(CharSequence line, int start, StringBuilder word) {
         int i = start;
         while (i < line.length() && BLANKS.indexOf(line.charAt(i)) < 0) {
             char c = line.charAt(i++);

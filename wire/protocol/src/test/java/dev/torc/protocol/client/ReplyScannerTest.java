@@ -125,7 +125,8 @@ class ReplyScannerTest {
                 "+OK\rX",
                 "$3\rX",
                 ":99999999999999999999\r\n",
-                "$9999999999999999999\r\n", ":--1\r\n"
+                "$9999999999999999999\r\n",
+                ":--1\r\n"
             })
     void bytesThatAreNoReplyAreRefused(String bytes) {
         assertThatThrownBy(() -> scan(bytes.getBytes(StandardCharsets.ISO_8859_1)))

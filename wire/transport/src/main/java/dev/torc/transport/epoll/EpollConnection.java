@@ -1,18 +1,18 @@
 package dev.torc.transport.epoll;
 
-import dev.torc.transport.SocketInfo;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
+import dev.torc.transport.SocketInfo;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection's socket and its turns. An idle connection takes this object, its {@link SocketInfo}, the text of its peer's
- * address, and what the handler keeps.
+ * One connection's socket and its turns. An idle connection takes this object, its {@link SocketInfo}, the text of its
+ * peer's address, and what the handler keeps.
  *
  * <p>The socket is polled for input all the time, edge-triggered. So the kernel need not check it again after each
  * event, nor be told when the handler wants no input for a while. In return, events that are not handled at once must
@@ -66,7 +66,7 @@ final class EpollConnection implements Connection {
 
     private final EpollLoop loop;
     private final SocketInfo socket;
-private final int fd;
+    private final int fd;
     private int state;
     /** Number of the {@link Coalescer}'s window in which the connection last had an event. */
     private short window;
@@ -343,13 +343,14 @@ private final int fd;
     }
 
     @Override
-    public SocketInfo socket() { return socket; }
-
-@Override public boolean isTls() {
-        return false;
+    public SocketInfo socket() {
+        return socket;
     }
 
-    
+    @Override
+    public boolean isTls() {
+        return false;
+    }
 
     @Override
     public void closeNow() {

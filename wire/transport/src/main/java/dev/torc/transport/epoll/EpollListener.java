@@ -1,11 +1,11 @@
 package dev.torc.transport.epoll;
 
-import dev.torc.transport.SocketInfo;
 import dev.torc.transport.AddressText;
 import dev.torc.transport.AddressUnavailableException;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.KeepAlive;
 import dev.torc.transport.Listener;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.UnixSocketFile;
 import java.io.IOException;
 import java.net.BindException;

@@ -1,19 +1,18 @@
 package dev.torc.transport.epoll;
 
-import dev.torc.transport.SocketInfo;
-import java.util.ArrayDeque;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.AbstractLoop;
-import dev.torc.transport.AddressText;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -91,8 +90,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     private volatile boolean ended;
 
     /** The connections that want a turn. */
-private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
-
+    private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
 
     private final Coalescer coalescer;
     private long taskDueNs = turnStartNs;
@@ -383,7 +381,8 @@ private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
     }
 
     void enqueue(EpollConnection connection) {
-        queue.add(connection); }
+        queue.add(connection);
+    }
 
     @Override
     @SuppressWarnings("ReferenceEquality") // compares identity: there is one object for each thread

@@ -1,11 +1,11 @@
 package dev.torc.transport.epoll;
 
-import dev.torc.transport.SocketInfo;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.AbstractTransport;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import java.io.IOException;
 import java.util.List;

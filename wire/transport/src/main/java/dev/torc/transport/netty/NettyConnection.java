@@ -1,11 +1,10 @@
 package dev.torc.transport.netty;
 
-import dev.torc.transport.SocketInfo;
 import dev.torc.memory.Memory;
-import dev.torc.transport.AddressText;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
+import dev.torc.transport.SocketInfo;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -19,8 +18,6 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +64,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
 
     private final NettyLoop loop;
     private final Channel channel;
-private final SocketInfo socket;
+    private final SocketInfo socket;
     private int state;
     private final @Nullable TlsHandler ssl;
     private @Nullable HandshakeGate gate;
@@ -77,7 +74,12 @@ private final SocketInfo socket;
     /** Size of the piece of output that the kernel has not taken yet. A turn follows when it has. */
     private int unsentBytes;
 
-    NettyConnection(NettyLoop loop, Channel channel, SocketInfo socket, @Nullable TlsHandler ssl) { this.loop = loop; this.channel = channel; this.socket = socket; this.ssl = ssl; }
+    NettyConnection(NettyLoop loop, Channel channel, SocketInfo socket, @Nullable TlsHandler ssl) {
+        this.loop = loop;
+        this.channel = channel;
+        this.socket = socket;
+        this.ssl = ssl;
+    }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
@@ -145,7 +147,11 @@ private final SocketInfo socket;
     void attend(IoEvent input) {
         boolean free = (state & (BUFFERED | ENDED | DRAINING | DOOMED | ENDING)) == 0 && unsentBytes == 0;
         boolean unread = backlog != null && !backlog.isEmpty();
-        if (!socket.outgoing() && free && !unread && handler != null && channel.config().isAutoRead()) {
+        if (!socket.outgoing()
+                && free
+                && !unread
+                && handler != null
+                && channel.config().isAutoRead()) {
             ((IoHandle) channel.unsafe()).handle(AttendedInput.REGISTRATION, input);
         }
     }
@@ -492,13 +498,14 @@ private final SocketInfo socket;
     }
 
     @Override
-    public SocketInfo socket() { return socket; }
-
-@Override public boolean isTls() {
-        return ssl != null;
+    public SocketInfo socket() {
+        return socket;
     }
 
-    
+    @Override
+    public boolean isTls() {
+        return ssl != null;
+    }
 
     @Override
     public long bufferedBytes() {

@@ -1,13 +1,12 @@
 package dev.torc.transport.netty;
 
 import dev.torc.transport.AddressText;
-import dev.torc.transport.SocketInfo;
 import dev.torc.transport.AddressUnavailableException;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.KeepAlive;
 import dev.torc.transport.Listener;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.UnixSocketFile;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelException;
@@ -122,7 +121,7 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
         try {
             configure(accepted.config());
             TlsHandler tls = endpoint.tls() ? transport.newTls(accepted.alloc()) : null;
-accepted.pipeline().addLast(new NettyConnection(target, accepted, describe(accepted), tls));
+            accepted.pipeline().addLast(new NettyConnection(target, accepted, describe(accepted), tls));
         } catch (RuntimeException e) {
             LOG.debug("Connection lost before it was set up", e);
             accepted.unsafe().closeForcibly();
@@ -170,14 +169,20 @@ accepted.pipeline().addLast(new NettyConnection(target, accepted, describe(accep
     }
 
     private SocketInfo describe(Channel accepted) {
-if (isUnix()) { String path = endpoint + ":0"; return new SocketInfo(-1, path, path, true, true, false); }
-boolean local = accepted.remoteAddress() instanceof InetSocketAddress inet && inet.getAddress().isLoopbackAddress();
-return new SocketInfo(-1, text(accepted.remoteAddress()), text(accepted.localAddress()), local, false, false);
-}
+        if (isUnix()) {
+            String path = endpoint + ":0";
+            return new SocketInfo(-1, path, path, true, true, false);
+        }
+        boolean local = accepted.remoteAddress() instanceof InetSocketAddress inet
+                && inet.getAddress().isLoopbackAddress();
+        return new SocketInfo(-1, text(accepted.remoteAddress()), text(accepted.localAddress()), local, false, false);
+    }
 
-private static String text(@Nullable SocketAddress address) { return address instanceof InetSocketAddress inet ? AddressText.of(inet.getAddress(), inet.getPort()) : "?:0"; }
+    private static String text(@Nullable SocketAddress address) {
+        return address instanceof InetSocketAddress inet ? AddressText.of(inet.getAddress(), inet.getPort()) : "?:0";
+    }
 
-private boolean isUnix() {
+    private boolean isUnix() {
         return endpoint instanceof Endpoint.Unix;
     }
 

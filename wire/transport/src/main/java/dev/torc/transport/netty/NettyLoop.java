@@ -1,10 +1,10 @@
 package dev.torc.transport.netty;
 
-import dev.torc.transport.SocketInfo;
 import dev.torc.transport.AbstractLoop;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
@@ -162,7 +162,8 @@ final class NettyLoop extends AbstractLoop {
     }
 
     /** Returns who answers this loop's clients in place of their handlers; null if the loop itself runs. */
-    @Nullable AttendedInput attended() {
+    @Nullable
+    AttendedInput attended() {
         return attended;
     }
 
@@ -206,8 +207,8 @@ final class NettyLoop extends AbstractLoop {
         transport.configure(channel.config());
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         channel.config().setAutoRead(false);
-        NettyConnection connection =
-                new NettyConnection(this, channel, SocketInfo.to(address, -1), tls ? transport.newOutgoingTls(address) : null);
+        NettyConnection connection = new NettyConnection(
+                this, channel, SocketInfo.to(address, -1), tls ? transport.newOutgoingTls(address) : null);
         ConnectionHandler opened = factory.open(connection);
         if (opened == null) {
             channel.unsafe().closeForcibly();

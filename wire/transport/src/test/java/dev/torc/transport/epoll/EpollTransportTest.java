@@ -1,6 +1,5 @@
 package dev.torc.transport.epoll;
 
-import dev.torc.transport.SocketInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -9,6 +8,7 @@ import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
 import dev.torc.transport.LoopTask;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.TransportKind;
 import java.io.IOException;
