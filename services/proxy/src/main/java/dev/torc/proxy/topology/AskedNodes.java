@@ -107,7 +107,11 @@ public final class AskedNodes implements TopologySource {
             before.shards().forEach(shard -> candidates.addAll(shard.replicas()));
         }
         candidates.addAll(seeds);
-        List<NodeAddress> asked = candidates.stream().limit(ASKED_MAX).toList();
+        Set<NodeAddress> asked =
+                new LinkedHashSet<>(candidates.stream().limit(ASKED_MAX).toList());
+        if (!lastProblem.isEmpty()) {
+            asked.addAll(seeds); // all known nodes may have new addresses
+        }
         View newest = null;
         String problem = "";
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -1,0 +1,63 @@
+package dev.torc.proxy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.torc.proxy.topology.TopologySource;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class AskedNodesTest {
+    private final List<ServerSocket> servers = new ArrayList<>();
+
+    @Test
+    void theSeedIsAskedAgainIfNoneOfManyKnownNodesAnswers() throws IOException {
+        StringBuilder slots = new StringBuilder("*8\r\n");
+        for (int i = 0; i < 8; i++) {
+            slots.append("*3\r\n:%d\r\n:%d\r\n*2\r\n$9\r\n127.0.0.1\r\n:%d\r\n"
+                    .formatted(i, i, serve(() -> "-ERR gone\r\n")));
+        }
+        AtomicReference<String> ofSeed = new AtomicReference<>(slots + "+cluster_current_epoch:1\r\n");
+        try (TopologySource source = TestProxy.asking(serve(ofSeed::get)).apply(_ -> {})) {
+            assertThat(source.first().shards()).hasSize(8);
+            ofSeed.set("-ERR This instance has cluster support disabled\r\n");
+            await().until(() -> {
+                source.suspect();
+                return source.first().shards().size() == 1;
+            });
+        }
+    }
+
+    /** Starts a node that sends these replies on each connection. Returns its port. */
+    private int serve(Supplier<String> replies) throws IOException {
+        ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        servers.add(server);
+        Thread.startVirtualThread(() -> {
+            while (!server.isClosed()) {
+                try (Socket socket = server.accept()) {
+                    socket.getOutputStream().write(replies.get().getBytes(ISO_8859_1));
+                    socket.getInputStream().readAllBytes();
+                } catch (IOException e) {
+                    // The proxy has gone, or the test has ended.
+                }
+            }
+        });
+        return server.getLocalPort();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        for (ServerSocket server : servers) {
+            server.close();
+        }
+    }
+}
